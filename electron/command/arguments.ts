@@ -26,6 +26,7 @@ export interface UpCommand {
   readonly kind: 'up';
   readonly dir: string | null;
   readonly members: number | undefined;
+  readonly isUnjoined: true | undefined;
   readonly redundancy: number | undefined;
   readonly delayPerMemberMs: number | undefined;
   readonly data: DataChoice | undefined;
@@ -371,6 +372,7 @@ function upCommand(flags: Flags): Result<Command, string> {
     kind: 'up',
     dir: text('dir') ?? null,
     members: members.value,
+    isUnjoined: flags.values.has('unjoined') || undefined,
     redundancy: redundancy.value,
     delayPerMemberMs: delay.value,
     data: data.value,

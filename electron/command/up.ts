@@ -147,8 +147,8 @@ async function openProject({ project }: UpCommand, { lab }: OpenedHost, output: 
 }
 
 function planOptions(command: UpCommand, folder: LabFolder): PlanOptions {
-  const { members, redundancy, delayPerMemberMs, data, engine, settings } = command;
-  return { ...folder, members, redundancy, delayPerMemberMs, data, engine, settings };
+  const { members, isUnjoined, redundancy, delayPerMemberMs, data, engine, settings } = command;
+  return { ...folder, members, isUnjoined, redundancy, delayPerMemberMs, data, engine, settings };
 }
 
 function tellEvents({ lab }: OpenedHost, output: Output): void {

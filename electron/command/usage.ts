@@ -16,6 +16,7 @@ const option = (value: string | null, text: string): Option => ({ value, text })
 /** The command-line options, keyed by name without the leading `--`. */
 export const options: Readonly<Record<string, Option>> = {
   members: option('N', '1 to 20 members (3)'),
+  unjoined: option(null, 'leave the members for you to join with kapacitorctl member add'),
   redundancy: option('N', 'how many members own each alert topic (2)'),
   'delay-per-member': option('DURATION', 'how long the next owner waits before it takes over (2s)'),
   data: option(
@@ -157,6 +158,7 @@ export const commands = {
     text: 'Start a lab. Ctrl C stops it.',
     options: [
       'members',
+      'unjoined',
       'redundancy',
       'delay-per-member',
       'data',

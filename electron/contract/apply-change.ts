@@ -55,6 +55,8 @@ export function applyChange(state: HostState, change: Change): HostState {
       return { ...state, scenarios: change.value };
     case 'marks':
       return { ...state, marks: change.value };
+    case 'exercise':
+      return { ...state, exercise: change.value };
     case 'stir':
       return { ...state, stir: change.value };
     case 'command':

@@ -8,7 +8,7 @@ export const memberName = z.string().min(1).max(64);
 export const configText = z.string().max(1 << 20);
 
 /** A message about a file. `line` is 1-based, or null if the message does not refer to a particular line. */
-const placedMessage = z.object({ line: z.number().int().nullable(), message: z.string() });
+export const placedMessage = z.object({ line: z.number().int().nullable(), message: z.string() });
 
 export const configCheck = z.object({
   /** Why the member would refuse to start with this file. Null if it would start. */

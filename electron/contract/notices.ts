@@ -5,6 +5,7 @@
  * Terminals, logs and observations have their own streams, so that they never delay the state.
  */
 import { z } from 'zod';
+import { exerciseState } from './exercise.ts';
 import {
   activeFault,
   alertRecord,
@@ -53,6 +54,7 @@ export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('scenarios'), value: z.array(scenarioSummary) }),
   z.object({ part: z.literal('command'), value: commandLine }),
   z.object({ part: z.literal('marks'), value: z.array(mark) }),
+  z.object({ part: z.literal('exercise'), value: exerciseState }),
   z.object({ part: z.literal('stir'), value: stirRun.nullable() }),
 ]);
 

@@ -5,26 +5,18 @@
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
-import {
-  clusterContents,
-  connectionName,
-  connectionSecrets,
-  connectionSettings,
-  copyName,
-  copyResult,
-  definitionName,
-  projectReview,
-  rolloutChange,
-} from './connections.ts';
+import { call, nothing } from './call.ts';
+import { definitionName, projectReview, rolloutChange } from './connections.ts';
 import {
   alignedItem,
-  comparison,
   appliedConfig,
+  comparison,
   configCheck,
   configText,
   measurement,
   memberConfig,
   memberName,
+  placedMessage,
   tomlChange,
 } from './configuration.ts';
 import { inboxPage } from './inbox.ts';
@@ -33,18 +25,11 @@ import { describedSeries } from './lab-series.ts';
 import { memberChange } from './member-faults.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
-import { connectionState } from './state.ts';
 import { mark } from './marks.ts';
 import { stirRun, stirSeed } from './stir.ts';
-import { backtestEstimate, backtestJob, backtestSample, sampleJob, scriptVersion } from '../../member/api/backtest.ts';
+import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
-
-const nothing = z.null();
-const call = <I extends z.ZodType, O extends z.ZodType, C extends boolean>(input: I, output: O, changes: C) => ({
-  input,
-  output,
-  changes,
-});
+import { windowRequests } from './window-requests.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
 const leftSubscription = z.object({
@@ -183,6 +168,7 @@ export const requests = {
           z.enum(['generator', 'none', 'spawn']),
           z.object({ url: influxAddress.regex(/^https?:\/\/[^/]/) }),
         ]),
+        isUnjoined: z.boolean(),
         /** If true, the lab chooses new ports instead of using its saved ones. */
         freshPorts: z.boolean(),
       })
@@ -485,6 +471,11 @@ export const requests = {
     true,
   ),
   'terminal.close': call(z.object({ id: z.string() }), nothing, true),
+  /** The state has the hints, and the check's progress and result. */
+  'exercise.hint': call(nothing, nothing, false),
+  'exercise.check': call(nothing, nothing, true),
+  /** Returns the first error in a scenario's text, or null. */
+  'scenario.check': call(z.object({ text: z.string().max(sizeLimits.documentBytes) }), placedMessage.nullable(), false),
   /** Adds a scenario file to the lab's list, and keeps a copy in the lab's folder. Returns its name there. */
   'scenario.open': call(
     z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
@@ -499,81 +490,7 @@ export const requests = {
   'scenario.repeat': call(nothing, nothing, true),
   'scenario.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
-  /**
-   * Tests a connection before it is saved. This takes up to ten seconds. When editing a connection, pass its name as
-   * `before`, so that its stored secrets are used for any omitted secrets.
-   */
-  'connections.probe': call(
-    z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
-    z.object({ clusterId: z.string().nullable(), state: connectionState }),
-    false,
-  ),
-  /** Parses an address in any format that KAPACITOR_URL allows. */
-  'connections.readAddress': call(
-    z.object({ text: z.string().max(8_192) }),
-    z.object({ url: z.string(), user: z.string().nullable(), password: z.string().nullable() }),
-    false,
-  ),
-  /**
-   * Adds a connection, or replaces the one whose name is passed as `before`. Omitted secrets keep their stored values.
-   */
-  'connections.save': call(
-    z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
-    /**
-     * Where the secrets are kept. `memory` means that the system has no key store, so the user has to type them again
-     * after a restart.
-     */
-    z.object({ secretsIn: z.enum(['system', 'memory']) }),
-    false,
-  ),
-  /** The name of the user's account on this computer, as the default author of silences. */
-  'connections.account': call(nothing, z.string(), false),
-  'connections.remove': call(z.object({ name: connectionName }), nothing, false),
-  /** Exports connections as a shareable file that contains no secrets. */
-  'connections.export': call(z.object({ names: z.array(connectionName) }), z.object({ text: z.string() }), false),
-  /** Reads the connections in an exported file, without saving them. To save one, call `connections.save`. */
-  'connections.read': call(
-    z.object({ text: z.string().max(sizeLimits.documentBytes) }),
-    z.object({ connections: z.array(connectionSettings) }),
-    false,
-  ),
-  /** Lists the items that can be copied from this connection into a lab. Sends only GET requests. */
-  'connections.contents': call(z.object({ name: connectionName }), clusterContents, false),
-  /** The version of a task that is deployed on this connection, or null if it has no such task. */
-  'connections.task': call(z.object({ name: connectionName, id: z.string().min(1) }), scriptVersion.nullable(), false),
-  /** How far the running `connections.contents` or `connections.copy` has got. Null if neither is running. */
-  'connections.progress': call(z.object({ name: connectionName }), z.string().nullable(), false),
-  /** Stops those two calls. What has been copied stays in the lab. */
-  'connections.cancel': call(z.object({ name: connectionName }), nothing, false),
-  /**
-   * Copies these definitions from the connected cluster into the lab named `into`, or into a new lab if `into` is null.
-   * First starts that lab and redirects all its alerts to its own inbox.
-   */
-  'connections.copy': call(
-    z.object({ name: connectionName, into: z.string().min(1).max(64).nullable(), items: z.array(copyName) }),
-    z.object({ lab: z.string(), result: copyResult }),
-    true,
-  ),
-  /**
-   * Reserves the given name, or a generated one, for a new lab. The user then configures the lab on its start screen. Nothing is written to disk
-   * until the lab starts.
-   */
-  'clusters.create': call(z.object({ name: z.string().max(64) }).nullable(), z.object({ name: z.string() }), false),
-  /** Both refuse a lab that is running, or that has a project inside its folder. */
-  'clusters.rename': call(z.object({ name: z.string().max(255), to: z.string().max(255) }), z.null(), false),
-  'clusters.delete': call(z.object({ name: z.string().max(255) }), z.null(), false),
-  /** Creates a lab from a profile file, without starting it. Returns the lab's name. */
-  'clusters.openProfile': call(
-    z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
-    z.object({ name: z.string() }),
-    false,
-  ),
-  /** Unsaved scripts, by a key that the page chooses. Writing null removes one. */
-  'drafts.read': call(nothing, z.record(z.string(), z.unknown()), false),
-  'drafts.write': call(z.object({ key: z.string().max(8_192), draft: z.unknown() }), nothing, false),
-  /** Settings that must survive a restart: screen, theme, panes. Any plain JSON up to 64 KiB. */
-  'settings.read': call(nothing, z.record(z.string(), z.unknown()), false),
-  'settings.write': call(z.record(z.string(), z.unknown()), nothing, false),
+  ...windowRequests,
 } as const;
 
 export type TroubleFacts = z.infer<typeof troubleFacts>;
@@ -589,8 +506,7 @@ export type RequestName = keyof typeof requests;
 export type RequestInput<R extends RequestName> = z.infer<(typeof requests)[R]['input']>;
 export type RequestOutput<R extends RequestName> = z.infer<(typeof requests)[R]['output']>;
 
-/** Calls that apply to the whole app. All others apply to a single cluster. */
-type WindowCallName = Extract<RequestName, `${'clusters' | 'connections' | 'drafts' | 'settings'}.${string}`>;
+type WindowCallName = keyof typeof windowRequests;
 
 export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) => Promise<RequestOutput<R>> };
 export type WindowCalls = Pick<HostCalls, WindowCallName>;

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
 import { connectionSettings, probeReport, rolloutState } from './connections.ts';
+import { exerciseState } from './exercise.ts';
 import { inboxFaultKinds } from './inbox-faults.ts';
 import { labSeries } from './lab-series.ts';
 import { linkFaultKinds } from './link-faults.ts';
@@ -206,6 +207,8 @@ export const labPlan = z.object({
   name: z.string(),
   dir: z.string(),
   members: z.array(z.object({ name: z.string(), api: z.number(), rpc: z.number(), gossip: z.number() })),
+  /** True if the user joins the members. */
+  isUnjoined: z.boolean().exactOptional(),
   inboxPort: z.number(),
   /** While the lab runs, these two are the values in force: the largest that any member has (rule D6). */
   redundancy: z.number(),
@@ -394,6 +397,8 @@ export const hostState = z.object({
    * films saved by older versions.
    */
   marks: z.array(mark).exactOptional(),
+  /** Set if the lab was opened from an exercise. */
+  exercise: exerciseState.exactOptional(),
   /** The stir that is running, or the last one until the user closes it. */
   stir: stirRun.nullable().exactOptional(),
 });

@@ -6,6 +6,7 @@ import { alignCalls } from './calls/align-calls.ts';
 import { apiCalls } from './calls/api-calls.ts';
 import { dataCalls } from './calls/data-calls.ts';
 import { configCalls } from './calls/config-calls.ts';
+import { exerciseCalls, exerciseRefusal } from './calls/exercise-calls.ts';
 import { inboxCalls } from './calls/inbox-calls.ts';
 import { faultCalls } from './calls/fault-calls.ts';
 import { labCalls } from './calls/lab-calls.ts';
@@ -48,6 +49,7 @@ export function createHost(options: HostOptions): Host {
     ...alignCalls(lab),
     ...inboxCalls(lab),
     ...scenarioCalls(player),
+    ...exerciseCalls(lab),
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
     ...projectCalls(lab),
@@ -59,7 +61,10 @@ export function createHost(options: HostOptions): Host {
     if (status === 'stopping') terminals.closeAll();
   });
   return {
-    ...serveContract(calls, labStreams(lab, terminals), options),
+    ...serveContract(calls, labStreams(lab, terminals), {
+      ...options,
+      refusalOf: (name) => exerciseRefusal(lab, name),
+    }),
     async close() {
       terminals.closeAll();
       await lab.stop();

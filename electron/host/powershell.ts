@@ -1,6 +1,7 @@
 /** The terminals' shell on Windows. The commands that the window offers to copy are quoted for it (shell-word.ts). */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { terminalCompletion } from '../../member/base/completion.ts';
 
 /**
  * Runs when the shell starts. `$KAPACITOR_URL` and `curl` get the meaning that they have in the manual's commands.
@@ -23,7 +24,8 @@ foreach ($name in 'kapacitor', 'kapacitorctl', 'kapacitord', 'kapacitor-lab') {
     if ($MyInvocation.ExpectingInput) { $input | & $file @words } else { & $file @words }
     if ($LASTEXITCODE -and $MyInvocation.Line.Contains('&&')) { throw 'exit status ' + $LASTEXITCODE }
   }
-}`;
+}
+${terminalCompletion('powershell')}`;
 
 /** PowerShell 7 if it is on the search path, and otherwise the older one that comes with Windows. */
 export function powerShell(searchPath: string): { file: string; words: string[] } {

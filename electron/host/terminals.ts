@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { type IPty, spawn } from '@lydell/node-pty';
+import { terminalCompletion } from '../../member/base/completion.ts';
 import type { TerminalNotice } from '../contract/notices.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import type { WatchdogLink } from '../lab/processes/watchdog-link.ts';
@@ -151,5 +152,9 @@ function shellFor(request: TerminalRequest): { file: string; words: string[]; en
   );
   return bash === undefined
     ? { file: '/bin/sh', words: ['-i'], environment }
-    : { file: bash, words: ['--noprofile', '--norc', '-i'], environment };
+    : {
+        file: bash,
+        words: ['--noprofile', '--norc', '-i'],
+        environment: { ...environment, PROMPT_COMMAND: `${terminalCompletion('bash')}unset PROMPT_COMMAND` },
+      };
 }

@@ -1,15 +1,16 @@
 /**
  * Forms a cluster from the running members by asking one member to add the others. Members that were already in the
  * cluster usually find each other again. That is impossible if all their ports have changed, in which case they are
- * re-added with their new addresses.
+ * re-added with their new addresses. The lab joins each member only once, so it never undoes a step of the user's.
  */
 import { execFile } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { apiOf, clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { memberState } from '../watch/member-state.ts';
 import { foreignControl } from './processes/member-processes.ts';
-import type { Plan, PlannedMember } from './provisioning/plan.ts';
+import type { PlannedMember } from './provisioning/plan.ts';
 import type { ClusterWatch } from '../watch/cluster-watch.ts';
+import { savePlan } from './storage/lab-files.ts';
 
 const agreeLimitMs = 30_000;
 
@@ -20,7 +21,7 @@ export interface Formation {
 }
 
 /**
- * Resolves when all running members see each other as alive. A lone member forms no cluster and stays uninitialized.
+ * Resolves when the members of each cluster see each other as alive. A lone member stays uninitialized.
  */
 export async function formCluster({ context, watch, onJoined }: Formation): Promise<Result<void, string>> {
   await watch.readNow();
@@ -29,34 +30,50 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
   if (members.length < 2) return ok(undefined);
   const state = (member: PlannedMember) => memberState(context, member.name);
   const founded = members.filter((member) => state(member)?.clusterState === 'initialized');
-  const ids = new Set(founded.map((member) => state(member)?.clusterId));
-  if (ids.size > 1)
-    return err(`the members belong to ${ids.size} clusters: ${[...ids].join(', ')}; remove some of them first`);
-  const adder = founded[0] ?? members[0];
-  if (adder === undefined) return err('no member is running');
-  const known = await clientOf(context.plan, adder).cluster();
-  const addresses = new Set(known.ok ? known.value.members.map(({ rpc }) => rpc) : []);
+  const adderOf = async (member: PlannedMember): Promise<PlannedMember | undefined> => {
+    const { id, clusterId } = state(member) ?? {};
+    const mate = founded.find((other) => state(other)?.clusterId === clusterId);
+    if (mate === undefined)
+      return context.plan.isUnjoined === true || member.joinedAs === id ? undefined : (founded[0] ?? members[0]);
+    const known = await clientOf(context.plan, mate).cluster();
+    const hasMoved =
+      known.ok && known.value.members.some((one) => one.id === id && one.rpc !== `127.0.0.1:${member.rpc}`);
+    return hasMoved ? mate : undefined;
+  };
   for (const member of members) {
-    const isFound = state(member)?.clusterState === 'initialized' && addresses.has(`127.0.0.1:${member.rpc}`);
-    if (member === adder || isFound) continue;
-    const added = await addToCluster(context.plan, adder, member);
+    const adder = await adderOf(member);
+    if (adder === undefined || adder === member) continue;
+    const added = await addToCluster(context, adder, member);
     if (!added.ok) return err(`${member.name} did not join: ${added.error}`);
     onJoined(member.name);
   }
+  await noteJoined(context, founded);
+  // The first reading may have begun before the last member joined.
   await watch.readNow();
-  const agreed = await context.store.until(() => membersAgree(context), agreeLimitMs);
+  await watch.readNow();
+  const agreed = await context.store.until(() => membersAgree(context, 'own'), agreeLimitMs);
   return agreed
     ? ok(undefined)
     : err(`the members did not agree within ${agreeLimitMs / 1_000} s: ${disagreement(context)}`);
 }
 
 export async function addToCluster(
-  plan: Plan,
+  context: LabContext,
   adder: PlannedMember,
   member: PlannedMember,
 ): Promise<Result<void, string>> {
-  const added = await clientOf(plan, adder).addMember(`127.0.0.1:${member.rpc}`);
-  return added.ok ? ok(undefined) : err(added.error);
+  const added = await clientOf(context.plan, adder).addMember(`127.0.0.1:${member.rpc}`);
+  return added.ok ? ok(await noteJoined(context, [adder, member])) : added;
+}
+
+async function noteJoined(context: LabContext, joined: readonly PlannedMember[]): Promise<void> {
+  const members = context.plan.members.map((member) =>
+    joined.some(({ name }) => name === member.name)
+      ? { ...member, joinedAs: memberState(context, member.name)?.id ?? undefined }
+      : member,
+  );
+  context.plan = { ...context.plan, members };
+  await savePlan(context.plan);
 }
 
 /**
@@ -70,7 +87,7 @@ async function formForeign(
 ): Promise<Result<void, string>> {
   const control = foreignControl(context.plan);
   const [adder, ...others] = members;
-  if (control === null || adder === undefined) return ok(undefined);
+  if (control === null || adder === undefined || context.plan.isUnjoined === true) return ok(undefined);
   for (const member of others) {
     const added = await run(control, ['member', 'add', `127.0.0.1:${member.rpc}`, '-url', apiOf(adder)]);
     if (!added.ok) return err(`${member.name} did not join: ${added.error}`);

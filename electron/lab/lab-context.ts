@@ -97,15 +97,20 @@ export function runningMembers(context: Pick<LabContext, 'store' | 'plan'>): Pla
 /** Returns a running member other than the named one, for requests that any member can handle. */
 export function anotherMember(context: LabContext, name: string): Result<PlannedMember, LabError> {
   const running = runningMembers(context).filter((member) => member.name !== name);
+  const { clusterId } = memberState(context, name) ?? {};
   const best =
-    running.find((member) => memberState(context, member.name)?.clusterState === 'initialized') ?? running[0];
+    running.find((member) => memberState(context, member.name)?.clusterId === clusterId) ??
+    running.find((member) => memberState(context, member.name)?.clusterState === 'initialized') ??
+    running[0];
   return best === undefined ? err({ code: 'wrong-state', message: `no other member is running` }) : ok(best);
 }
 
-/** True if every running member lists all running members as `alive`, and all other members as `dead` or `left`. */
-export function membersAgree(context: LabContext): boolean {
-  const names = runningMembers(context).map(({ name }) => name);
-  return names.every((observer) => {
+/** True if every running member lists exactly the running members as `alive`: `all`, or those of its `own` cluster. */
+export function membersAgree(context: LabContext, among: 'all' | 'own' = 'all'): boolean {
+  const running = runningMembers(context).map(({ name }) => name);
+  const clusterOf = (name: string) => memberState(context, name)?.clusterId;
+  return running.every((observer) => {
+    const names = running.filter((name) => among === 'all' || clusterOf(name) === clusterOf(observer));
     const alive = memberState(context, observer)?.views.filter(({ status }) => status === 'alive') ?? [];
     return alive.length === names.length && alive.every(({ member }) => names.includes(member));
   });
@@ -137,7 +142,8 @@ export function planShown(plan: Plan): LabPlan {
   return {
     name,
     dir,
-    members,
+    members: members.map(({ joinedAs: _id, ...member }) => member),
+    ...(plan.isUnjoined === true && { isUnjoined: true }),
     inboxPort,
     redundancy,
     delayPerMemberMs,
@@ -149,8 +155,9 @@ export function planShown(plan: Plan): LabPlan {
   };
 }
 
-/** Sends the current faults to the page and the journal. */
+/** Sends the current faults to the page and the journal. A student must find them without that. */
 export function showFaults(context: LabContext): void {
+  if (context.store.state.exercise !== undefined) return;
   const links = context.faults.linkFaults();
   const faults = context.faults.active();
   const changes: Change[] = [{ part: 'faults', value: faults }];

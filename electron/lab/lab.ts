@@ -4,6 +4,8 @@
  * equivalent command line.
  */
 import { ok, type Result } from '../../member/base/result.ts';
+import { keptExercise, type Exercise } from './exercise/exercise-file.ts';
+import { LabExercise } from './exercise/lab-exercise.ts';
 import { planShown, updateLab } from './lab-context.ts';
 import { dataShown } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
@@ -36,6 +38,7 @@ export class Lab implements LabCore {
   readonly inbox = new LabInbox(this);
   readonly activity = new LabActivity(this);
   readonly project: LabProject;
+  readonly exercise: LabExercise | null;
   private readonly setup: LabSetup;
   private options: PlanOptions;
   private current: Plan;
@@ -46,7 +49,7 @@ export class Lab implements LabCore {
   private release: Release = () => Promise.resolve();
   private lastCommandAt = 0;
 
-  private constructor(setup: LabSetup, plan: Plan) {
+  private constructor(setup: LabSetup, plan: Plan, exercise: Exercise | null) {
     this.setup = setup;
     this.options = setup.options;
     this.programs = setup.programs;
@@ -75,13 +78,16 @@ export class Lab implements LabCore {
       commands: [],
     });
     this.project = new LabProject(this, setup.programs.scriptFiles);
+    this.exercise = exercise && new LabExercise(this, exercise);
   }
 
   static async open(setup: LabSetup): Promise<Result<Lab, string>> {
     const saved = await readPlan(setup.options.dir);
     if (!saved.ok) return saved;
+    const exercise = keptExercise(setup.options.dir);
+    if (!exercise.ok) return exercise;
     const plan = await soundPlan(setup.options, saved.value);
-    return plan.ok ? ok(new Lab(setup, plan.value)) : plan;
+    return plan.ok ? ok(new Lab(setup, plan.value, exercise.value)) : plan;
   }
 
   get plan(): Plan {

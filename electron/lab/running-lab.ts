@@ -239,7 +239,7 @@ export class RunningLab {
     if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
     const adder = anotherMember(this.context, member.name);
     if (!adder.ok) return adder;
-    const added = await addToCluster(plan, adder.value, member);
+    const added = await addToCluster(this.context, adder.value, member);
     if (!added.ok) return failure('refused', `${member.name} runs but did not join: ${added.error}`);
     const defined = await this.defineSamples([member], false);
     // Topics may have new owners now that a member has joined.
@@ -255,7 +255,8 @@ export class RunningLab {
     if (plan.members.length === 1) return failure('wrong-state', `${name} is the only member of this lab`);
     const other = anotherMember(this.context, name);
     if (!other.ok) return other;
-    if (shown.id !== null && shown.clusterState === 'initialized') {
+    const hasMates = store.state.members.some((one) => one !== shown && one.clusterId === shown.clusterId);
+    if (shown.id !== null && hasMates) {
       const removed = await clientOf(plan, other.value).removeMember(shown.id);
       if (!removed.ok) return failure('refused', removed.error);
     }
@@ -442,6 +443,7 @@ export class RunningLab {
     members: readonly PlannedMember[],
     withHandlers: boolean,
   ): Promise<Result<string, string>> {
+    if (this.context.store.state.exercise !== undefined) return ok('none in an exercise');
     const samples = await readSamples(this.context.programs.resources, present(this.inbox, 'inbox').url);
     for (const member of members) {
       const defined = await defineTasks(samples, clientOf(this.context.plan, member));
@@ -515,7 +517,8 @@ export class RunningLab {
       return this.data.processChanged();
     }
     const before = memberState(this.context, info.name)?.process;
-    const { pid, state: process, since: processSince, reason, byFault } = info;
+    const { pid, state: process, since: processSince, reason } = info;
+    const byFault = info.byFault && this.context.store.state.exercise === undefined;
     updateMember(this.context, info.name, (shown) => ({ ...shown, pid, process, processSince, reason, byFault }));
     if (process === 'running') {
       faults.processHealed(info.name);

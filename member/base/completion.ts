@@ -30,6 +30,12 @@ compdef _${program}_complete ${program}
 `,
 };
 
+/** The script for all our programs, which the app's terminals load. */
+export function terminalCompletion(shell: 'bash' | 'powershell'): string {
+  const programs = ['kapacitor', 'kapacitorctl', 'kapacitord', 'kapacitor-lab'];
+  return programs.map((program) => completionScripts[shell]?.(program)).join('');
+}
+
 export function completionCommand(program: string): CommandHelp {
   const shells = Object.keys(completionScripts);
   return {

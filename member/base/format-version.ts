@@ -24,10 +24,11 @@ export const formatVersions = {
   users: 1,
   setAside: 1,
   /**
-   * Version 2 adds `scenarios`, and version 3 `series` and the incidents of rules. A profile is written in the lowest
-   * version that can hold it.
+   * Version 2 adds `scenarios`, version 3 `series` and the incidents of rules, and version 4 `joined` and
+   * `exercise`. A profile is written in the lowest version that can hold it.
    */
-  profile: 3,
+  profile: 4,
+  exercise: 1,
   film: 1,
   scenario: 1,
   scriptTest: 1,

@@ -12,6 +12,7 @@ import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { Failure } from './client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from './client/flags.ts';
+import { startInLab } from './client/lab-terminal.ts';
 import { kapacitordHelp } from './kapacitord-help.ts';
 
 const { commands } = kapacitordHelp;
@@ -34,6 +35,8 @@ async function main(args: readonly string[]): Promise<void> {
   switch (command) {
     case 'run': {
       const flags = parse('run', rest);
+      const code = startInLab(flags.text.get('config'), process.env);
+      if (code !== null) return void (process.exitCode = code);
       const { runDaemon } = await import('../daemon/main.ts');
       // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
       tuneRuntime();

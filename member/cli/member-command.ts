@@ -3,6 +3,7 @@ import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';
 import { fitted, table } from './client/format.ts';
+import { labAddress } from './client/lab-terminal.ts';
 import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
 import { warn } from './client/warn.ts';
 
@@ -26,7 +27,13 @@ export const memberCommand: Command = {
     switch (subcommand) {
       case 'list':
         if (operand !== undefined) throw badArguments('member list takes no argument');
-        context.out(memberList(await context.connection.json('GET', '/cluster'), flags.bool.has('releases')));
+        context.out(
+          memberList(
+            await context.connection.json('GET', '/cluster'),
+            flags.bool.has('releases'),
+            process.stdout.columns || Infinity,
+          ),
+        );
         return;
       case 'add':
         if (operand === undefined)
@@ -44,7 +51,8 @@ export const memberCommand: Command = {
 };
 
 async function add(context: CommandContext, rpc: string): Promise<void> {
-  const answer = await context.connection.json('POST', '/cluster/members', { json: { rpc } });
+  const json = { rpc: labAddress(rpc, process.env, context.connection.address) };
+  const answer = await context.connection.json('POST', '/cluster/members', { json });
   if (answer['was-already-there'] === true) warn(`nothing was changed, because ${rpc} is already a member`);
   const setAside = answer['handlers-set-aside'];
   if (Array.isArray(setAside))
@@ -87,7 +95,8 @@ const columns = {
   Status: 0,
 };
 
-export function memberList(view: JsonObject, hasReleases = false): string {
+/** In a terminal with too few columns for the table, each member gets several lines. */
+export function memberList(view: JsonObject, hasReleases = false, width = Infinity): string {
   const rows = objectsOf(view['members']).map((member) => [
     ...textsOf(member, 'id', 'gossip', 'rpc', 'api'),
     Array.isArray(member['roles']) ? member['roles'].join(',') : '',
@@ -95,10 +104,16 @@ export function memberList(view: JsonObject, hasReleases = false): string {
     // A member before 0.5.0 doesn't say.
     ...(hasReleases ? [textOf(member, 'release') || 'unknown'] : []),
   ]);
+  const wide = table(hasReleases ? { ...columns, Status: fitted(), Release: 0 } : columns, rows);
   return [
     `State: ${textOf(view, 'state')}\n`,
     `Cluster ID: ${textOf(view, 'cluster-id')}\n`,
     `Local Member ID: ${textOf(view, 'member-id')}\n`,
-    table(hasReleases ? { ...columns, Status: fitted(), Release: 0 } : columns, rows),
+    wide.split('\n').every(({ length }) => length <= width) ? wide : rows.map((row) => stacked(row, width)).join(''),
   ].join('');
+}
+
+function stacked([id, gossip, rpc, api, ...rest]: readonly string[], width: number): string {
+  const addresses = [`  Gossip ${gossip}`, `  RPC ${rpc}`, `  API ${api}`];
+  return `${[id, ...rest].join(' ')}\n${addresses.join(addresses.join('').length <= width ? '' : '\n')}\n`;
 }

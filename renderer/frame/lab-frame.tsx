@@ -1,5 +1,6 @@
 import { History } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type ReactElement } from 'react';
+import { Assignment } from '../features/scenarios/assignment.tsx';
 import { LostBanner } from '../shared/screen/lost-banner.tsx';
 import { useSession, type Screen } from '../shared/app/session.ts';
 import { Overlays } from '../ui/overlays.tsx';
@@ -49,6 +50,7 @@ export function LabFrame(): ReactElement {
       aria-label={isPast ? `${name}, past` : name}
       className={classes('flex min-h-0 min-w-0 flex-col border-l border-line-1 bg-canvas', isPast && pastFrame)}
     >
+      <Assignment />
       {shown !== 'topology' && <LostBanner />}
       <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
         {isPast && !(isShown && wasRunning) && <NothingShown name={name} wasRunning={wasRunning} />}

@@ -8,9 +8,9 @@ import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
 import { allMembers, beliefMatrix, type MemberFacts } from '../state/selectors/members.ts';
-import { clusterSides } from '../state/selectors/sides.ts';
+import { clusterSides, partedText } from '../state/selectors/sides.ts';
 import { shownTopic } from '../state/selectors/topics.ts';
-import { countdown, counted, figure, inWords } from '../state/selectors/words.ts';
+import { countdown, counted, figure } from '../state/selectors/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { copyText } from '../ui/clipboard.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
@@ -176,10 +176,10 @@ function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly n
 }
 
 function MembersTitle(): ReactElement {
-  const sides = useHost((host) => clusterSides(host).sides.length);
+  const parted = useHost(partedText);
   return (
     <h3 className="px-2 pt-3.5 pb-[5px] text-2xs font-medium text-ink-3">
-      {sides > 1 ? `Members (split in ${inWords(sides)})` : 'Members'}
+      {parted === null ? 'Members' : `Members (${parted})`}
     </h3>
   );
 }
@@ -237,7 +237,7 @@ function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined):
   if (owner !== undefined && owner.tookOver !== null) return 'took over';
   if (owner !== undefined && owner.wait !== null) return 'holds 1';
   const own = verdictOf(host).problems.filter((one) => isTrouble(one) && one.members.includes(member.name));
-  if (own.length === 0 || member.status !== 'alive') return null;
+  if (own.length === 0 || host.exercise !== undefined || member.status !== 'alive') return null;
   return own.every(({ code }) => code === 'not-ready') ? 'not ready' : counted(own.length, 'problem');
 }
 

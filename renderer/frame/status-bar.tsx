@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { HostState } from '../../electron/contract/state.ts';
 import { allMembers, carriesOn } from '../state/selectors/members.ts';
 import { isDisconnected, staleFor } from '../state/selectors/remote-story.ts';
-import { answers, clusterSides } from '../state/selectors/sides.ts';
+import { answers, clusterSides, partedText, separateClusters } from '../state/selectors/sides.ts';
 import { age, clock, counted, figure, listed, span, zone } from '../state/selectors/words.ts';
 import { StatusGlyph, type StatusShape } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -188,6 +188,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const { sides } = clusterSides(host);
   if (sides.length === 0)
     return [`0 of ${members.length} ${host.connection === null ? 'running' : 'responding'}`, 'dead'];
+  if (separateClusters(host).size > 0) return [partedText(host) ?? '', 'suspect'];
   if (sides.length > 1)
     return [`split, ${listed(sides.map((side) => String(side.length)))} of ${members.length}`, 'suspect'];
   const bad =

@@ -11,9 +11,10 @@ import { valueOf } from '../host-failure.ts';
 /** `home` is the folder in which new labs can be created. It is null if the user chose this lab's folder. */
 export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
   return {
-    'lab.plan': async ({ members, redundancy, delayPerMemberMs, data, freshPorts }) => {
+    'lab.plan': async ({ members, redundancy, delayPerMemberMs, data, isUnjoined, freshPorts }) => {
       const options: Partial<PlanOptions> = {
         ...(members === undefined ? {} : { members }),
+        ...(isUnjoined === undefined ? {} : { isUnjoined }),
         ...(redundancy === undefined ? {} : { redundancy }),
         ...(delayPerMemberMs === undefined ? {} : { delayPerMemberMs }),
         ...(data === undefined

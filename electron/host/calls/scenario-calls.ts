@@ -1,3 +1,4 @@
+import { parseScenario } from '../../lab/scenarios/scenario-file.ts';
 import type { ScenarioPlayer } from '../../lab/scenarios/scenario-player.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from '../host-failure.ts';
@@ -5,6 +6,10 @@ import { valueOf } from '../host-failure.ts';
 export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
   return {
     'scenario.open': async ({ name, text }) => ({ name: valueOf(await player.open(name, text)) }),
+    'scenario.check': async ({ text }) => {
+      const read = parseScenario(text);
+      return read.ok ? null : read.error;
+    },
     'scenario.read': async ({ name }) => ({ text: valueOf(player.textOf(name)) }),
     'scenario.forget': async ({ name }) => {
       valueOf(await player.forget(name));

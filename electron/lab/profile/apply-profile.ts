@@ -50,8 +50,13 @@ async function define(plan: Plan, { templates, tasks, handlers }: Profile): Prom
     const own = <T extends { members: string[] }>(all: readonly T[]): Omit<T, 'members'>[] =>
       all.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));
     const copied = await copyDefinitions(
-      // Handlers are shared across the cluster, so it is enough to send them to the first member.
-      { templates: own(templates), tasks: own(tasks), handlers: index === 0 ? handlers : [], unreadable: [] },
+      // Handlers are shared across the cluster, so it is enough to send them to the first member of one.
+      {
+        templates: own(templates),
+        tasks: own(tasks),
+        handlers: index === 0 || plan.isUnjoined === true ? handlers : [],
+        unreadable: [],
+      },
       {
         targets: [{ name, api: api.value }],
         replaces: true,

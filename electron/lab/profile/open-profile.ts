@@ -2,15 +2,17 @@
  * Creates a new lab from a profile. The profile's definitions, data and faults are applied when the lab first starts
  * (apply-profile.ts).
  */
+import { randomInt } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { keepExercise } from '../exercise/exercise-file.ts';
 import { labFiles, savePlan, writeWhole } from '../storage/lab-files.ts';
 import { newFolder, type LabFolder } from '../storage/lab-folder.ts';
 import { inboxUrl, memberConfig, memberDir } from '../provisioning/member-config.ts';
 import { soundPlan } from '../provisioning/sound-plan.ts';
 import { keepOwnScenario } from '../scenarios/own-scenarios.ts';
-import { inboxPlaceholder, readProfile, withReplaced } from './profile-file.ts';
+import { inboxPlaceholder, profileText, readProfile, withCause, withReplaced } from './profile-file.ts';
 import { withOptions } from './profile-options.ts';
 
 /**
@@ -22,18 +24,25 @@ export async function openProfile(
   home: string,
   taken: readonly string[],
 ): Promise<Result<LabFolder, string>> {
-  const profile = readProfile(file.text);
-  if (!profile.ok) return profile;
-  const { members, redundancy, delayPerMemberMs, data } = profile.value;
+  const read = readProfile(file.text);
+  if (!read.ok) return read;
+  const profile = withCause(read.value, randomInt);
+  const { members, redundancy, delayPerMemberMs, data, joined, exercise } = profile;
   const folder = newFolder(home, taken, parse(file.name).name.slice(0, 40).match(/\w+/g)?.join('-'));
   // Profiles are untrusted. Setting `isSandboxed` prevents their handlers from running programs or paging anyone.
-  const wanted = { members: members.length, redundancy, delayPerMemberMs, isSandboxed: true };
+  const wanted = {
+    members: members.length,
+    redundancy,
+    delayPerMemberMs,
+    isUnjoined: joined === false,
+    isSandboxed: true,
+  };
   const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
   if (!planned.ok) return planned;
   const named = planned.value.members.map((member, index) => ({ ...member, name: members[index]?.name ?? '' }));
   const plan = { ...planned.value, members: named };
 
-  const filled = withReplaced(profile.value, inboxPlaceholder, inboxUrl(plan));
+  const filled = withReplaced(profile, inboxPlaceholder, inboxUrl(plan));
   const configs = new Map<string, string>();
   for (const [index, member] of named.entries()) {
     const usual = memberConfig(plan, member);
@@ -45,11 +54,12 @@ export async function openProfile(
     await mkdir(memberDir(plan, name), { recursive: true, mode: 0o700 });
     await writeWhole(labFiles.memberConfig(plan.dir, name), text);
   }
-  for (const { name, text } of profile.value.scenarios ?? []) {
+  for (const { name, text } of profile.scenarios ?? []) {
     const kept = await keepOwnScenario(plan.dir, name, text);
     if (!kept.ok) return kept;
   }
-  await writeWhole(labFiles.pendingProfile(plan.dir), file.text);
+  await writeWhole(labFiles.pendingProfile(plan.dir), profileText(profile));
+  if (exercise !== undefined) await keepExercise(plan.dir, exercise);
   // The plan is written last, because a folder without one is not listed as a lab.
   await savePlan(plan);
   return ok(folder);

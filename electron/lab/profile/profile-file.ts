@@ -10,6 +10,7 @@ import { describedSeries, mostLabSeries } from '../../contract/lab-series.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
 import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
+import { exerciseSchema, hintList } from '../exercise/exercise-file.ts';
 import { planSchema } from '../provisioning/plan.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';
 
@@ -26,11 +27,25 @@ const member = z.strictObject({
   fault: z.enum(['crash', 'freeze', 'stop']).nullable().default(null),
 });
 
+const memberList = z.array(member).min(1).max(20);
+const taskList = z.array(taskSchema.extend(holders));
+const handlerList = z.array(handlerSchema.extend({ topic: z.string() }));
+
+/** Replaces these parts of the profile, and adds hints. */
+const cause = z.strictObject({
+  hints: hintList,
+  joined: z.boolean().exactOptional(),
+  members: memberList.exactOptional(),
+  tasks: taskList.exactOptional(),
+  handlers: handlerList.exactOptional(),
+});
+
 const profileSchema = z.strictObject({
-  profile: z.literal([1, 2, formatVersions.profile]),
+  profile: z.literal([1, 2, 3, formatVersions.profile]),
   redundancy,
   delayPerMemberMs,
-  members: z.array(member).min(1).max(20),
+  members: memberList,
+  joined: z.boolean().optional(),
   links: z.array(linkFault).default([]),
   data: z.strictObject({
     source: z.enum(['generator', 'none', 'spawn']),
@@ -39,13 +54,14 @@ const profileSchema = z.strictObject({
     series: z.array(describedSeries.strict()).max(mostLabSeries).optional(),
   }),
   templates: z.array(templateSchema.extend(holders)).default([]),
-  tasks: z.array(taskSchema.extend(holders)).default([]),
-  handlers: z.array(handlerSchema.extend({ topic: z.string() })).default([]),
+  tasks: taskList.default([]),
+  handlers: handlerList.default([]),
   /** The user's own scenarios, each with the text of its file. */
   scenarios: z
     .array(z.strictObject({ name: z.string().min(1).max(255), text: z.string() }))
     .max(100)
     .optional(),
+  exercise: exerciseSchema.extend({ causes: z.array(cause).max(20).optional() }).optional(),
 });
 
 export type Profile = z.infer<typeof profileSchema>;
@@ -71,14 +87,26 @@ export function readProfile(text: string): Result<Profile, string> {
   const { source, paused, incidents, series = [] } = read.data.data;
   if (source === 'none' && (paused || incidents.length > 0))
     return err('data: paused and incidents need sample data; set source to generator');
+  const { exercise } = read.data;
+  if (source === 'none' && exercise !== undefined)
+    return err('data: an exercise needs sample data; set source to generator');
   for (const one of series) {
     const described = readSeries(one.text);
     if (!described.ok) return err(`the series ${one.name}: ${problemInFile(described.error, one.text, text)}`);
   }
   const broken = read.data.scenarios?.map((one) => readScenario(one.name, one.text)).find((one) => !one.ok);
   if (broken?.ok === false) return broken;
-  const problem = nameProblem(read.data);
-  return problem === null ? ok(read.data) : err(problem);
+  const variants = [read.data, ...(exercise?.causes ?? []).map((_, index) => withCause(read.data, () => index))];
+  const [problem] = variants.flatMap((variant) => nameProblem(variant) ?? []);
+  return problem === undefined ? ok(read.data) : err(problem);
+}
+
+/** The profile with one of its exercise's causes. `draw` chooses a number below `count`. */
+export function withCause(profile: Profile, draw: (count: number) => number): Profile {
+  if (profile.exercise?.causes === undefined) return profile;
+  const { causes, ...exercise } = profile.exercise;
+  const { hints, ...parts } = causes[draw(causes.length || 1)] ?? { hints: [] };
+  return { ...profile, ...parts, exercise: { ...exercise, hints: [...exercise.hints, ...hints] } };
 }
 
 /**

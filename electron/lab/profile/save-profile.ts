@@ -37,10 +37,13 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   );
   const data = describeData(store.state);
   const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isIncidentRule(incident));
+  const clusters = new Set(store.state.members.map(({ clusterId }) => clusterId)).size;
+  const isUnjoined = clusters > 1 && clusters === plan.members.length;
   const profile: Profile = {
-    profile: needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
+    profile: isUnjoined ? 4 : needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
+    ...(isUnjoined && { joined: false }),
     links: store.state.links,
     data,
     ...members.value.part,
@@ -48,6 +51,7 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
     ...(scenarios.length === 0 ? {} : { scenarios }),
   };
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
+  if (clusters > 1 && !isUnjoined) notes.add('The profile joins all members into one cluster.');
   if (scenarios.length < own.length) notes.add('Scenarios that can’t be read were left out.');
   if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
   if (running.context.faults.active().some(({ kind }) => isInboxFault(kind)))

@@ -22,7 +22,9 @@ export function planSteps(plan: Plan, hasProfile: boolean): PlanStep[] {
     step(stepIds.inbox, 'Inbox for alerts'),
     ...(usesInflux ? [step(stepIds.influx, plan.data.kind === 'spawn' ? 'influxd starts' : 'InfluxDB responds')] : []),
     ...plan.members.map(({ name }) => step(stepIds.member(name), `${name} starts`)),
-    ...(plan.members.length > 1 ? [step(stepIds.join, 'All members agree')] : []),
+    ...(plan.members.length > 1
+      ? [step(stepIds.join, plan.isUnjoined === true ? 'Members are left for you to join' : 'All members agree')]
+      : []),
     ...(hasProfile ? [] : [step(stepIds.samples, 'Sample tasks and handler')]),
     ...(plan.data.kind === 'none'
       ? []

@@ -18,6 +18,8 @@ const plannedMember = z.object({
   gossip: port,
   rpc: port,
   api: port,
+  /** The member ID with which the lab has joined it. If it leaves later, that was the user's step, and it stays out. */
+  joinedAs: z.string().optional(),
 });
 
 const dataChoice = z.discriminatedUnion('kind', [
@@ -47,6 +49,8 @@ export const planSchema = z.object({
   data: dataChoice,
   engine,
   settings: z.array(memberSetting),
+  /** True if the user joins the members. */
+  isUnjoined: z.boolean().optional(),
   /**
    * True if the lab contains definitions copied from another Kapacitor. All its alerts then go to the inbox, regardless
    * of their handlers. Once set, this flag is never cleared, unless `isSandboxLiftable` is set.
@@ -100,6 +104,7 @@ export interface PlanOptions {
   readonly data?: DataChoice | undefined;
   readonly engine?: Engine | undefined;
   readonly settings?: readonly MemberSetting[] | undefined;
+  readonly isUnjoined?: boolean | undefined;
   readonly isSandboxed?: boolean | undefined;
   /** Only used if there is no saved plan. */
   readonly redirectsOutsideAlerts?: boolean | undefined;
@@ -159,6 +164,7 @@ export function makePlan(
     data,
     engine,
     settings: [...(options.settings ?? saved?.settings ?? [])],
+    ...((options.isUnjoined ?? saved?.isUnjoined) === true && { isUnjoined: true }),
     isSandboxed,
     ...(saved?.isSandboxLiftable === true && options.isSandboxed !== true ? { isSandboxLiftable: true } : {}),
     redirectsOutsideAlerts,
@@ -200,7 +206,7 @@ export function removeMember(plan: Plan, name: string): Plan {
 
 /** Pass the result to `makePlan` as the saved plan, to get the same lab with newly chosen ports. */
 export function withoutPorts(plan: Plan): Plan {
-  const members = plan.members.map(({ name }) => ({ name, gossip: noPort, rpc: noPort, api: noPort }));
+  const members = plan.members.map((member) => ({ ...member, gossip: noPort, rpc: noPort, api: noPort }));
   return { ...plan, members, inboxPort: noPort, influx: null };
 }
 

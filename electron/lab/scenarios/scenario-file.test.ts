@@ -18,17 +18,18 @@ const step = (item: string): string =>
 
 describe('an error names the line and what is allowed', () => {
   test.each([
-    ['explode: all', 'scenario mine, line 11: steps.0.do.1: "explode" is not one of heal, inbox, incident, series'],
+    ['explode: all', 'scenario mine, line 11: "explode" is not one of heal, inbox, incident, series'],
     ["series: { name: q, text: 'queue length: many' }", 'scenario mine, line 11, column 49: expected a step'],
-    ['{ wait: { is: members-agree }, limit: soon, says: z }', 'line 11: steps.0.do.1.limit: "soon" must be a duration'],
-    ['{ wait: { is: quite }, limit: 1s, says: z }', 'line 11: steps.0.do.1.wait.is: '],
+    ['{ wait: { is: members-agree }, limit: soon, says: z }', 'line 11: "soon" must be a duration'],
+    ['{ wait: { is: quite }, limit: 1s, says: z }', 'line 11: "is" must name a condition'],
     ["freeze: '{forth}'", 'line 11: {forth} is not one of {first}, {second}, {third}, {newest}, {delay}'],
-    ['redundancy: -1', 'line 11: steps.0.do.1.redundancy: '],
+    ['redundancy: -1', 'line 11: "redundancy" must be at least 0'],
+    ['{ expect: { is: delivered, event: e, level: OK, by: me }, says: z }', '"by" must be everyone, or a list'],
   ])('%s', (item, error) => expect(errorOf(step(item))).toContain(error));
 
   test('for a file that is not YAML', () => expect(errorOf('\t- x')).toContain('at line 7'));
   test('for a step with no actions', () =>
-    expect(errorOf('  - title: x\n    text: y\n    do: []\n')).toContain('line 9: steps.0.do: '));
+    expect(errorOf('  - title: x\n    text: y\n    do: []\n')).toContain('line 9: "do" must not be empty'));
 });
 
 test('reads an older scenario that has no notes', () => expect(errorOf(step('heal: all'))).toBeNull());

@@ -17,6 +17,7 @@ import { seriesName } from '../../contract/lab-series.ts';
 import { mostClockErrorMs } from '../../contract/member-faults.ts';
 import { incident } from '../../contract/sample-data.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
+import { issueText, plainIssues } from './plain-issues.ts';
 
 const duration = z.string().transform((text, context) => {
   const ns = parseGoDuration(text);
@@ -34,54 +35,58 @@ const topic = z.string().regex(/^\w[\w.-]*$/, 'must be the name of a topic');
  * and level. It ignores alerts raised before the last `incident` (a change in the sample data), `series` or `define`. The `level` condition
  * works differently; see below.
  */
-export const condition = z.discriminatedUnion('is', [
-  /** Every member is running and lists all the others as alive. */
-  z.strictObject({ is: z.literal('members-agree') }),
-  z.strictObject({
-    is: z.literal('process'),
-    member: text,
-    state: z.enum(['running', 'frozen', 'stopped', 'crashed']),
-  }),
-  /** All other running members consider the member to be in this state. */
-  z.strictObject({ is: z.literal('seen'), member: text, as: z.enum(['alive', 'suspect', 'dead', 'left']) }),
-  /** The member and the other running members consider each other dead. */
-  z.strictObject({ is: z.literal('split-off'), member: text }),
-  /** These two members consider each other dead. */
-  z.strictObject({ is: z.literal('apart'), members: z.tuple([text, text]) }),
-  /** The scenario's topic has exactly `count` owners. Without `count`, it is enough that they are known. */
-  z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1).optional() }),
-  /**
-   * The newest alert for this event ID has this level and was delivered. If there is no alert yet, the level counts as
-   * `OK`. With `by: everyone`, this must hold separately for each running member, because each member runs its own
-   * inline handlers.
-   */
-  z.strictObject({ is: z.literal('level'), event: text, level, by: z.literal('everyone').optional() }),
-  z.strictObject({ is: z.literal('published'), event: text, level }),
-  /** The alert was raised, and a silence, an acknowledgement or an inhibit rule has held it back. */
-  z.strictObject({ is: z.literal('held'), event: text, level }),
-  z.strictObject({
-    is: z.literal('step'),
-    event: text,
-    level,
-    member: text,
-    did: z.enum(['waiting', 'took-over', 'handled', 'told', 'failed']),
-  }),
-  /** The alert was delivered once by each of these members, in any order, and by no other member. */
-  z.strictObject({
-    is: z.literal('delivered'),
-    event: text,
-    level,
-    by: z.union([z.literal('everyone'), z.array(text)]),
-    notBefore: duration.optional(),
-    notAfter: duration.optional(),
-  }),
-  /**
-   * Every running owner has handled the alert or been notified that it was handled, so no more duplicates can arrive.
-   */
-  z.strictObject({ is: z.literal('settled'), event: text, level }),
-  /** Nothing has been delivered for this long. */
-  z.strictObject({ is: z.literal('quiet'), for: duration }),
-]);
+export const condition = z.discriminatedUnion(
+  'is',
+  [
+    /** Every member is running and lists all the others as alive. */
+    z.strictObject({ is: z.literal('members-agree') }),
+    z.strictObject({
+      is: z.literal('process'),
+      member: text,
+      state: z.enum(['running', 'frozen', 'stopped', 'crashed']),
+    }),
+    /** All other running members consider the member to be in this state. */
+    z.strictObject({ is: z.literal('seen'), member: text, as: z.enum(['alive', 'suspect', 'dead', 'left']) }),
+    /** The member and the other running members consider each other dead. */
+    z.strictObject({ is: z.literal('split-off'), member: text }),
+    /** These two members consider each other dead. */
+    z.strictObject({ is: z.literal('apart'), members: z.tuple([text, text]) }),
+    /** The scenario's topic has exactly `count` owners. Without `count`, it is enough that they are known. */
+    z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1).optional() }),
+    /**
+     * The newest alert for this event ID has this level and was delivered. If there is no alert yet, the level counts as
+     * `OK`. With `by: everyone`, this must hold separately for each running member, because each member runs its own
+     * inline handlers.
+     */
+    z.strictObject({ is: z.literal('level'), event: text, level, by: z.literal('everyone').optional() }),
+    z.strictObject({ is: z.literal('published'), event: text, level }),
+    /** The alert was raised, and a silence, an acknowledgement or an inhibit rule has held it back. */
+    z.strictObject({ is: z.literal('held'), event: text, level }),
+    z.strictObject({
+      is: z.literal('step'),
+      event: text,
+      level,
+      member: text,
+      did: z.enum(['waiting', 'took-over', 'handled', 'told', 'failed']),
+    }),
+    /** The alert was delivered once by each of these members, in any order, and by no other member. */
+    z.strictObject({
+      is: z.literal('delivered'),
+      event: text,
+      level,
+      by: z.union([z.literal('everyone'), z.array(text)], "must be everyone, or a list of members such as ['{first}']"),
+      notBefore: duration.optional(),
+      notAfter: duration.optional(),
+    }),
+    /**
+     * Every running owner has handled the alert or been notified that it was handled, so no more duplicates can arrive.
+     */
+    z.strictObject({ is: z.literal('settled'), event: text, level }),
+    /** Nothing has been delivered for this long. */
+    z.strictObject({ is: z.literal('quiet'), for: duration }),
+  ],
+  'must name a condition, such as members-agree, seen or delivered',
+);
 
 const items = {
   /** `faults` ends every fault and incident, and `all` also every silence. The others end only their own kind. */
@@ -155,7 +160,7 @@ const item = z.unknown().transform((value, context): ScenarioItem => {
     context.addIssue(`${JSON.stringify(word)} is not one of ${Object.keys(items).join(', ')}`);
     return z.NEVER;
   }
-  const parsed = items[word].safeParse(value);
+  const parsed = items[word].safeParse(value, plainIssues);
   if (parsed.success) return parsed.data;
   for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path: [...path] });
   return z.NEVER;
@@ -195,28 +200,34 @@ export type Scenario = z.infer<typeof scenarioFile> & { readonly name: string };
 export const placeholders = ['first', 'second', 'third', 'newest', 'delay'] as const;
 const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')})\})[a-z]+\}`);
 
-/** Parses a scenario file. An error includes the line number, the path within the document, and the problem. */
 export function readScenario(name: string, source: string): Result<Scenario, string> {
+  const read = parseScenario(source);
+  if (read.ok) return ok({ ...read.value, name });
+  return err(`scenario ${name}${read.error.message.startsWith('line ') ? ',' : ':'} ${read.error.message}`);
+}
+
+/** The error's message names the line too. */
+export function parseScenario(
+  source: string,
+): Result<z.infer<typeof scenarioFile>, { line: number | null; message: string }> {
+  const at = (offset: number, problem: string) => {
+    const line = lineAt(source, offset);
+    return err({ line, message: `line ${line}: ${problem}` });
+  };
   const value = parseYamlWith(parse, source);
-  if (!value.ok) return err(`scenario ${name}: ${value.error}`);
+  if (!value.ok) return err({ line: parseDocument(source).errors[0]?.linePos?.[0].line ?? null, message: value.error });
   const newer = newerFile('scenario', value.value);
-  if (newer !== undefined) return err(`scenario ${name}: ${newer}`);
-  const at = (offset: number): string => `scenario ${name}, line ${lineAt(source, offset)}`;
+  if (newer !== undefined) return err({ line: null, message: newer });
   const stranger = unknownPlaceholder.exec(source);
-  if (stranger !== null) {
-    const known = placeholders.map((word) => `{${word}}`).join(', ');
-    return err(`${at(stranger.index)}: ${stranger[0]} is not one of ${known}`);
-  }
-  const parsed = scenarioFile.safeParse(value.value);
+  if (stranger !== null)
+    return at(stranger.index, `${stranger[0]} is not one of ${placeholders.map((word) => `{${word}}`).join(', ')}`);
+  const parsed = scenarioFile.safeParse(value.value, plainIssues);
   if (parsed.success) {
-    const problem = seriesProblem(parsed.data, source);
-    return problem === null ? ok({ ...parsed.data, name }) : err(`scenario ${name}, ${problem}`);
+    const message = seriesProblem(parsed.data, source);
+    return message === null ? ok(parsed.data) : err({ line: null, message });
   }
-  const [issue] = parsed.error.issues;
-  const path = issue?.path ?? [];
-  return err(
-    `${at(offsetOf(parseDocument(source), path))}: ${path.join('.')}: ${issue?.message ?? 'is not a scenario'}`,
-  );
+  const [issue = { path: [], message: 'is not a scenario' }] = parsed.error.issues;
+  return at(offsetOf(parseDocument(source), issue.path), issueText(issue));
 }
 
 function seriesProblem({ steps }: z.infer<typeof scenarioFile>, source: string): string | null {

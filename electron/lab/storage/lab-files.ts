@@ -25,6 +25,7 @@ export const labFiles = {
   memberUrls: (dir: string) => join(dir, memberUrlsFile),
   /** Holds a profile that the user has opened, until it is applied when the lab first starts. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
+  exercise: (dir: string) => join(dir, 'exercise.json'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
   bin: (dir: string) => join(dir, 'bin'),

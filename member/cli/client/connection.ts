@@ -54,6 +54,11 @@ export class Connection {
     this.#url = parseUrl(options.url);
   }
 
+  /** The member's `host:port`. */
+  get address(): string {
+    return this.#url.host;
+  }
+
   /**
    * Calls a path under `/kapacitor/v1` and returns the JSON object in the response, or an empty object if it has none.
    * @throws Failure with the server's message, or the reason the server could not be reached.

@@ -25,6 +25,7 @@ import type { Command } from './context.ts';
 import { endWhenCutOff } from './cut-off.ts';
 import { badArguments, exit, Failure } from './failure.ts';
 import { flagsOf, parseBool, parseFlags } from './flags.ts';
+import { labAddress } from './lab-terminal.ts';
 
 export interface Program {
   readonly name: string;
@@ -137,16 +138,17 @@ export function memberUrl(
   environment: Readonly<Record<string, string | undefined>>,
 ): string {
   const own = environment['KAPACITOR_URL'];
-  if (named === undefined) return own ?? defaultUrl;
-  if (own === undefined || !URL.canParse(named) || !URL.canParse(own)) return named;
-  const [url, lab] = [new URL(named), new URL(own)];
-  if (url.username !== '') return named;
-  if (isRelay(lab)) return relayedUrl(own, url.host);
-  if (environment['KAPACITOR_LAB_DIR'] === undefined || url.hostname !== lab.hostname || lab.username !== 'lab')
-    return named;
-  url.username = lab.username;
-  url.password = lab.password;
-  return url.href;
+  const given = named ?? own ?? defaultUrl;
+  if (!URL.canParse(given)) return given;
+  const url = new URL(given);
+  const shell = named !== undefined && own !== undefined && URL.canParse(own) ? new URL(own) : null;
+  if (shell !== null && isRelay(shell)) return url.username === '' ? relayedUrl(shell.href, url.host) : given;
+  if (environment['KAPACITOR_LAB_DIR'] === undefined) return given;
+  const { href } = url;
+  url.host = labAddress(url.host, environment);
+  if (url.username === '' && shell?.username === 'lab' && url.hostname === shell.hostname)
+    Object.assign(url, { username: shell.username, password: shell.password });
+  return url.href === href ? given : url.href;
 }
 
 function unsafeSsl(): boolean {

@@ -6,7 +6,7 @@ import type { MemberConfigFile } from '../../../electron/contract/configuration.
 import { valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
-import { Marked } from './marked.tsx';
+import { Marked } from '../../ui/marked.tsx';
 import type { Configs } from './use-configs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { optionSecrets } from '../../shared/text/secrets.ts';

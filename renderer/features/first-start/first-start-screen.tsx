@@ -11,6 +11,7 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { connectTo, session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
+import { ExerciseMenu } from '../../shared/files/exercise-menu.tsx';
 import { capital, duration, inWords } from '../../state/selectors/words.ts';
 import { OpenFilm } from '../../shared/playback/open-film.tsx';
 import { OpenProfile } from '../../shared/files/open-profile.tsx';
@@ -19,6 +20,7 @@ import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
+import { Marked } from '../../ui/marked.tsx';
 import { GhostMap } from './ghost-map.tsx';
 import { LabOptions } from './lab-options.tsx';
 import { StepLog } from './step-log.tsx';
@@ -75,6 +77,7 @@ function Plan(): ReactElement {
   const [isAsked, setAsked] = useState(false);
   const count = lab.plan.members.length;
   const clusters = useTabsState((state) => state.list)?.clusters ?? [];
+  const exercise = useHost((host) => host.exercise);
   const isReturning = clusters.some(({ usedAt, connection }) => usedAt !== null || connection !== null);
   const start = useCallback((): void => {
     setAsked(true);
@@ -91,7 +94,14 @@ function Plan(): ReactElement {
   }, [start]);
   return (
     <>
-      {isReturning ? (
+      {exercise !== undefined ? (
+        <>
+          <Headline>{exercise.title}</Headline>
+          <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
+            <Marked text={exercise.assignment} />
+          </p>
+        </>
+      ) : isReturning ? (
         <>
           <Headline>Your labs</Headline>
           <YourLabs clusters={clusters} />
@@ -104,7 +114,8 @@ function Plan(): ReactElement {
             on this computer.
           </Headline>
           <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
-            A lab runs {inWords(count)} real kapacitord processes, joins them into a cluster
+            A lab runs {inWords(count)} real kapacitord processes,{' '}
+            {lab.plan.isUnjoined === true ? 'leaves them for you to join' : 'joins them into a cluster'}
             {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
           </p>
         </>
@@ -300,6 +311,7 @@ function Foot(): ReactElement {
       )}
     >
       <WatchScenario />
+      <ExerciseMenu look="ghost" />
       <OpenFilm look="ghost" />
       <OpenProfile look="ghost" />
       <Button look="ghost" icon={Keyboard} onClick={() => session.setState({ isKeyTableOpen: true })}>

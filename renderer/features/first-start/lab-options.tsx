@@ -6,7 +6,7 @@ import type { LabPlan } from '../../../electron/contract/state.ts';
 import { useTabs, useTabsState, type ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { SelectField, TextField } from '../../ui/fields.tsx';
+import { CheckField, SelectField, TextField } from '../../ui/fields.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 
 const sizes = Array.from({ length: 20 }, (_, index) => ({ value: String(index + 1), name: String(index + 1) }));
@@ -38,13 +38,14 @@ function OptionsDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onC
   const [name, setName] = useState(plan.name);
   const [size, setSize] = useState(String(plan.members.length));
   const [source, setSource] = useState(plan.data);
+  const [isUnjoined, setUnjoined] = useState(plan.isUnjoined === true);
   const [url, setUrl] = useState('');
   const [error, setError] = useState<string | null>(null);
   const apply = async (): Promise<void> => {
     if (source === 'url' && !/^https?:\/\/[^/]/.test(url.trim()))
       return setError('The address must begin with http:// or https://.');
     const data = source === 'url' ? { url: url.trim() } : source;
-    const refusal = await replan(tabs, plan.name, name.trim(), { members: Number(size), data });
+    const refusal = await replan(tabs, plan.name, name.trim(), { members: Number(size), data, isUnjoined });
     if (refusal === null) onClose();
     else setError(refusal);
   };
@@ -65,6 +66,9 @@ function OptionsDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onC
             isMono
           />
         )}
+        <div className="col-span-2">
+          <CheckField label="I join the members myself" isOn={isUnjoined} onChange={setUnjoined} />
+        </div>
         {error !== null && (
           <p role="alert" className="col-span-2 text-xs text-dead">
             {error}

@@ -8,7 +8,9 @@ import { Button } from '../../ui/button.tsx';
 /** Starts the lab, and plays the first scenario as soon as the lab runs. */
 export function WatchScenario(): ReactElement | null {
   const lab = useLab();
-  const first = useHost((host) => (/^(planned|stopped)$/.test(host.lab.status) ? host.scenarios[0] : undefined));
+  const first = useHost((host) =>
+    /^(planned|stopped)$/.test(host.lab.status) && !host.exercise ? host.scenarios[0] : undefined,
+  );
   if (first === undefined) return null;
   return (
     <Button

@@ -1,10 +1,12 @@
-/** The file of one of the user's scenarios. The lab checks it when it is saved, and keeps the old one if it has an error. */
-import { ArrowLeft, BookOpen, Download } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+/** The file of one of the user's scenarios. It is checked as the user types, and saved only without an error. */
+import { ArrowLeft, BookOpen, Download, Play } from 'lucide-react';
+import { useEffect, useState, type ReactElement } from 'react';
+import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
-import { openManual } from '../../shared/app/session.ts';
+import { goTo, openManual } from '../../shared/app/session.ts';
+import { useActions } from '../../shared/app/use-actions.tsx';
 import { download } from '../../shared/files/download.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -27,13 +29,21 @@ export default function ScenarioEditor({
   const { bridge } = useLab();
   const { text, edit } = useDraft(`scenario ${name}`, saved, true);
   const [refused, setRefused] = useState<{ readonly text: string; readonly error: string } | null>(null);
-  const save = async (): Promise<void> => {
+  const [actions, problem] = [useActions(), useProblem(text)];
+  const save = async (): Promise<boolean> => {
     const answer = await bridge.request('scenario.open', { name: `${name}.yml`, text });
     if (answer.ok) onSaved({ name: answer.value.name, text });
     else setRefused({ text, error: answer.error.message });
+    return answer.ok;
+  };
+  const run = async (): Promise<void> => {
+    if (!(await save())) return;
+    // An earlier version of this scenario may still be playing.
+    await bridge.request('scenario.leave', { heal: true });
+    await actions.startScenario(name);
+    goTo('topology');
   };
   const error = refused?.text === text ? refused.error : null;
-  const line = /^scenario .*?, line (\d+):/.exec(error ?? '')?.[1];
   return (
     <div
       className="flex min-h-0 flex-1 flex-col"
@@ -69,28 +79,47 @@ export default function ScenarioEditor({
                 Discard
               </Button>
             )}
-            <Button look="primary" spokenName="Save scenario" isOff={text === saved} onClick={save}>
+            <Button icon={Play} isOff={problem !== null} onClick={run}>
+              Run
+            </Button>
+            <Button look="primary" spokenName="Save scenario" isOff={text === saved} onClick={() => void save()}>
               Save
               <Kbd isHint>{keyText('Ctrl S')}</Kbd>
             </Button>
           </>
         }
       />
-      {error !== null && (
-        <p role="alert" className="shrink-0 border-b border-line-1 bg-dead-soft px-5 py-2 text-xs break-words">
-          <b className="font-semibold">Not saved.</b> {error}
-        </p>
-      )}
       <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
         <CodeEditor
           label={`Text of ${name}.yml`}
           value={text}
           onChange={edit}
           extensions={yamlLanguage}
-          marked={line === undefined ? [] : [Number(line)]}
+          marked={problem?.line ? [problem.line] : []}
           className="flex-1 bg-sunken"
         />
       </div>
+      {(error ?? problem) !== null && (
+        <p role="alert" className="shrink-0 border-t border-line-1 bg-dead-soft px-5 py-2 text-xs break-words">
+          {error !== null && <b className="font-semibold">Not saved.</b>} {error ?? problem?.message}
+        </p>
+      )}
     </div>
   );
+}
+
+const typingPauseMs = 300;
+
+function useProblem(text: string): RequestOutput<'scenario.check'> {
+  const { bridge } = useLab();
+  const [problem, setProblem] = useState<RequestOutput<'scenario.check'>>(null);
+  useEffect(() => {
+    const check = async (): Promise<void> => {
+      const answer = await bridge.request('scenario.check', { text });
+      setProblem(answer.ok ? answer.value : { line: null, message: answer.error.message });
+    };
+    const timer = setTimeout(() => void check(), typingPauseMs);
+    return () => clearTimeout(timer);
+  }, [bridge, text]);
+  return problem;
 }

@@ -15,6 +15,7 @@ import { lazy, Suspense, useState, type ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { ExerciseMenu } from '../../shared/files/exercise-menu.tsx';
 import { openScenarioFile } from '../../shared/files/open-file.ts';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { goTo, session } from '../../shared/app/session.ts';
@@ -61,6 +62,7 @@ export function ScenariosScreen(): ReactElement {
         facts={<Fact>{counted(scenarios.length, 'scenario')} using real processes</Fact>}
         actions={
           <>
+            <ExerciseMenu canSave />
             <ButtonMenu
               label="Start from a copy of"
               width={280}

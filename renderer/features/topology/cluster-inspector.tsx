@@ -11,7 +11,7 @@ import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
 import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
-import { clusterSides } from '../../state/selectors/sides.ts';
+import { clusterSides, partedText, separateClusters } from '../../state/selectors/sides.ts';
 import { duration, figure, inWords, rankWord } from '../../state/selectors/words.ts';
 import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
@@ -26,24 +26,26 @@ import { UnreachableSections } from './unreachable-sections.tsx';
 export function ClusterInspector(): ReactElement {
   const sides = useHost((host) => clusterSides(host).sides.length);
   const isLab = useIsLab();
+  const isSplit = useHost((host) => separateClusters(host).size === 0) && sides > 1;
   const down = isLab ? <DownSections /> : <UnreachableSections />;
   return (
     <>
       <InspectorHead title="Cluster" chips={<StateChip sides={sides} />} />
-      {sides === 0 ? down : !isLab ? <ConnectionSections /> : sides > 1 ? <SplitSections /> : <LabSections />}
+      {sides === 0 ? down : !isLab ? <ConnectionSections /> : isSplit ? <SplitSections /> : <LabSections />}
     </>
   );
 }
 
 function StateChip({ sides }: { readonly sides: number }): ReactElement | null {
   const isLab = useIsLab();
+  const parted = useHost(partedText);
   if (sides === 0)
     return <StatusChip of={isLab ? 'dead' : 'unknown'}>{isLab ? 'none running' : 'no response'}</StatusChip>;
   if (sides > 1) {
     return (
       <Chip tone="suspect">
         <Icon of={Unlink} size={11} />
-        split in {inWords(sides)}
+        {parted}
       </Chip>
     );
   }

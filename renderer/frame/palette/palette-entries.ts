@@ -141,7 +141,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
     ...selectionEntries(sources),
     ...labEntries(sources),
     ...memberEntries(sources),
-    ...faultEntries(sources),
+    ...(sources.host.exercise === undefined ? faultEntries(sources) : []),
     ...screenEntries(isLab),
     ...windowEntries(),
     ...topicEntries(sources),

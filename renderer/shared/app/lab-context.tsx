@@ -98,10 +98,10 @@ export function useLacks(what: 'members' | 'alerts'): boolean {
   return useHost((host) => host.connection?.lacks.includes(what) === true);
 }
 
-/** Whether faults can be injected and healed, which is only possible in a lab's live view. */
+/** Whether faults can be injected and healed, which is only possible in a lab's live view, and not in an exercise. */
 export function useCanBreak(): boolean {
   const isPast = useIsPast();
-  return useIsLab() && !isPast;
+  return useHost((host) => host.connection === null && host.exercise === undefined) && !isPast;
 }
 
 /** True while the app is disconnected from the host and can't send requests. */

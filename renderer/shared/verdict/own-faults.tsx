@@ -9,7 +9,7 @@ import { useHost, useIsLost } from '../app/lab-context.tsx';
 
 /** Shows at once what the user has broken. The verdict follows when the members notice. */
 export function OwnFaults({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
-  const text = useHost((host) => (host.lab.status === 'running' ? ownFaults(host).join(' ') : ''));
+  const text = useHost((host) => (host.lab.status === 'running' && !host.exercise ? ownFaults(host).join(' ') : ''));
   const canResume = useHost(({ data }) => isPaused(data)) && !isLarge;
   if (useIsLost() || text === '') return null;
   return (

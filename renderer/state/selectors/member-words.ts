@@ -3,7 +3,7 @@ import { clockError } from '../../../electron/contract/member-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { Owner } from './deliveries.ts';
 import type { MemberFacts } from './members.ts';
-import { clusterSides, thoughtDead } from './sides.ts';
+import { clusterSides, separateClusters, thoughtDead } from './sides.ts';
 import { shortEvent } from './topics.ts';
 import { age, capital, countdown, inWords, listed, numberOf, rankWord } from './words.ts';
 
@@ -100,6 +100,11 @@ export function sideCaption(host: HostState, side: readonly string[], room: numb
   const fitting = (...texts: readonly string[]): string =>
     texts.find((text) => text.length <= room) ?? texts.at(-1) ?? '';
   if (side.length === 0) return ['Not running', 'on no side'];
+  const id = separateClusters(host)
+    .get(side[0] ?? '')
+    ?.slice(0, 8);
+  if (id !== undefined)
+    return [fitting(`Cluster ${id}`, id), host.members.find(({ name }) => name === side[0])?.clusterState ?? ''];
   const names = listed(side.map(numberOf));
   const isAlone = side.length === 1;
   const who = isAlone

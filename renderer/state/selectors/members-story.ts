@@ -2,7 +2,7 @@
 import type { HostState } from '../../../electron/contract/state.ts';
 import { sidesWithOwner } from './deliveries.ts';
 import { beliefMatrix, type MemberFacts } from './members.ts';
-import { answers, clusterSides } from './sides.ts';
+import { answers, clusterSides, separateClusters } from './sides.ts';
 import { strong, wrong, type Story } from './story-parts.ts';
 import { age, countdown, duration, inWords, listed, numberOf, span, timesWord } from './words.ts';
 
@@ -35,7 +35,7 @@ export function failedStart({ host }: Pick<Scene, 'host'>): Story | null {
 /** What a split does to alerts depends on how many sides have an owner of the topic. */
 function split({ host, topic }: Scene): MembersStory | null {
   const { sides } = clusterSides(host);
-  if (sides.length < 2) return null;
+  if (sides.length < 2 || separateClusters(host).size > 0) return null;
   const story = wrong('suspect', [`The cluster has split in ${inWords(sides.length)}.`]);
   const [owning, ...others] = sidesWithOwner(host, topic);
   if (topic === null || owning === undefined) return story;

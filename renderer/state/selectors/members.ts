@@ -17,6 +17,7 @@ import {
   clusterSides,
   hasAnswered,
   isOutdated,
+  separateClusters,
   splitSince,
   viewOf,
   witnessesOf,
@@ -193,7 +194,7 @@ export function beliefMatrix(host: HostState): Matrix {
   const agreed = host.members.every((one) => hasAnswered(one) && one.clusterId === host.members[0]?.clusterId)
     ? 'agreed'
     : null;
-  const verdict = isSplit ? 'split' : disputed.length > 0 ? 'differs' : agreed;
+  const verdict = isSplit && separateClusters(host).size === 0 ? 'split' : disputed.length > 0 ? 'differs' : agreed;
   return { rows, verdict, since: splitSince(host) ?? matrixSince(host, disputed, stamps), disputed };
 }
 

@@ -4,7 +4,14 @@ import { staleFor } from './remote-story.ts';
 
 const outOfTouch = unknownVerdict('The app has no recent news from the members.');
 
-/** The cluster's verdict, unless the page's own state is out of date. */
+const forStudents = new WeakMap<Verdict, Verdict>();
+
+/** The cluster's verdict, unless the page's own state is out of date. A student gets no cause and no problems. */
 export function shownVerdict({ host, connection }: World, now: number): Verdict {
-  return host === null || connection === 'lost' || staleFor(host, now) !== null ? outOfTouch : verdictOf(host);
+  if (host === null || connection === 'lost' || staleFor(host, now) !== null) return outOfTouch;
+  const verdict = verdictOf(host);
+  if (host.exercise === undefined) return verdict;
+  const bare = forStudents.get(verdict) ?? { ...verdict, cause: null, problems: [] };
+  forStudents.set(verdict, bare);
+  return bare;
 }

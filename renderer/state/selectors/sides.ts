@@ -5,6 +5,7 @@
  */
 import type { HostState, LabMember, MemberStatusName, MemberView } from '../../../electron/contract/state.ts';
 import { ranksOf, shownTopic, type Ranks } from './topics.ts';
+import { inWords } from './words.ts';
 
 /** `unknown`: no member is responding, so the status can't be determined. */
 export type RingStatus = MemberStatusName | 'unknown';
@@ -12,8 +13,11 @@ export type RingStatus = MemberStatusName | 'unknown';
 /** What each queried member believes about the others: observer → member → status. */
 export type Beliefs = ReadonlyMap<string, ReadonlyMap<string, MemberStatusName>>;
 
+/** The cluster ID of each responding member. Empty unless there are several. */
+type Clusters = ReadonlyMap<string, string>;
+
 export interface Sides {
-  /** The responding members, grouped by mutual reachability, largest group first. Two or more groups mean a split. */
+  /** The responding members, grouped by mutual reachability, largest group first. Separate clusters are sides too. */
   readonly sides: readonly (readonly string[])[];
   readonly rings: ReadonlyMap<string, RingStatus>;
 }
@@ -25,22 +29,33 @@ const order: Readonly<Record<MemberStatusName, number>> = { alive: 0, suspect: 1
  * be sorted by member number. `ranks` holds the owners' ranks for the selected topic, which decide the order of equally
  * sized sides.
  */
-export function sidesAndRings(members: readonly string[], beliefs: Beliefs, ranks: Ranks = {}): Sides {
-  const sides = sidesOf(members, beliefs, ranks);
+export function sidesAndRings(
+  members: readonly string[],
+  beliefs: Beliefs,
+  ranks: Ranks = {},
+  clusters: Clusters = new Map(),
+): Sides {
+  const sides = sidesOf(members, beliefs, ranks, clusters);
   const rings = members.map((member) => [member, ringOf(member, sides, beliefs)] as const);
   return { sides, rings: new Map(rings) };
 }
 
-function sidesOf(members: readonly string[], beliefs: Beliefs, ranks: Ranks): readonly (readonly string[])[] {
+function sidesOf(
+  members: readonly string[],
+  beliefs: Beliefs,
+  ranks: Ranks,
+  clusters: Clusters,
+): readonly (readonly string[])[] {
   const asked = members.filter((member) => beliefs.has(member));
   const seen = new Set<string>();
   const sides: (readonly string[])[] = [];
   for (const first of asked) {
     if (seen.has(first)) continue;
     const side = new Set([first]);
+    const mates = asked.filter((other) => clusters.get(other) === clusters.get(first));
     // Iterating over a set also visits elements that are added during the loop, so this reaches every connected member.
     for (const member of side)
-      for (const other of asked) if (!side.has(other) && !haveLostEachOther(beliefs, member, other)) side.add(other);
+      for (const other of mates) if (!side.has(other) && !haveLostEachOther(beliefs, member, other)) side.add(other);
     for (const member of side) seen.add(member);
     sides.push(asked.filter((member) => side.has(member)));
   }
@@ -161,6 +176,7 @@ export function clusterSides(host: HostState): Sides {
     host.members.map((member) => member.name),
     beliefs,
     ranksOf(host, shownTopic(host, null)),
+    separateClusters(host),
   );
   known.set(host.members, { topics: host.topics, sides });
   return sides;
@@ -183,5 +199,19 @@ export function splitSince(host: HostState): number | null {
       lost.set(pair, Math.min(lost.get(pair) ?? Infinity, view.since));
     }
   }
-  return Math.max(...lost.values());
+  return lost.size === 0 ? null : Math.max(...lost.values());
+}
+
+export function separateClusters({ members, lab }: HostState): Clusters {
+  const ids = new Map(
+    members.filter(answers).flatMap(({ name, clusterId }) => (clusterId === null ? [] : [[name, clusterId] as const])),
+  );
+  return lab.status === 'running' && new Set(ids.values()).size > 1 ? ids : new Map();
+}
+
+/** For example, `split in two` or `three clusters`. Null if the members are together. */
+export function partedText(host: HostState): string | null {
+  const [sides, clusters] = [clusterSides(host).sides.length, new Set(separateClusters(host).values()).size];
+  if (clusters > 1) return `${inWords(clusters)} clusters`;
+  return sides > 1 ? `split in ${inWords(sides)}` : null;
 }

@@ -60,6 +60,7 @@ function verdictStory(scene: Scene, { state, words, cause, problems }: Verdict, 
   const tone = state === 'good' || state === 'unknown' ? 'calm' : 'wrong';
   const look = { tone, glyph: glyphs[state], remedy: remedyOf(cause) } as const;
   const head = [strong(`${words}.`)];
+  if (host.exercise !== undefined) return { ...look, parts: head };
   // The app hears of a single alert sooner than the members' next reports do. A countdown names the silent owners itself.
   if (news !== null && flow.kind === 'turn' && state !== 'failing' && chosen === null) return news;
   const isDelivery = flow.kind === 'through';

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { Field } from '../../../../member/base/config-fields.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CheckField, LongTextField, TextField } from '../../../ui/fields.tsx';
-import { Marked } from '../marked.tsx';
+import { Marked } from '../../../ui/marked.tsx';
 import { tableOf, textOf, valueOf } from './entries.ts';
 
 interface OptionProps {

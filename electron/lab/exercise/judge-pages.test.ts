@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { complaintOf, messagesOf } from './judge-pages.ts';
+
+const round = { host: 'web-03', raisedAt: 0, withinMs: 15_000 };
+
+// The incident ends after 10 s.
+test.for([
+  ['CRITICAL 3, OK 13', null],
+  ['WARNING 2, CRITICAL 3, WARNING 12, OK 13', null],
+  ['OK 1 web-01, CRITICAL 3 load, OK 13 load', null],
+  ['CRITICAL 3 web-01, OK 13 web-01', expect.stringContaining('no page')],
+  ['CRITICAL 16, OK 17', expect.stringContaining('no page')],
+  ['CRITICAL 3, CRITICAL 5, OK 13', '2 pages arrived for one incident'],
+  ['CRITICAL 3, OK 5', 'an OK arrived while the incident lasted'],
+  ['CRITICAL 3, OK 13, OK 14', 'its OK arrived 2 times'],
+  ['CRITICAL 3, OK 26', expect.stringContaining('no OK')],
+  ['OK 11, CRITICAL 12', expect.stringContaining('no OK')],
+])('the inbox gets %s', ([text, complaint]) => {
+  const inbox = text.split(', ').map((one) => {
+    const [level, second, event = 'web-03'] = one.split(' ');
+    return { level, event, message: '', at: second * 1_000, eventAt: second * 1_000 };
+  });
+  expect(complaintOf(round, 10_000, messagesOf(round, inbox))).toEqual(complaint);
+});
