@@ -32,6 +32,9 @@ test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.
 test.each([
   ['the only owner has never answered', 1099],
   ['a thawed member sends an old level', 1255],
+  ['an old event reaches its owner', 2133],
+  ['a member misses the answer of the inbox', 2149],
+  ['an event is published again', 2174],
 ])('the window says nothing false when %s', { timeout: 120_000 }, async (_when, seed) => {
   expect((await judge(seed)).untrue).toEqual([]);
 });

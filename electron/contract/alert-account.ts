@@ -132,7 +132,10 @@ function sameEvents(alerts: readonly AlertRecord[]): readonly (readonly AlertRec
     const isByOthers = raisers.length > 0 && !last.flatMap(raisersOf).some((member) => raisers.includes(member));
     const isUnneeded = alert.outcome === 'unchanged';
     if (isCorrection(alert)) groups.push([alert]);
-    else if (last[0]?.level === alert.level && (isUnneeded || (isByOthers && !isSetBack(last, before, alert))))
+    else if (
+      last[0]?.level === alert.level &&
+      (isUnneeded || last.at(-1)?.at === alert.at || (isByOthers && !isSetBack(last, before, alert)))
+    )
       last.push(alert);
     else {
       const group = [alert];

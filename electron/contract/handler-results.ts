@@ -58,10 +58,10 @@ export function handlerResults({
   return Array.from(byHandler.values(), (own) => {
     const result = resultOf(own, completeAt);
     if (result.state !== 'given-up' || result.reason !== null) return result;
-    // A member may have died between its successful retry and the report of it. Then only the inbox knows.
+    // A member may have died before it reported its success, or have missed the answer. Then only the inbox knows.
     const unreported = deliveries.find(
-      ({ member, at }) =>
-        own.some((step) => step.member === member && lastTimeOf(step) < at) &&
+      ({ member }) =>
+        own.some((step) => step.member === member) &&
         !steps.some((step) => step.member === member && (step.did === 'attempted' || step.did === 'handled')),
     );
     return unreported === undefined ? result : { ...result, state: 'accepted', acceptedAt: unreported.at };

@@ -1,6 +1,8 @@
 /** Finds the alerts that their receivers still lack. A refusal lasts until it is made good, also across a restart. */
 import { handlerBacklogs } from '../../../alerts/delivery/handler-backlogs.ts';
+import { happenedMs } from '../../../alerts/ownership/pending.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
+import { ageMs } from '../../../alerts/step/age.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { finding, harmlessCause, type Warning } from '../../../base/warning.ts';
 import { standingFailures } from '../firing.ts';
@@ -12,7 +14,14 @@ const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} a
 
 export function deliveryFindings(state: AlertsState): readonly Warning[] {
   const refused = [...grouped(standingFailures(state), ({ topic, handler }) => `${topic}/${handler}`)];
-  const late = handlerBacklogs(state).filter(({ oldest }) => (oldest?.ageMs ?? 0) >= lateMs);
+  // An event that has waited for its owner is late from the moment when it arrives.
+  const delayed = new Set<string>();
+  for (const pending of state.pending.values())
+    if (ageMs(state, happenedMs(pending)) >= lateMs)
+      delayed.add(`${pending.publication.topic} ${pending.publication.event}`);
+  const late = handlerBacklogs(state).filter(
+    ({ topic, oldest }) => oldest !== null && (oldest.ageMs >= lateMs || delayed.has(`${topic} ${oldest.event}`)),
+  );
   return [
     ...refused.flatMap(([subject, all]) =>
       all.slice(0, 1).map(({ topic, handler, error }) => {
