@@ -4,6 +4,7 @@
  */
 import { ChevronDown, ChevronUp, History, Maximize2, Minimize2 } from 'lucide-react';
 import { Suspense, useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
+import { separateClusters } from '../state/selectors/sides.ts';
 import { Button } from '../ui/button.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Icon } from '../ui/icon.tsx';
@@ -22,8 +23,11 @@ const pastPx = 300;
  * The height reserved above the dock: enough for the header, two lines of status text and one row of labelled members.
  */
 const screenPx = 244;
+/** Separate clusters also need room for their IDs, while the user joins them in the terminals. */
+const captionsPx = 76;
 
 export function Dock(): ReactElement {
+  const areSeparate = useHost((host) => host.lab.plan.isUnjoined === true || separateClusters(host).size > 0);
   const isOpen = useSession((state) => state.panes[state.screen].isDockOpen);
   const isMaximised = useSession((state) => state.isDockMaximised) && isOpen;
   const active = useSession((state) => state.dockTab);
@@ -39,7 +43,7 @@ export function Dock(): ReactElement {
       ? { flex: '1 1 0' }
       : {
           height: isPast && active === 'timeline' ? Math.max(height, pastPx) : height,
-          maxHeight: `calc(100% - ${screenPx}px)`,
+          maxHeight: `calc(100% - ${screenPx + (areSeparate ? captionsPx : 0)}px)`,
           minHeight: dockLimits.smallest,
         };
   return (

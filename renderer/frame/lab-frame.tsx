@@ -51,16 +51,18 @@ export function LabFrame(): ReactElement {
       className={classes('flex min-h-0 min-w-0 flex-col border-l border-line-1 bg-canvas', isPast && pastFrame)}
     >
       <Assignment />
-      {shown !== 'topology' && <LostBanner />}
-      <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
-        {isPast && !(isShown && wasRunning) && <NothingShown name={name} wasRunning={wasRunning} />}
-        {screen !== undefined && isShown && (wasRunning || !isPast) && (
-          <ViewsContext value={viewTabsOf(screen)}>
-            <Suspense fallback={<Opening name={screen.name} />}>{bodyOf(screen, views)}</Suspense>
-          </ViewsContext>
-        )}
+      <div className="flex min-h-0 flex-1 flex-col">
+        {shown !== 'topology' && <LostBanner />}
+        <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
+          {isPast && !(isShown && wasRunning) && <NothingShown name={name} wasRunning={wasRunning} />}
+          {screen !== undefined && isShown && (wasRunning || !isPast) && (
+            <ViewsContext value={viewTabsOf(screen)}>
+              <Suspense fallback={<Opening name={screen.name} />}>{bodyOf(screen, views)}</Suspense>
+            </ViewsContext>
+          )}
+        </div>
+        <Dock />
       </div>
-      <Dock />
       <Overlays />
     </main>
   );

@@ -11,7 +11,7 @@ import { profileText, readProfile, withCause } from '../profile/profile-file.ts'
 
 const programs = findPrograms(import.meta.filename);
 const profileOf = (name) =>
-  readProfile(readFileSync(join(programs.resources, `scenarios/${name}.kaplab`), 'utf8')).value;
+  readProfile(readFileSync(join(programs.resources, `exercises/${name}.kaplab`), 'utf8')).value;
 const clients = ({ plan }) => plan.members.map((member) => clientOf(plan, member));
 
 /** The checks mostly wait, so they run side by side. The labs start in turn, so that none takes another's ports. */
@@ -44,12 +44,9 @@ const redefine = (change) => async (lab) => {
 };
 
 const throughTopic = (lab) =>
-  redefine({ script: profileOf('4-late-page').tasks[0].script })(lab).then(() => addHandler(lab));
+  redefine({ script: profileOf('2-nobody-paged').tasks[0].script })(lab).then(() => addHandler(lab));
 
-async function shortenDelay({ config }) {
-  const { file } = (await config.read('kapacitor-3')).value;
-  await config.apply('kapacitor-3', file.replace('"1m"', '"2s"'));
-}
+const inSeconds = profileOf('4-late-page').tasks[0].script.replace('10s', '1s');
 
 test.concurrent.for([
   ['2-nobody-paged', 0, 'running, no page', addHandler],
@@ -57,7 +54,7 @@ test.concurrent.for([
   ['2-nobody-paged', 2, 'running, no page', redefine({})],
   ['2-nobody-paged', 3, 'running, no page', redefine({ dbrps: [{ db: 'telegraf', rp: 'autogen' }] })],
   ['3-three-pages', 0, '3 pages arrived', throughTopic],
-  ['4-late-page', 0, /^After a crash of .*, no page/, shortenDelay],
+  ['4-late-page', 0, 'running, no page', redefine({ script: inSeconds })],
 ])(
   '%s with cause %i fails until it is repaired',
   { timeout: 300_000 },
@@ -73,7 +70,19 @@ test.concurrent.for([
   },
 );
 
-test(
+test.concurrent('a task on one member only does not survive the crash', { timeout: 300_000 }, async (context) => {
+  const {
+    exercise,
+    tasks: [task],
+    ...profile
+  } = profileOf('2-nobody-paged');
+  const fragile = { ...profile, tasks: [{ ...task, members: ['kapacitor-2'] }], exercise: { ...exercise, causes: [] } };
+  const lab = await started(fragile, context.onTestFinished);
+  await lab.exercise.check();
+  expect(lab.store.state.exercise.check.text).toMatch(/^After a crash of kapacitor-2, no page/);
+});
+
+test.concurrent(
   'a lab that has joined its members leaves a removed one out at its next start',
   { timeout: 300_000 },
   async (context) => {

@@ -96,6 +96,7 @@ function TopologyFacts(): ReactElement {
 function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
   const isGossipShown = useSession((state) => state.isGossipShown);
   const isInspectorOpen = useInspectorOpen();
+  const isExercise = useHost((host) => host.exercise !== undefined);
   const isDown = useHost((host) => host.members.length > 0 && clusterSides(host).sides.length === 0);
   const { isNarrow } = useFrame();
   const isLab = useIsLab();
@@ -119,7 +120,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
           {isNarrow ? null : 'Add member'}
         </Button>
       )}
-      {isLab && (isDown ? <StartAll /> : <RunScenario />)}
+      {isLab && !isExercise && (isDown ? <StartAll /> : <RunScenario />)}
       {!isInspectorOpen && (isNarrow || !isLow) && (
         <Button bare icon={PanelRightOpen} aria-label="Open inspector" onClick={() => setInspector(true, isNarrow)} />
       )}

@@ -6,7 +6,7 @@ import { useTabs } from '../app/cluster-tabs.ts';
 import { download } from './download.ts';
 import { openProfileFile } from './open-file.ts';
 
-const files = import.meta.glob<string>('../../../resources/scenarios/*.kaplab', {
+const files = import.meta.glob<string>('../../../resources/exercises/*.kaplab', {
   query: '?raw',
   import: 'default',
   eager: true,
