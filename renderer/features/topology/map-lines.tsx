@@ -89,7 +89,7 @@ function SharedFeed({ model: { places, members, isPast }, data }: FeedProps): Re
   const left = Math.min(...[...spots.values()].map((spot) => spot.x)) - radius;
   const end = (areas[0]?.x ?? left) - 12;
   if (end - from < 14) return null;
-  const isRead = !isPast && members.some((member) => member.process === 'running');
+  const isRead = !isPast && members.some((member) => member.isFed);
   const isFree = [...spots.values()].every((spot) => spot.text.x > -0.99);
   const hasWords = (kind === 'circle' || kind === 'row') && members.length > 1 && isFree && end - from > 76;
   return (
@@ -100,7 +100,7 @@ function SharedFeed({ model: { places, members, isPast }, data }: FeedProps): Re
         strokeWidth="1.5"
         {...(isRead ? { markerEnd: 'url(#map-arrow)' } : dots)}
       />
-      {hasWords && (
+      {hasWords && members.every((member) => member.isFed) && (
         <text
           x={(from + end) / 2}
           y={data.y - 8}

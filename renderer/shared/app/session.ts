@@ -162,7 +162,15 @@ export function goTo(screen: Screen, view?: string): void {
 
 /** Opens the list of all labs and connections, with a dialog to create a connection or edit the given one. */
 export function connectTo(connecting: ConnectionSettings | 'new'): void {
+  const { isListShown } = session.getState();
   session.setState({ isListShown: true, connecting });
+  if (connecting === 'new') return;
+  // After an edit, the user goes on where they were.
+  const stop = session.subscribe((state) => {
+    if (state.connecting !== null) return;
+    stop();
+    session.setState({ isListShown });
+  });
 }
 
 export function setPane(part: Partial<Panes>): void {

@@ -82,8 +82,12 @@ function unnoticed({ host, members }: Scene): MembersStory | null {
 
 function comesBack({ host, members }: Scene): Story | null {
   const starting = members.filter((member) => member.status === 'starting' || member.process === 'starting');
-  if (starting.length === 0 || host.connection !== null) return null;
-  return wrong('starting', ['Starting ', strong(listed(starting.map((member) => member.name))), '.']);
+  if (starting.length === 0) return null;
+  return wrong('starting', [
+    host.connection === null ? 'Starting ' : 'Connecting to ',
+    strong(listed(starting.map((member) => member.name))),
+    '.',
+  ]);
 }
 
 /** Describes members that are dead or have left. */
