@@ -7,30 +7,13 @@ import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { standardAnswer } from '../member/base/standard-answer.ts';
 import { flushed, print } from '../member/base/terminal-text.ts';
-import { parseCommand } from './command/arguments.ts';
-import { runClient } from './command/clients.ts';
-import { runCopy } from './command/copy-command.ts';
-import { runOkToStop } from './command/ok-to-stop-command.ts';
-import { runRollout } from './command/rollout-command.ts';
-import { runRules } from './command/rules-command.ts';
-import { runImport } from './command/import-command.ts';
-import { runInit } from './command/init-command.ts';
-import { listLabs } from './command/list-command.ts';
-import { runDelete, runRename } from './command/saved-lab-commands.ts';
+import { parseLine } from './command/command-line.ts';
+import { commandNamed } from './command/commands.ts';
 import { outputTo } from './command/output.ts';
-import { runPlan } from './command/plan-command.ts';
-import { runOpen } from './command/profile-commands.ts';
-import { runBacktest } from './command/backtest-command.ts';
-import { runProject } from './command/project-command.ts';
-import { runReplay } from './command/replay-command.ts';
-import { runStatus } from './command/status-command.ts';
-import { up } from './command/up.ts';
-import { helpText, isCommand, labHelp } from './command/usage.ts';
+import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './lab/storage/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
-import { openWindow } from './start/open-window.ts';
 import { readFromConsole } from './start/windows-console.ts';
-import { runInTerminal } from './lab/processes/run-program.ts';
 
 /**
  * Resolves on the first signal, which requests a clean shutdown. A second signal terminates this process immediately,
@@ -52,54 +35,24 @@ async function main(): Promise<number> {
     print(process.stdout, answer.value);
     return 0;
   }
-  const command = answer ?? parseCommand(args, process.env);
-  if (!command.ok) {
-    print(process.stderr, `kapacitor-lab: ${command.error}\n`);
-    return /^(plan|apply)$/.test(args.find(isCommand) ?? '') ? 1 : 2;
+  const line = answer ?? parseLine(args, process.env);
+  if (!line.ok) {
+    print(process.stderr, `kapacitor-lab: ${line.error}\n`);
+    return args.map(commandNamed).find(Boolean)?.invalidCode ?? 2;
   }
-  if (command.value.kind === 'help') {
-    print(process.stdout, helpText(command.value.command));
+  if ('help' in line.value) {
+    print(process.stdout, helpText(line.value.help));
     return 0;
   }
-  if (command.value.kind === 'window') return openWindow(fileURLToPath(import.meta.url), command.value.words);
-  if (command.value.kind === 'helper')
-    return runInTerminal([findPrograms(fileURLToPath(import.meta.url))[command.value.program], ...command.value.words]);
-  readFromConsole();
-  const output = outputTo(process.stdout, process.stderr, command.value.isJson);
-  const surroundings = { home: labHome(), output, interrupted: interruption() };
-  if (command.value.kind === 'up') {
-    return up(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
-  }
-  if (command.value.kind === 'backtest')
-    return runBacktest(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
-  if (command.value.kind === 'init' || command.value.kind === 'rules') {
-    const { resources } = findPrograms(fileURLToPath(import.meta.url));
-    return command.value.kind === 'init'
-      ? runInit(command.value.folder, resources, output)
-      : runRules(command.value, resources, output);
-  }
-  if (command.value.kind === 'list') return listLabs(surroundings.home, output);
-  if (command.value.kind === 'rename')
-    return runRename(command.value.name, command.value.to, surroundings.home, output);
-  if (command.value.kind === 'delete')
-    return runDelete(command.value.name, command.value.isSure, surroundings.home, output);
-  if (command.value.kind === 'open') return runOpen(command.value.file, surroundings.home, output);
-  if (command.value.kind === 'copy' || command.value.kind === 'rollout') {
-    const all = { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) };
-    return command.value.kind === 'copy' ? runCopy(command.value, all) : runRollout(command.value, all);
-  }
-  if ('prunes' in command.value) {
-    const programs = findPrograms(fileURLToPath(import.meta.url));
-    return runPlan(command.value, { ...surroundings, programs, variables: process.env });
-  }
-  const clientSurroundings = { ...surroundings, labDirVariable: process.env['KAPACITOR_LAB_DIR'] };
-  if (command.value.kind === 'replay')
-    return runReplay(command.value, clientSurroundings, findPrograms(fileURLToPath(import.meta.url)).replay);
-  if (command.value.kind === 'status') return runStatus(command.value, clientSurroundings);
-  if (command.value.kind === 'ok-to-stop') return runOkToStop(command.value, clientSurroundings);
-  if ('closes' in command.value) return runProject(command.value, clientSurroundings);
-  if (command.value.kind === 'import') return runImport(command.value, clientSurroundings);
-  return runClient(command.value, clientSurroundings);
+  const { command, isJson, run } = line.value;
+  if (!command.handsOver) readFromConsole();
+  return run({
+    home: labHome(),
+    programs: findPrograms(fileURLToPath(import.meta.url)),
+    variables: process.env,
+    output: outputTo(process.stdout, process.stderr, isJson),
+    interrupted: command.handsOver ? new Promise(() => undefined) : interruption(),
+  });
 }
 
 // Ignore write errors, so that the lab keeps running if the program reading its output exits (as with `| head`).

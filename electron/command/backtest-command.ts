@@ -23,27 +23,74 @@ import {
 } from '../contract/backtest-summary.ts';
 import { taskSchema } from '../deploy/server/definitions.ts';
 import { followBacktest } from '../host/backtests.ts';
-import type { Programs } from '../lab/processes/programs.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
-import { withInfluxLogin } from '../connections/influx-access.ts';
+import { givenInflux, withInfluxLogin } from '../connections/influx-access.ts';
 import { headline, listed, remarks, timeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import {
+  clusterHelp,
+  dbrpArgument,
+  envOption,
+  influxHelp,
+  influxOption,
+  jsonFlag,
+  markdownFlag,
+  skipVerifyFlag,
+} from './common-options.ts';
+import { durationMs } from './duration-argument.ts';
 import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';
 import { failureSummary, fenced, withinSummary } from './markdown.ts';
-import { refuse, showProgress, type Output } from './output.ts';
+import { orNull, quoted, repeated, valued } from './options.ts';
+import { refuse, showProgress } from './output.ts';
 import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
-import type { BacktestCommand } from './script-arguments.ts';
 import { outcomesOf } from './sent-comparison.ts';
 
-interface Surroundings {
-  readonly home: string;
-  readonly output: Output;
-  readonly interrupted: Promise<void>;
-  readonly programs: Programs;
-}
+const syntax = syntaxOf({
+  name: 'backtest',
+  words: 'SCRIPT|FOLDER --influx URL',
+  text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
+  more: [...influxHelp, clusterHelp],
+  options: {
+    influx: influxOption,
+    lastMs: valued(
+      'last',
+      'DURATION',
+      'how much data to read, such as 12h or 30d (7d)',
+      (text, name) => durationMs(name, text, { example: '12h or 30d', least: '1s' }),
+      7 * 86_400_000,
+    ),
+    untilMs: valued('until', 'TIME', 'where the data ends, as in 2026-03-02T10:00:00Z (now)', timeMs, null),
+    against: orNull(
+      'against',
+      'VERSION',
+      'the version to compare with: a file or a CLUSTER for a script, and a folder for a project',
+    ),
+    environment: envOption,
+    dbrps: repeated('dbrp', 'DB.RP', 'the database to read, if the script names none; may be repeated', dbrpArgument),
+    isMarkdown: markdownFlag,
+    skipVerify: skipVerifyFlag,
+    isJson: jsonFlag,
+  },
+  mostWords: 1,
+  takesPaths: true,
+  read([script], given, variables) {
+    const influx = givenInflux(given.influx, variables);
+    if (!influx.ok) return influx;
+    if (script === undefined || (influx.value ?? given.environment) === undefined)
+      return err(
+        'backtest needs a script and InfluxDB, as in kapacitor-lab backtest cpu.tick --influx http://localhost:8086 --last 30d',
+      );
+    if (given.isMarkdown && given.isJson) return err('choose --markdown or --json, not both');
+    return ok({ script, influx: influx.value });
+  },
+});
+
+type BacktestCommand = OrderOf<typeof syntax>;
+export const backtestCommand = command(syntax, runBacktest);
 
 type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'>;
 type Ended = Result<void, string>;
@@ -51,7 +98,7 @@ type Ended = Result<void, string>;
 const minuteMs = 60_000;
 
 /** Returns the exit code: 0 if the whole range was read. */
-export async function runBacktest(command: BacktestCommand, surroundings: Surroundings): Promise<number> {
+async function runBacktest(command: BacktestCommand, surroundings: Context): Promise<number> {
   const range = await rangeOf(command, surroundings);
   const run = isFolder(command.script) ? runProject : runScript;
   const ended = range.ok ? await run(command, range.value, surroundings) : range;
@@ -62,7 +109,7 @@ export async function runBacktest(command: BacktestCommand, surroundings: Surrou
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
-async function runScript(command: BacktestCommand, range: Range, surroundings: Surroundings): Promise<Ended> {
+async function runScript(command: BacktestCommand, range: Range, surroundings: Context): Promise<Ended> {
   const { output } = surroundings;
   const job = await jobOf(command, range, surroundings);
   if (!job.ok) return job;
@@ -77,7 +124,7 @@ async function runScript(command: BacktestCommand, range: Range, surroundings: S
   return endOf(report);
 }
 
-async function runProject(command: BacktestCommand, range: Range, surroundings: Surroundings): Promise<Ended> {
+async function runProject(command: BacktestCommand, range: Range, surroundings: Context): Promise<Ended> {
   const { output } = surroundings;
   const { script, environment, against, dbrps, isMarkdown } = command;
   if (dbrps.length > 0) return err('--dbrp is for one script');
@@ -122,7 +169,7 @@ function addUp(totals: Map<string, HandlerFigures>, more: readonly HandlerFigure
   }
 }
 
-async function rangeOf(command: BacktestCommand, surroundings: Surroundings): Promise<Result<Range, string>> {
+async function rangeOf(command: BacktestCommand, surroundings: Context): Promise<Result<Range, string>> {
   const { skipVerify, untilMs, lastMs } = command;
   const address = await addressOf(command, surroundings);
   if (!address.ok) return address;
@@ -132,7 +179,7 @@ async function rangeOf(command: BacktestCommand, surroundings: Surroundings): Pr
 
 async function addressOf(
   { influx, script, environment }: BacktestCommand,
-  { programs }: Surroundings,
+  { programs }: Context,
 ): Promise<Result<string, string>> {
   if (influx !== undefined) return ok(influx);
   const place = isFolder(script) ? { dir: script } : { file: resolve(script) };
@@ -151,7 +198,7 @@ function endOf({ status, error, fromMs, reachedMs }: BacktestReport): Ended {
 async function jobOf(
   command: BacktestCommand,
   range: Range,
-  surroundings: Surroundings,
+  surroundings: Context,
 ): Promise<Result<BacktestJob, string>> {
   const own = await versionIn(command.script, command, surroundings);
   if (!own.ok) return own;
@@ -167,7 +214,7 @@ async function jobOf(
 async function versionIn(
   file: string,
   { dbrps, environment }: BacktestCommand,
-  { programs }: Surroundings,
+  { programs }: Context,
 ): Promise<Result<ScriptVersion, string>> {
   const [task, folder] = [basename(file, extname(file)), dirname(resolve(file))];
   const hasSettings = ['yaml', 'yml', 'json'].some((ending) => existsSync(resolve(folder, `${task}.${ending}`)));
@@ -198,7 +245,7 @@ async function deployedVersion(
   source: string,
   task: string,
   command: BacktestCommand,
-  surroundings: Surroundings,
+  surroundings: Context,
 ): Promise<Result<ScriptVersion, string>> {
   const isFile = !/^https?:\/\//i.test(source) && (existsSync(source) || /[\\/]|\.tick$/.test(source));
   if (isFile) return versionIn(source, command, surroundings);
@@ -213,7 +260,7 @@ async function deployedVersion(
 
 function follow(
   job: BacktestJob | ProjectJob,
-  { programs, output, interrupted }: Surroundings,
+  { programs, output, interrupted }: Context,
   onProgress: (notice: BacktestNotice & { readonly kind: 'progress' }) => void = () => undefined,
 ): Promise<BacktestReport> {
   let report = emptyReport(job.fromMs);
@@ -274,4 +321,9 @@ function reportText(report: BacktestReport, summary: BacktestSummary, isCompared
     `${title}${changed.length > listed ? `. The first ${listed}:` : ''}\n${table(rows)}`.trimEnd(),
     ...remarks(report),
   ].join('\n\n');
+}
+
+function timeMs(text: string, name: string): Result<number, string> {
+  const ms = /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
+  return Number.isNaN(ms) ? err(`${name} must be a time such as 2026-03-02T10:00:00Z, not ${quoted(text)}`) : ok(ms);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { completions } from '../../member/base/completion.ts';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import { helpText, labHelp } from './usage.ts';
 
 const parsed = (line: string) => parseCommand(line.split(' '));

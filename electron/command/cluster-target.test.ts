@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import { openConnection, targetOf } from './cluster-target.ts';
 
 // Keeps the tests away from this computer's key store.

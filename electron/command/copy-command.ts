@@ -1,29 +1,49 @@
 /** Implements `kapacitor-lab copy`. It makes the same calls as the UI does for a saved connection. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import type { RequestInput, RequestName, RequestOutput } from '../contract/requests.ts';
 import { connectionCalls, type StartedLab } from '../host/calls/connection-calls.ts';
 import { supervisorOf } from '../host/control/control-client.ts';
 import { HostFailure } from '../host/host-failure.ts';
 import { serveContract } from '../host/transport/serve-contract.ts';
-import { newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
-import type { Programs } from '../lab/processes/programs.ts';
-import type { CopyCommand } from './arguments.ts';
+import { isLabName, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
+import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { jsonFlag, savedClusterHelp } from './common-options.ts';
 import { tellList, tellSummary } from './import-command.ts';
-import { refuse, type Output } from './output.ts';
+import { quoted, repeated } from './options.ts';
+import { refuse } from './output.ts';
 import { startDetached } from './up.ts';
 
-interface Surroundings {
-  readonly home: string;
-  readonly output: Output;
-  readonly interrupted: Promise<void>;
-  readonly programs: Programs;
-}
+const syntax = syntaxOf({
+  name: 'copy',
+  words: '--from CLUSTER',
+  text: 'Copy tasks, templates, topic handlers and alert services from a saved connection into a lab.',
+  more: [savedClusterHelp, 'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.'],
+  options: {
+    cluster: repeated('from', 'CLUSTER', 'the cluster to copy from; it is only read', ok),
+    lab: repeated('lab', 'NAME', 'the lab to copy into; it is started if it is not running (default: a new lab)', ok),
+    isJson: jsonFlag,
+  },
+  /** Release 0.3.0 took the connection and the lab as words, as in `copy prod-eu eu-copy`. */
+  read(words, given) {
+    const clusters = [...given.cluster, ...words.slice(0, 1)];
+    const [lab = null, otherLab] = [...given.lab, ...words.slice(1)];
+    if (clusters.length !== 1 || otherLab !== undefined)
+      return err('copy needs one cluster and may name a lab, as in kapacitor-lab copy --from prod-eu --lab eu-copy');
+    if (lab !== null && !isLabName(lab)) return err(`${quoted(lab)} is not a valid lab name`);
+    const cluster = namedCluster('--from', clusters);
+    return cluster.ok ? ok({ cluster: cluster.value, lab }) : cluster;
+  },
+});
+
+type CopyCommand = OrderOf<typeof syntax>;
+export const copyCommand = command(syntax, runCopy);
 
 /** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
-export async function runCopy({ cluster, lab }: CopyCommand, surroundings: Surroundings): Promise<number> {
+async function runCopy({ cluster, lab }: CopyCommand, surroundings: Context): Promise<number> {
   const { home, output } = surroundings;
   const opened = await openConnection(cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
@@ -63,7 +83,7 @@ export async function runCopy({ cluster, lab }: CopyCommand, surroundings: Surro
   return failed === 0 ? 0 : 1;
 }
 
-async function startLab(folder: LabFolder, surroundings: Surroundings): Promise<StartedLab> {
+async function startLab(folder: LabFolder, surroundings: Context): Promise<StartedLab> {
   const isNew = !existsSync(folder.dir);
   if ((await supervisorOf(folder.dir)) !== null) return { ...folder, isNew };
   const code = await startDetached(folder, ['up'], surroundings);

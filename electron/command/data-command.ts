@@ -1,15 +1,49 @@
-/** Converts the arguments of `kapacitor-lab data` to a host call. Has no side effects. */
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { shape } from '../contract/sample-data.ts';
-import type { ClientCommand } from './arguments.ts';
-import type { FaultCall } from './fault-command.ts';
-import { dbrpArgument } from './script-arguments.ts';
+import { command, syntaxOf } from './command.ts';
+import { dbrpArgument, inLab } from './common-options.ts';
+import { durationMs } from './duration-argument.ts';
+import { sendFaults, type FaultCall } from './fault-command.ts';
+import { readGivenFile } from './given-file.ts';
+import { onLab } from './lab-client.ts';
+import { optional, quoted, valued, type Given } from './options.ts';
 
+const options = {
+  afterSeconds: valued('after', 'DURATION', 'how long to wait before the shape begins (0s)', wholeSeconds, 0),
+  dbrp: optional('dbrp', 'DB.RP', 'where write puts the points (telegraf.autogen)'),
+};
+
+const syntax = syntaxOf({
+  name: 'data',
+  words: 'HOST SHAPE | write FILE',
+  text: 'Change the sample data of one host or of all, or write series of your own.',
+  more: [
+    'write FILE writes the series that the file describes, as in "queue length: 0 to 500 over 5m", until you run stop FILE.',
+    'HOST may be all. The words pause and resume, without a host, stop and continue all data.',
+    '',
+    'steady    normal CPU use',
+    'spike     high CPU use for a minute',
+    'gap       no data for 45 seconds',
+    'flapping  switches between high and normal until you choose another shape',
+  ],
+  options: { ...options, ...inLab },
+  read(words, given) {
+    const calls = dataCalls({ ...given, words }, () => ok(''));
+    return calls.ok ? ok({ words }) : calls;
+  },
+});
+
+export const dataCommand = command(
+  syntax,
+  onLab((client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output)),
+);
+
+type DataOrder = Given<typeof options> & { readonly words: readonly string[] };
 type ReadFile = (file: string) => Result<string, string>;
 
 /** If the arguments are invalid, the error shows the correct syntax. */
-export function dataCalls(command: ClientCommand, read: ReadFile): Result<FaultCall[], string> {
+export function dataCalls(command: DataOrder, read: ReadFile): Result<FaultCall[], string> {
   const { words, afterSeconds } = command;
   const [host = '', wanted] = words;
   if (command.dbrp !== undefined && host !== 'write') return err('--dbrp applies only to kapacitor-lab data write');
@@ -23,7 +57,7 @@ export function dataCalls(command: ClientCommand, read: ReadFile): Result<FaultC
 }
 
 /** A series is named after its file, so that `stop` takes either. */
-function seriesCalls({ words, afterSeconds, dbrp }: ClientCommand, read: ReadFile): Result<FaultCall[], string> {
+function seriesCalls({ words, afterSeconds, dbrp }: DataOrder, read: ReadFile): Result<FaultCall[], string> {
   const [action = '', file = ''] = words;
   if (words.length !== 2) return err(`usage: kapacitor-lab data ${action} FILE, as in queue.series`);
   if (afterSeconds > 0) return err('--after applies only to a shape. Begin the series with a gap instead');
@@ -37,4 +71,10 @@ function seriesCalls({ words, afterSeconds, dbrp }: ClientCommand, read: ReadFil
   const text = read(file);
   if (!text.ok) return err(`cannot read ${file}: ${text.error}`);
   return ok([{ name: 'data.series', input: { name, text: text.value, ...place.value } }]);
+}
+
+function wholeSeconds(text: string, name: string): Result<number, string> {
+  const ms = durationMs(name, text, { example: '30s', most: '1h', bareUnit: 's' });
+  if (!ms.ok) return ms;
+  return ms.value % 1_000 === 0 ? ok(ms.value / 1_000) : err(`${name} must be whole seconds, not ${quoted(text)}`);
 }

@@ -2,9 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { inboxCommand } from '../contract/inbox-faults.ts';
 import { linkCommand } from '../contract/link-faults.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import { faultCalls } from './fault-command.ts';
-import { inboxSearch } from './inbox-command.ts';
 
 const faultOf = (command) => faultCalls(command, { links: [], members: [], faults: [] }).value[0].input.fault;
 
@@ -15,7 +14,7 @@ const places = {
   'fault delay a b 1s --jitter': (command) => faultOf(command).jitterMs,
   'fault inbox slow': (command) => faultOf(command).delayMs,
   'data all spike --after': (command) => command.afterSeconds * 1_000,
-  'inbox wait --timeout': (command) => inboxSearch(command.words, command.timeout).value.waitMs,
+  'inbox wait --timeout': (command) => command.action.waitMs,
   'apply --to a:1 --pause': (command) => command.watchMs,
   'rollout copy prod --pause': (command) => command.watchMs,
   'backtest a.tick --influx http://a:1 --last': (command) => command.lastMs,

@@ -1,4 +1,3 @@
-/** Converts the arguments of `kapacitor-lab fault` to host calls. Has no side effects. */
 import { seriesWarnings } from '../../member/base/series/read-series.ts';
 import { problemText } from '../../member/base/series/series-problem.ts';
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
@@ -11,9 +10,81 @@ import type { RequestInput, RequestName } from '../contract/requests.ts';
 import { incident as incidents } from '../contract/sample-data.ts';
 import { isIncidentRule, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
-import type { ClientCommand } from './arguments.ts';
+import type { ControlClient } from '../host/control/control-client.ts';
+import { command, syntaxOf } from './command.ts';
+import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { faultForms } from './usage.ts';
+import { onLab, snapshot } from './lab-client.ts';
+import { flag, orNull, valued, type Given } from './options.ts';
+import { refuse, type Output } from './output.ts';
+
+/** Syntax of `fault`: the arguments for each kind, how many are allowed, and what the fault does. */
+const faultForms: Readonly<
+  Record<string, { readonly words: string; readonly counts: readonly number[]; readonly text: string }>
+> = {
+  crash: { words: 'MEMBER', counts: [1], text: 'kill it, as if its machine had lost power' },
+  freeze: { words: 'MEMBER', counts: [1], text: 'pause its process, so that it does not respond' },
+  thaw: { words: 'MEMBER', counts: [1], text: 'let a frozen member run again' },
+  stop: { words: 'MEMBER', counts: [1], text: 'shut it down cleanly' },
+  start: { words: 'MEMBER', counts: [1], text: 'start it again' },
+  cut: { words: 'A B [--one-way]', counts: [2], text: 'drop everything between two members' },
+  delay: { words: 'A B DURATION [--one-way]', counts: [3], text: 'delay everything between them' },
+  loss: { words: 'A B PERCENT [--one-way]', counts: [3], text: 'drop some packets between them' },
+  clock: { words: 'MEMBER ahead|behind DURATION|ok', counts: [2, 3], text: 'make its clock wrong, or right again' },
+  data: { words: 'MEMBER none|ok', counts: [2], text: 'let no data reach it, or all again' },
+  inbox: {
+    words: 'down|503|429|slow [DURATION]|ok',
+    counts: [1, 2],
+    text: 'make the inbox fail or answer late (5s), or heal it',
+  },
+  heal: {
+    words: '[MEMBER | A B [--one-way]]',
+    counts: [0, 1, 2],
+    text: 'end all faults, or those of a member or link',
+  },
+  undo: { words: '', counts: [0], text: 'undo the last fault' },
+  incident: {
+    words: 'HOST hot|gap|flapping|RULE|none',
+    counts: [2],
+    text: 'change the sample data of a host, or make a ready-made rule fire',
+  },
+  alert: { words: 'TOPIC MEMBER', counts: [2], text: 'send a test alert from a member' },
+};
+
+const options = {
+  isOneWay: flag('one-way', 'only in the direction from A to B'),
+  jitterMs: valued(
+    'jitter',
+    'DURATION',
+    'vary the delay by up to this much, such as 50ms',
+    (text, name) => faultDelayMs(name, text),
+    0,
+  ),
+  member: orNull('for', 'MEMBER', 'the inbox fails only for this member'),
+};
+
+const syntax = syntaxOf({
+  name: 'fault',
+  words: 'KIND …',
+  text: 'Crash a member, cut a link, or cause other faults.',
+  choices: Object.keys(faultForms),
+  more: Object.entries(faultForms).map(([kind, { words, text }]) => `${`${kind} ${words}`.padEnd(40)}  ${text}`),
+  options: { ...options, ...inLab },
+  read(words, given) {
+    // Only the lab knows the members' names. The rest is checked before it is called.
+    const calls = faultCalls({ ...given, words }, { links: [], members: [], faults: [] });
+    return calls.ok ? ok({ words }) : calls;
+  },
+});
+
+export const faultCommand = command(
+  syntax,
+  onLab(async (client, order, { output }) => {
+    const calls = faultCalls(order, await snapshot(client.bridge));
+    if (calls.ok && calls.value.length === 0) output.text(`${order.words[1] ?? ''} has no fault.`);
+    return sendFaults(client, calls, output);
+  }),
+);
 
 export type FaultCall = {
   readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };
@@ -22,7 +93,10 @@ export type FaultCall = {
 type Faulty = Pick<HostState, 'links' | 'members' | 'faults'>;
 
 /** If the arguments are invalid, the error shows the correct syntax. */
-export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultCall[], string> {
+export function faultCalls(
+  command: Given<typeof options> & { readonly words: readonly string[] },
+  state: Faulty,
+): Result<FaultCall[], string> {
   const [kind = '', ...words] = command.words;
   const [first = '', second = '', third = ''] = words;
   const form = Object.hasOwn(faultForms, kind) ? faultForms[kind] : undefined;
@@ -79,7 +153,7 @@ export function faultCalls(command: ClientCommand, state: Faulty): Result<FaultC
   }
 }
 
-export function faultDelayMs(name: string, text: string): Result<number, string> {
+function faultDelayMs(name: string, text: string): Result<number, string> {
   return durationMs(name, text, { example: '200ms', most: '1m', bareUnit: 'ms' });
 }
 
@@ -170,3 +244,32 @@ const incidentWords = {
   flapping: 'is flapping',
   none: 'is back to normal',
 } as const;
+
+export async function sendFaults(
+  client: ControlClient,
+  calls: Result<FaultCall[], string>,
+  output: Output,
+): Promise<number> {
+  if (!calls.ok) return refuse(calls.error, output);
+  for (const call of calls.value) {
+    const { name, input } = call;
+    const answer = await client.ask(name, input);
+    if (!answer.ok) return refuse(answer.error.message, output);
+    output.event({ event: 'fault', call: name, input, value: answer.value });
+    const told = outcomeText(call, answer.value);
+    if (told !== null) output.text(told);
+  }
+  return 0;
+}
+
+export async function sendCall(
+  client: ControlClient,
+  event: 'mark' | 'inbox',
+  { name, input }: FaultCall,
+  output: Output,
+): Promise<number> {
+  const answer = await client.ask(name, input);
+  if (!answer.ok) return refuse(answer.error.message, output);
+  output.event({ event, call: name, input });
+  return 0;
+}

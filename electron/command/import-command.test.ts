@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import type { EventLine } from './event-lines.ts';
 import { runImport } from './import-command.ts';
 
@@ -69,7 +69,7 @@ async function run(
   const trouble: string[] = [];
   const code = await runImport(command.value, {
     home,
-    labDirVariable: undefined,
+    variables: {},
     interrupted,
     output: {
       event: (event) => void events.push(event),

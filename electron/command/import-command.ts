@@ -2,6 +2,7 @@
  * `kapacitor-lab import`: copies tasks, templates, handlers and alert services from a running Kapacitor into a lab or a remote member.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { loginHeaders } from '../connections/access.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import type { CopyResult } from '../contract/connections.ts';
 import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
@@ -12,13 +13,54 @@ import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
-import type { ImportCommand } from './arguments.ts';
-import { labDir, type ClientSurroundings } from './clients.ts';
+import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { table } from './human.ts';
 import { carriedText, carryAlerts } from './import-alerts.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
+import { labDir } from './lab-client.ts';
+import { flag, orNull, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
+
+const syntax = syntaxOf({
+  name: 'import',
+  words: '--from CLUSTER',
+  text: 'Copy tasks, templates, topic handlers and alert services from a running Kapacitor into a lab.',
+  more: [
+    clusterHelp,
+    'An address may have a login, as in http://user:password@host:9092.',
+    'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.',
+    'Lists what could not be copied and why, and then exits with status 1.',
+    'Names the configuration that it leaves behind and, with --to, the secrets that you must enter again.',
+    'With --to, it also carries the open alerts across, so that they do not page again.',
+  ],
+  options: {
+    from: valued(
+      'from',
+      'CLUSTER',
+      'the cluster to copy from; it is only read',
+      (text, name) => namedCluster(name, [text]),
+      null,
+    ),
+    to: orNull('to', 'ADDRESS', 'copy into this one member instead of a lab; its new tasks stay disabled'),
+    replaces: flag('replace', 'replace existing definitions with the same name'),
+    skipVerify: skipVerifyFlag,
+    ...inLab,
+  },
+  mostWords: 0,
+  read(_words, { from, to, dir, skipVerify }) {
+    if (from === null) return err('import needs a cluster, as in kapacitor-lab import --from http://localhost:9092');
+    if (to !== null && dir !== null)
+      return err('import takes --dir DIR (into that lab) or --to ADDRESS (into that member), not both');
+    const target = to === null ? ok(null) : importTarget(to, skipVerify);
+    return target.ok ? ok({ from, to: target.value }) : target;
+  },
+});
+
+type ImportCommand = OrderOf<typeof syntax>;
+export const importCommand = command(syntax, runImport);
 
 type CopiedItem = CopyResult['items'][number];
 
@@ -28,7 +70,7 @@ type Targets = readonly [Target, ...Target[]];
 type Import = Omit<ImportCommand, 'from'> & { readonly from: KapacitorApi };
 
 /** Returns the exit code: 0 if the target now has all the definitions. */
-export async function runImport(command: ImportCommand, surroundings: ClientSurroundings): Promise<number> {
+export async function runImport(command: ImportCommand, surroundings: Context): Promise<number> {
   const { home, output, interrupted } = surroundings;
   const source = await ownTargetOf(command.from, command.skipVerify, home);
   if (!source.ok) return refuse(source.error, output);
@@ -45,7 +87,7 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
 async function importAll(
   definitions: Definitions,
   command: Import,
-  surroundings: ClientSurroundings,
+  surroundings: Context,
   signal: AbortSignal,
 ): Promise<number> {
   const { output } = surroundings;
@@ -102,7 +144,7 @@ async function importAll(
 }
 
 /** Redirects all of a running lab's alerts to its inbox from now on, and returns the lab's members. */
-async function labMembers(command: Import, surroundings: ClientSurroundings): Promise<Result<Targets, string>> {
+async function labMembers(command: Import, surroundings: Context): Promise<Result<Targets, string>> {
   const dir = await labDir(command, surroundings);
   const client = dir === null ? null : await connectControl(dir);
   if (client === null)
@@ -187,4 +229,16 @@ async function prepareTakeover(
     `\n\nThe copied tasks are disabled, so that nobody gets an alert twice. Stop ${from.shown}, then start them:\n` +
     `  kapacitor -url ${to.shown} enable ${waiting.join(' ')}`;
   return ok(carriedText(carried.value) + (waiting.length === 0 ? '' : start));
+}
+
+/** Members don't share their tasks, and an import fills only one, so it takes no whole cluster. */
+function importTarget(text: string, skipVerify: boolean): Result<KapacitorApi, string> {
+  const named = namedCluster('--to', [text]);
+  if (!named.ok) return named;
+  const [address, other] = 'addresses' in named.value ? named.value.addresses : [];
+  if (address === undefined || other !== undefined)
+    return err('import fills one member, so --to must be one address, as in http://localhost:9092');
+  const { url, user, password } = address;
+  const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
+  return KapacitorApi.at(url, { skipVerify, headers });
 }

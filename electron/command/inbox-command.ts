@@ -3,10 +3,43 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
+import { command, syntaxOf } from './command.ts';
+import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import type { FaultCall } from './fault-command.ts';
+import { sendCall, type FaultCall } from './fault-command.ts';
 import { table } from './human.ts';
+import { onLab } from './lab-client.ts';
+import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
+
+const syntax = syntaxOf({
+  name: 'inbox',
+  words: 'ACTION [KEY=VALUE …]',
+  choices: ['list', 'wait', 'on', 'off', 'empty', 'restore'],
+  text: "List the alerts in the lab's inbox, wait for one, or choose whether alerts go there.",
+  more: [
+    'list     print the deliveries with this id, level, topic or handler, as in level=CRITICAL id=cpu:*',
+    'wait     print the first such delivery once it is there; the exit status is 1 if none comes',
+    'on       alerts that would leave this computer go to the inbox; local programs still get theirs (the default)',
+    'off      they go to the real targets',
+    'empty    hide all deliveries so far',
+    'restore  show them again',
+  ],
+  options: { timeout: optional('timeout', 'DURATION', 'how long to wait (30s)'), ...inLab },
+  read(words, { timeout }) {
+    const action = words[0] === 'list' || words[0] === 'wait' ? inboxSearch(words, timeout) : inboxCall(words);
+    return action.ok ? ok({ action: action.value }) : action;
+  },
+});
+
+export const inboxCommand = command(
+  syntax,
+  onLab((client, { action }, context) =>
+    'isWanted' in action
+      ? readInbox(client.bridge, action, context)
+      : sendCall(client, 'inbox', action, context.output),
+  ),
+);
 
 const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
   ['on', { name: 'inbox.catch', input: { isOn: true } }],
@@ -15,16 +48,14 @@ const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
   ['restore', { name: 'inbox.empty', input: { isEmpty: false } }],
 ]);
 
-export const readsInbox = ([word]: readonly string[]): boolean => word === 'list' || word === 'wait';
-
-export function inboxCall(words: readonly string[]): Result<FaultCall, string> {
+function inboxCall(words: readonly string[]): Result<FaultCall, string> {
   const call = calls.get(words[0] ?? '');
   return call === undefined || words.length !== 1
     ? err(`inbox needs one of ${[...calls.keys()].join(', ')}, list, wait; see kapacitor-lab help inbox`)
     : ok(call);
 }
 
-export interface InboxSearch {
+interface InboxSearch {
   readonly isWanted: (delivery: InboxDelivery) => boolean;
   /** Null for `list`. */
   readonly waitMs: number | null;
@@ -33,7 +64,7 @@ export interface InboxSearch {
 const filterKeys = ['id', 'level', 'topic', 'handler'] as const;
 
 /** `words` are `list` or `wait`, and then conditions such as `level=CRITICAL`. */
-export function inboxSearch([word, ...conditions]: readonly string[], timeout = '30s'): Result<InboxSearch, string> {
+function inboxSearch([word, ...conditions]: readonly string[], timeout = '30s'): Result<InboxSearch, string> {
   const timeoutMs = durationMs('--timeout', timeout, { example: '30s or 5m' });
   if (!timeoutMs.ok) return timeoutMs;
   const tests: InboxSearch['isWanted'][] = [];
@@ -61,7 +92,7 @@ function pattern(value: string): (text: string) => boolean {
 const lookEveryMs = 100;
 
 /** Returns the exit code. `wait` also takes a delivery that came before it began, but none that the inbox has refused. */
-export async function readInbox(
+async function readInbox(
   bridge: LabBridge,
   { isWanted, waitMs }: InboxSearch,
   { output, interrupted }: { readonly output: Output; readonly interrupted: Promise<void> },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 
 const plan = ['plan', '.', '--to', 'http://localhost:9092'];
 const backtest = ['backtest', '.', '--env', 'prod'];

@@ -1,10 +1,21 @@
 /** `kapacitor-lab list`: lists every lab in the user's labs folder, newest first. */
 import { listClusters } from '../host/cluster-list.ts';
+import { command, syntaxOf } from './command.ts';
+import { jsonFlag } from './common-options.ts';
 import { table } from './human.ts';
 import type { Output } from './output.ts';
 
+const syntax = syntaxOf({
+  name: 'list',
+  words: '',
+  text: 'List the labs on this computer.',
+  options: { isJson: jsonFlag },
+});
+
+export const listCommand = command(syntax, (_order, { home, output }) => listLabs(home, output));
+
 /** Returns the exit code. */
-export async function listLabs(home: string, output: Output): Promise<number> {
+async function listLabs(home: string, output: Output): Promise<number> {
   const labs = await listClusters(home, []);
   for (const { name, dir, status, members } of labs) output.event({ event: 'lab', name, dir, status, members });
   output.text(

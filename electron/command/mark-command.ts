@@ -1,9 +1,28 @@
-/** Converts the arguments of `kapacitor-lab mark` to a host call. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { markNameLength } from '../contract/marks.ts';
-import type { FaultCall } from './fault-command.ts';
+import { command, syntaxOf } from './command.ts';
+import { inLab } from './common-options.ts';
+import { sendCall, type FaultCall } from './fault-command.ts';
+import { onLab } from './lab-client.ts';
 
-export function markCall([name = '', time, surplus]: readonly string[], now: number): Result<FaultCall, string> {
+const syntax = syntaxOf({
+  name: 'mark',
+  words: 'NAME [TIME]',
+  text: 'Name a moment on the timeline. Saved films keep their marks.',
+  more: ['TIME is written as in 2026-11-25T14:36:04Z. Without it, the current moment is marked.'],
+  options: inLab,
+  read: (words) => {
+    const call = markCall(words, Date.now());
+    return call.ok ? ok({ call: call.value }) : call;
+  },
+});
+
+export const markCommand = command(
+  syntax,
+  onLab((client, { call }, { output }) => sendCall(client, 'mark', call, output)),
+);
+
+function markCall([name = '', time, surplus]: readonly string[], now: number): Result<FaultCall, string> {
   if (name === '' || name.length > markNameLength || surplus !== undefined)
     return err(`mark needs one name with at most ${markNameLength} characters; see kapacitor-lab help mark`);
   if (time === undefined) return ok({ name: 'lab.mark', input: { name, at: now } });

@@ -1,15 +1,38 @@
 /** `kapacitor-lab ok-to-stop`: says whether pages would still arrive without one member. It changes nothing. */
+import { err, ok } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import type { LabMember } from '../contract/state.ts';
 import { outlookOf, outlookText, readDuties, takeoverTexts, unknowable } from '../contract/verdict/failover-outlook.ts';
-import type { OkToStopCommand } from './arguments.ts';
-import type { ClientSurroundings } from './clients.ts';
+import { namedCluster } from './cluster-argument.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { refuse } from './output.ts';
 import { watchCluster } from './watched-cluster.ts';
 
+const syntax = syntaxOf({
+  name: 'ok-to-stop',
+  words: 'MEMBER CLUSTER',
+  text: 'Say whether pages would still arrive without this member. It changes nothing.',
+  more: [
+    'MEMBER is its host name, host:port or ID. The exit status is 0 for yes, 1 for no, and 3 if that is unknown.',
+    clusterHelp,
+    ...loginHelp,
+  ],
+  options: { skipVerify: skipVerifyFlag, isJson: jsonFlag },
+  read([member, ...rest]) {
+    if (member === undefined || rest.length === 0)
+      return err('ok-to-stop needs a member and its cluster, as in kapacitor-lab ok-to-stop kapacitor-2 prod');
+    const cluster = namedCluster('ok-to-stop', rest);
+    return cluster.ok ? ok({ member, cluster: cluster.value }) : cluster;
+  },
+});
+
+type OkToStopCommand = OrderOf<typeof syntax>;
+export const okToStopCommand = command(syntax, runOkToStop);
+
 const exitCodes = { safe: 0, unsafe: 1, unknown: 3 } as const;
 
-export async function runOkToStop(command: OkToStopCommand, { home, output }: ClientSurroundings): Promise<number> {
+async function runOkToStop(command: OkToStopCommand, { home, output }: Context): Promise<number> {
   const fail = (message: string): number => {
     refuse(message, output);
     return exitCodes.unknown;

@@ -6,20 +6,36 @@ import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
-import type { ReplayCommand } from './arguments.ts';
-import { labDir, snapshot, type ClientSurroundings } from './clients.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
+import { labDir, snapshot } from './lab-client.ts';
+import { optional, orNull } from './options.ts';
 import { refuse } from './output.ts';
+
+const syntax = syntaxOf({
+  name: 'replay',
+  words: 'RECORDING --task TASK',
+  text: 'Show the alerts that a script raises on a recording. Nothing is sent.',
+  options: {
+    task: optional('task', 'TASK', 'the task to replay the recording into'),
+    compare: orNull('compare', 'FILE', 'another version of the script: shows which alerts are gained, lost or moved'),
+    ...inLab,
+  },
+  read: ([recording, surplus], { task }) =>
+    recording === undefined || task === undefined || surplus !== undefined
+      ? err('replay needs one recording and a task, as in kapacitor-lab replay web-03 --task cpu_high')
+      : ok({ recording, task }),
+});
+
+type ReplayCommand = OrderOf<typeof syntax>;
+export const replayCommand = command(syntax, (order, context) => runReplay(order, context, context.programs.replay));
 
 /**
  * Returns the exit code. The replay runs in a child process. `program` is the path to the JavaScript file that the
  * child runs, which contains the task engine.
  */
-export async function runReplay(
-  command: ReplayCommand,
-  surroundings: ClientSurroundings,
-  program: string,
-): Promise<number> {
+async function runReplay(command: ReplayCommand, surroundings: Context, program: string): Promise<number> {
   const { output } = surroundings;
   const dir = await labDir(command, surroundings);
   const client = dir === null ? null : await connectControl(dir);

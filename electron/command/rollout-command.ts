@@ -1,5 +1,6 @@
 /** Implements `kapacitor-lab rollout`. It makes the same calls as the UI does for a saved connection. */
 import { join } from 'node:path';
+import { err, ok } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import {
   canRollOut,
@@ -11,22 +12,59 @@ import {
 import type { RequestInput } from '../contract/requests.ts';
 import { wireBridge } from '../contract/client/wire-bridge.ts';
 import { ConnectionGateway } from '../host/gateways/connection-gateway.ts';
-import type { Programs } from '../lab/processes/programs.ts';
-import type { RolloutCommand } from './arguments.ts';
+import { isLabName } from '../lab/storage/lab-folder.ts';
+import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { envOption, jsonFlag, pauseOption, savedClusterHelp } from './common-options.ts';
+import { flag, oneOf, repeated, valued } from './options.ts';
 import { refuse, showProgress, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { chosenChanges, tellChange } from './rollout-review.ts';
 
-interface Surroundings {
-  readonly home: string;
-  readonly output: Output;
-  readonly interrupted: Promise<void>;
-  readonly programs: Programs;
-}
+const syntax = syntaxOf({
+  name: 'rollout',
+  words: '--lab NAME --to CLUSTER',
+  text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
+  more: [
+    savedClusterHelp,
+    'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
+    'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
+    'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
+    'A read-only connection refuses the changes. For a production cluster, you type its name first.',
+  ],
+  options: {
+    lab: repeated('lab', 'NAME', 'the lab with your changes', ok),
+    cluster: repeated('to', 'CLUSTER', 'the cluster that gets them', ok),
+    watchMs: pauseOption,
+    risky: valued(
+      'risky',
+      'apply|skip',
+      'what to do with changes that delete, disable or recreate something',
+      oneOf('apply', 'skip'),
+      null,
+    ),
+    environment: envOption,
+    isUndo: flag('undo', 'take back the last rollout, which came from this lab'),
+    isDryRun: flag('dry-run', 'only show what would happen'),
+    isJson: jsonFlag,
+  },
+  /** Release 0.3.0 took the lab and the connection as words, as in `rollout eu-copy prod-eu`. */
+  read(words, given) {
+    const [lab, otherLab] = [...given.lab, ...words.slice(0, 1)];
+    const clusters = [...given.cluster, ...words.slice(1)];
+    if (lab === undefined || otherLab !== undefined || clusters.length !== 1 || !isLabName(lab))
+      return err('rollout needs one lab and one cluster, as in kapacitor-lab rollout --lab eu-copy --to prod-eu');
+    const cluster = namedCluster('--to', clusters);
+    return cluster.ok ? ok({ lab, cluster: cluster.value }) : cluster;
+  },
+});
+
+type RolloutCommand = OrderOf<typeof syntax>;
+export const rolloutCommand = command(syntax, runRollout);
 
 /** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
-export async function runRollout(command: RolloutCommand, surroundings: Surroundings): Promise<number> {
+async function runRollout(command: RolloutCommand, surroundings: Context): Promise<number> {
   const { home, output, programs, interrupted } = surroundings;
   const opened = await openConnection(command.cluster, home);
   if (!opened.ok) return refuse(opened.error, output);

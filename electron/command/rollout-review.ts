@@ -1,7 +1,6 @@
 /** Lists a rollout's changes in the terminal, and decides which of them go out. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { canRollOut, changeName, effectOf, isSameName, type RolloutChange } from '../contract/connections.ts';
-import type { RolloutCommand } from './arguments.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
 
@@ -19,7 +18,7 @@ export function tellChange(change: RolloutChange, isDryRun: boolean, output: Out
  */
 export async function chosenChanges(
   changes: readonly RolloutChange[],
-  { risky, isDryRun, isJson }: Pick<RolloutCommand, 'risky' | 'isDryRun' | 'isJson'>,
+  { risky, isDryRun, isJson }: Readonly<{ risky: 'apply' | 'skip' | null; isDryRun: boolean; isJson: boolean }>,
   askPerson = process.stdin.isTTY && process.stdout.isTTY ? ask : null,
 ): Promise<Result<readonly RolloutChange[], string>> {
   const risks = changes.filter(({ risk }) => risk !== null);

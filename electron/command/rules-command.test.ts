@@ -6,7 +6,7 @@ import { pathsBelow } from '../../member/base/project-files.ts';
 import { runProjectTest } from '../../member/daemon/project-run/run-project-test.ts';
 import { checkFiles, filesBelow } from '../../member/shell/project/check-files.ts';
 import { hasPassed, runTestsIn } from '../../member/shell/script-tests/test-folder.ts';
-import { parseCommand } from './arguments.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import { runInit } from './init-command.ts';
 import { runRules } from './rules-command.ts';
 import { readProject } from '../../member/shell/project/read-project.ts';

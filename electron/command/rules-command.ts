@@ -6,14 +6,60 @@ import { declaredPlace, withPlace } from '../../member/base/dbrp-statement.ts';
 import { errorText } from '../../member/base/error-text.ts';
 import { isProjectPath, loadFolderOf, pathsBelow, unloadedFolderOf } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { nearest } from '../../member/config/nearest.ts';
 import { commandLine } from '../contract/shell-word.ts';
-import { ruleFacts, ruleId, rulesTopic, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
+import { isRuleId, ruleFacts, ruleId, rulesTopic, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from '../lab/data/rule-files.ts';
+import { command, syntaxOf, type OrderOf } from './command.ts';
+import { dbrpArgument, jsonFlag } from './common-options.ts';
 import { table } from './human.ts';
 import { writeNewFiles } from './new-files.ts';
+import { optional, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
 import { ruleCopies, type RuleCopy } from './rule-copies.ts';
-import type { RulesCommand } from './script-arguments.ts';
+
+const syntax = syntaxOf({
+  name: 'rules',
+  words: '[add RULE … | diff [RULE …]]',
+  text: "List the ready-made rules for Telegraf's inputs, or add some to a project, with their tests.",
+  choices: ['add', 'diff'],
+  more: [
+    'It overwrites nothing. The files are then yours to change.',
+    'The list marks those that have a newer version, and diff shows the difference.',
+  ],
+  options: {
+    folder: optional('project', 'DIR', 'the project (the current folder)'),
+    place: valued(
+      'dbrp',
+      'DB.RP',
+      "where Telegraf writes (as in the project's other rules, or telegraf.autogen)",
+      dbrpArgument,
+      undefined,
+    ),
+    isJson: jsonFlag,
+  },
+  takesPaths: true,
+  read([word, ...given], { folder, place }) {
+    const action = word === undefined ? 'list' : word === 'diff' || (word === 'add' && given.length > 0) ? word : null;
+    if (action === null)
+      return err(
+        'write it as kapacitor-lab rules, as kapacitor-lab rules add disk_full, or as kapacitor-lab rules diff',
+      );
+    if (place !== undefined && action !== 'add') return err('--dbrp applies only to kapacitor-lab rules add');
+    const unknown = given.find((word) => !isRuleId(word));
+    if (unknown !== undefined) {
+      const near = nearest(unknown, ruleId.options);
+      const help = near === null ? 'kapacitor-lab rules lists them' : `did you mean ${near}?`;
+      return err(`there is no rule ${JSON.stringify(unknown)}; ${help}`);
+    }
+    return ok({ action, rules: [...new Set(given.filter(isRuleId))], folder: folder || '.' } as const);
+  },
+});
+
+type RulesCommand = OrderOf<typeof syntax>;
+export const rulesCommand = command(syntax, (order, { programs, output }) =>
+  runRules(order, programs.resources, output),
+);
 
 const needsOurMembers = 'It is not for the original Kapacitor.';
 

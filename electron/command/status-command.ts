@@ -1,21 +1,45 @@
 /** `kapacitor-lab status`: the app's verdict and its list of problems, for a lab or for a cluster elsewhere. */
 import { ageText } from '../../member/base/duration.ts';
+import { err, ok } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
 import { inList, type Problem } from '../contract/verdict/problem.ts';
 import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
-import type { StatusCommand } from './arguments.ts';
-import { connectLab, snapshot, type ClientSurroundings } from './clients.ts';
-import type { NamedCluster } from './cluster-argument.ts';
+import { namedCluster, type NamedCluster } from './cluster-argument.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { membersTable, table } from './human.ts';
+import { connectLab, snapshot } from './lab-client.ts';
+import { flag } from './options.ts';
 import { refuse, type Output } from './output.ts';
 import { watchCluster } from './watched-cluster.ts';
+
+const syntax = syntaxOf({
+  name: 'status',
+  words: '[CLUSTER]',
+  text: 'Say whether alerts are getting through, in the lab or in a cluster, and list the problems.',
+  more: [clusterHelp, ...loginHelp],
+  options: {
+    isCheck: flag('check', 'exit with 0 if all is well, 1 if something is wrong, and 3 if that is unknown'),
+    skipVerify: skipVerifyFlag,
+    ...inLab,
+  },
+  read(words, { dir }) {
+    if (dir !== null && words.length > 0)
+      return err('status takes either a lab or a cluster; see kapacitor-lab help status');
+    const cluster = words.length === 0 ? ok(null) : namedCluster('status', words);
+    return cluster.ok ? ok({ cluster: cluster.value }) : cluster;
+  },
+});
+
+type StatusCommand = OrderOf<typeof syntax>;
+export const statusCommand = command(syntax, runStatus);
 
 /** With `--check`. An invalid command line has 2. */
 const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;
 
-export async function runStatus(command: StatusCommand, surroundings: ClientSurroundings): Promise<number> {
+async function runStatus(command: StatusCommand, surroundings: Context): Promise<number> {
   const { cluster, isCheck } = command;
   const verdict = await (cluster === null
     ? labStatus(command, surroundings)
@@ -24,7 +48,7 @@ export async function runStatus(command: StatusCommand, surroundings: ClientSurr
   return verdict === null ? 1 : 0;
 }
 
-async function labStatus(command: StatusCommand, surroundings: ClientSurroundings): Promise<Verdict | null> {
+async function labStatus(command: StatusCommand, surroundings: Context): Promise<Verdict | null> {
   const { output } = surroundings;
   const client = await connectLab(command, surroundings);
   if (!client.ok) {
@@ -64,7 +88,7 @@ async function labStatus(command: StatusCommand, surroundings: ClientSurrounding
 async function clusterStatus(
   cluster: NamedCluster,
   { skipVerify }: StatusCommand,
-  { home, output }: ClientSurroundings,
+  { home, output }: Context,
 ): Promise<Verdict | null> {
   const watched = await watchCluster(cluster, skipVerify, home);
   if (!watched.ok) {

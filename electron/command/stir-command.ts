@@ -2,10 +2,39 @@
 import { randomInt } from 'node:crypto';
 import { verdictText, type StirRun } from '../contract/stir.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
+import { command, syntaxOf } from './command.ts';
+import { inLab } from './common-options.ts';
+import { onLab } from './lab-client.ts';
+import { valued, wholeNumber } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
+const syntax = syntaxOf({
+  name: 'stir',
+  words: '',
+  text: 'Cause random faults for a minute, heal them, and check that the alerts arrived.',
+  more: [
+    'Members, links and the inbox fail while three alerts of its own change their levels.',
+    'The exit status is 0 if the cluster kept its promises.',
+  ],
+  options: {
+    seed: valued(
+      'seed',
+      'N',
+      'the same seed draws the same faults (default: a random one)',
+      wholeNumber(0, 999_999_999),
+      null,
+    ),
+    ...inLab,
+  },
+});
+
+export const stirCommand = command(
+  syntax,
+  onLab((client, { seed }, context) => runStir(client, seed, context)),
+);
+
 /** Returns the exit code, which is 0 only for a good verdict. */
-export async function runStir(
+async function runStir(
   client: ControlClient,
   wanted: number | null,
   { output, interrupted }: { readonly output: Output; readonly interrupted: Promise<void> },

@@ -2,33 +2,91 @@
 import { spawn } from 'node:child_process';
 import { existsSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { BrowserServer } from '../host/transport/browser-server.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { openHost, type OpenedHost } from '../host/open-host.ts';
 import { PageHost } from '../host/page-host.ts';
+import { parseMemberSetting } from '../lab/provisioning/member-setting.ts';
 import { portOffset } from '../lab/provisioning/port-offset.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import { defaultFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import { foreignFolder, labFiles } from '../lab/storage/lab-files.ts';
-import { type PlanOptions, storedPlan } from '../lab/provisioning/plan.ts';
-import type { Programs } from '../lab/processes/programs.ts';
-import type { UpCommand } from './arguments.ts';
+import { storedPlan, type DataChoice, type Engine, type PlanOptions } from '../lab/provisioning/plan.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { envOption, inLab, labFolder, trustFlag } from './common-options.ts';
+import { durationMs } from './duration-argument.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
 import { humanLine, membersTable, planText } from './human.ts';
+import { flag, oneOf, optional, quoted, repeated, valued, wholeNumber } from './options.ts';
 import type { Output } from './output.ts';
 import { folderStamp, fullPath } from '../deploy/folder/project-folder.ts';
 import { fileText, projectText } from './project-text.ts';
 
-export interface UpSurroundings {
-  readonly programs: Programs;
-  readonly home: string;
-  readonly output: Output;
-  /** Resolves on the first SIGINT or SIGTERM. A second signal terminates the process immediately. */
-  readonly interrupted: Promise<void>;
-}
+const syntax = syntaxOf({
+  name: 'up',
+  words: '[NAME]',
+  text: 'Start a lab. Ctrl C stops it.',
+  options: {
+    members: valued('members', 'N', '1 to 20 members (3)', wholeNumber(1, 20), undefined),
+    isUnjoined: flag('unjoined', 'leave the members for you to join with kapacitorctl member add'),
+    redundancy: valued('redundancy', 'N', 'how many members own each alert topic (2)', wholeNumber(0, 20), undefined),
+    delayPerMemberMs: valued(
+      'delay-per-member',
+      'DURATION',
+      'how long the next owner waits before it takes over (2s)',
+      (text, name) => durationMs(name, text, { example: '2s', least: '100ms', most: '1h', bareUnit: 'ms' }),
+      undefined,
+    ),
+    data: valued(
+      'data',
+      'SOURCE',
+      'generator: sample data (the default); none; spawn: its own influxd; or the URL of an InfluxDB 1.x',
+      dataChoice,
+      undefined,
+    ),
+    engine: valued('engine', 'PATH', 'run this kapacitord instead of the bundled one', engineAt, undefined),
+    settings: repeated(
+      'set',
+      '[MEMBER.]KEY=VALUE',
+      'a setting in kapacitor.conf, for one member or for all; may be repeated',
+      parseMemberSetting,
+    ),
+    project: optional('project', 'DIR', 'follow this folder of scripts: a saved file goes to every member'),
+    isTrusted: trustFlag,
+    environment: envOption,
+    ui: valued(
+      'ui',
+      'browser|none',
+      'whether to serve the window to a browser (browser)',
+      oneOf('browser', 'none'),
+      'browser',
+    ),
+    isDetached: flag('detach', 'leave the lab running in the background'),
+    isDryRun: flag('dry-run', 'only show what would happen'),
+    ...inLab,
+  },
+  mostWords: 1,
+  read([name], { lab, dir: given, project, isTrusted, environment, settings, isUnjoined }, variables) {
+    const dir = labFolder(name, name !== undefined && lab !== undefined ? null : given, variables);
+    if (!dir.ok) return dir;
+    if (project === undefined && (isTrusted || environment !== undefined))
+      return err(`--${isTrusted ? 'trust' : 'env'} needs --project DIR`);
+    // What is undefined stays as it is in the saved plan.
+    return ok({
+      dir: dir.value,
+      isUnjoined: isUnjoined || undefined,
+      settings: settings.length > 0 ? settings : undefined,
+      project: project === undefined ? undefined : { dir: project, isTrusted, environment },
+    });
+  },
+});
+
+type UpCommand = OrderOf<typeof syntax>;
+export const upCommand = command(syntax, up);
 
 /** Returns the exit code. */
-export async function up(command: UpCommand, surroundings: UpSurroundings): Promise<number> {
+export async function up(command: UpCommand, surroundings: Context): Promise<number> {
   const { home, output } = surroundings;
   const folder = command.dir === null ? await defaultFolder(home, command.members) : namedFolder(command.dir);
   const foreign = await foreignFolder(folder.dir);
@@ -60,7 +118,7 @@ function namedFolder(dir: string): LabFolder {
   return { dir: resolve(dir), name: basename(resolve(dir)) };
 }
 
-async function supervise(command: UpCommand, folder: LabFolder, surroundings: UpSurroundings): Promise<number> {
+async function supervise(command: UpCommand, folder: LabFolder, surroundings: Context): Promise<number> {
   const { programs, home, output, interrupted } = surroundings;
   let endBecauseDown = (): void => undefined;
   const down = new Promise<void>((resolve) => (endBecauseDown = resolve));
@@ -181,7 +239,7 @@ function abandoned({ lab }: OpenedHost, page: BrowserServer | null): Promise<voi
   });
 }
 
-async function openPage(wire: PageHost, { programs, home, output }: UpSurroundings): Promise<BrowserServer | null> {
+async function openPage(wire: PageHost, { programs, home, output }: Context): Promise<BrowserServer | null> {
   if (!existsSync(programs.renderer)) {
     output.trouble('the window has not been built; run npm run build');
     return null;
@@ -220,7 +278,7 @@ const ownWords = (): readonly string[] => process.argv.slice(2).filter((word) =>
 export function startDetached(
   folder: LabFolder,
   words: readonly string[],
-  { programs, output }: Pick<UpSurroundings, 'programs' | 'output'>,
+  { programs, output }: Pick<Context, 'programs' | 'output'>,
 ): Promise<number> {
   mkdirSync(folder.dir, { recursive: true, mode: 0o700 });
   const logFile = labFiles.hostLog(folder.dir);
@@ -259,4 +317,14 @@ export function startDetached(
 function ownEnvironment(): Record<string, string> {
   const home = process.env['KAPACITOR_LAB_HOME'];
   return { KAPACITOR_LAB_PORT_OFFSET: String(portOffset()), ...(home !== undefined && { KAPACITOR_LAB_HOME: home }) };
+}
+
+function dataChoice(text: string): Result<DataChoice, string> {
+  if (text === 'generator' || text === 'none' || text === 'spawn') return ok({ kind: text });
+  if (/^https?:\/\/[^/]+/.test(text)) return ok({ kind: 'url', url: text });
+  return err(`--data must be generator, none, spawn or the URL of an InfluxDB 1.x, not ${quoted(text)}`);
+}
+
+function engineAt(path: string): Result<Engine, string> {
+  return ok(path === 'bundled' ? { kind: 'bundled' } : { kind: 'path', path });
 }

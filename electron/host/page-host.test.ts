@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
-import { parseCommand } from '../command/arguments.ts';
 import { up } from '../command/up.ts';
 import { rememberLab } from '../lab/storage/lab-files.ts';
 import type { Programs } from '../lab/processes/programs.ts';
+import { parseCommand } from '../testing/parse-command.ts';
 import { ControlServer } from './control/control-server.ts';
 import { PageHost } from './page-host.ts';
 

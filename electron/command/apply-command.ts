@@ -1,0 +1,29 @@
+import { command, syntaxOf } from './command.ts';
+import { clusterHelp, influxHelp, jsonFlag, loginHelp, pauseOption, skipVerifyFlag } from './common-options.ts';
+import { planOptions, readPlanOrder, runPlan } from './deployment.ts';
+import { flag } from './options.ts';
+
+const syntax = syntaxOf({
+  name: 'apply',
+  words: '[FOLDER] --to CLUSTER',
+  text: 'Carry out the plan, one member at a time.',
+  more: [
+    'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
+    'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
+    clusterHelp,
+    ...loginHelp,
+    ...influxHelp,
+  ],
+  options: {
+    ...planOptions,
+    isConfirmed: flag('yes', 'ask nothing, and apply changes that have only a warning'),
+    watchMs: pauseOption,
+    skipVerify: skipVerifyFlag,
+    isJson: jsonFlag,
+  },
+  takesPaths: true,
+  invalidCode: 1,
+  read: (...line) => readPlanOrder('apply', ...line),
+});
+
+export const applyCommand = command(syntax, (order, context) => runPlan({ ...order, isMarkdown: false }, context));

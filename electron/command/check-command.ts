@@ -1,0 +1,19 @@
+import { runInTerminal } from '../lab/processes/run-program.ts';
+import { command, syntaxOf } from './command.ts';
+import { forOption, jsonFlag } from './common-options.ts';
+import { clusterFlag, helperWords } from './helper-command.ts';
+
+const syntax = syntaxOf({
+  name: 'check',
+  words: '[PATH …]',
+  text: 'Find errors and common traps in scripts and handlers. The exit status is 0 if there are none.',
+  more: ['A comment such as // check-ignore: alert-id turns off one warning for its file.'],
+  options: { for: forOption, cluster: clusterFlag, json: jsonFlag },
+  takesPaths: true,
+  handsOver: true,
+  read: helperWords,
+});
+
+export const checkCommand = command(syntax, ({ words }, { programs }) =>
+  runInTerminal([programs.scriptFiles, 'check', ...words]),
+);

@@ -1,0 +1,69 @@
+/**
+ * Parses the command line of `kapacitor-lab`. Options may start with one or two dashes, may be written `-name value` or
+ * `-name=value`, and may appear anywhere.
+ */
+import { err, ok, type Result } from '../../member/base/result.ts';
+import { nearest } from '../../member/config/nearest.ts';
+import type { Command, Invocation } from './command.ts';
+import { commandNamed, commands } from './commands.ts';
+import { quoted, type Variables } from './options.ts';
+
+type CommandLine =
+  | { readonly help: string | null }
+  | (Invocation & { readonly command: Command; readonly isJson: boolean });
+
+interface Flags {
+  readonly values: ReadonlyMap<string, readonly string[]>;
+  readonly words: readonly string[];
+}
+
+/** An option may come before its command, so a name must be a switch in all commands or in none. */
+const allOptions = commands.flatMap(({ options }) => options);
+
+export function parseLine(line: readonly string[], variables: Variables): Result<CommandLine, string> {
+  const flags = readFlags(line);
+  if (!flags.ok) return flags;
+  const { values } = flags.value;
+  const [first = 'help', ...words] = flags.value.words;
+  const name = first === 'help' ? words[0] : first;
+  if (name === undefined) return ok({ help: null });
+  const command = commandNamed(name);
+  if (command === undefined) return err(`there is no command ${quoted(name)}${meant(name, commands)}`);
+  if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: name });
+  const stranger = [...values.keys()].find((given) => command.options.every((option) => option.name !== given));
+  if (stranger !== undefined) return err(`${name} has no option --${stranger}; see kapacitor-lab help ${name}`);
+  const parsed = command.parse(words, values, variables);
+  return parsed.ok ? ok({ ...parsed.value, command, isJson: values.has('json') }) : parsed;
+}
+
+function readFlags(line: readonly string[]): Result<Flags, string> {
+  const values = new Map<string, string[]>();
+  const words: string[] = [];
+  for (let i = 0; i < line.length; i++) {
+    const word = line[i] ?? '';
+    const match = /^--?([a-z][A-Za-z-]*)(?:=(.*))?$/s.exec(word);
+    if (match === null) {
+      words.push(word);
+      continue;
+    }
+    const [, name = '', attached] = match;
+    const isHelp = name === 'help' || name === 'h';
+    const option = [...(commandNamed(words[0] ?? '')?.options ?? []), ...allOptions].find((one) => one.name === name);
+    if (!isHelp && option === undefined) return err(`there is no option --${name}${meant(name, allOptions, '--')}`);
+    const isSwitch = isHelp || option?.value === null;
+    const value = attached ?? (isSwitch ? 'true' : line[++i]);
+    if (value === undefined) return err(`--${name} needs a value: ${option?.text ?? ''}`);
+    if (isSwitch && value !== 'true' && value !== 'false')
+      return err(`--${name} must be true or false, not ${quoted(value)}`);
+    if (!isSwitch || value === 'true') values.set(name, [...(values.get(name) ?? []), value]);
+  }
+  return ok({ values, words });
+}
+
+function meant(word: string, known: readonly { readonly name: string }[], dashes = ''): string {
+  const near = nearest(
+    word,
+    known.map(({ name }) => name),
+  );
+  return near === null ? '; see kapacitor-lab help' : `; did you mean ${dashes}${near}?`;
+}

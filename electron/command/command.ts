@@ -1,0 +1,72 @@
+/** How a command of `kapacitor-lab` is defined. `commands.ts` lists them. */
+import type { CommandHelp } from '../../member/base/command-help.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Programs } from '../lab/processes/programs.ts';
+import { quoted, type Given, type Option, type Variables } from './options.ts';
+import type { Output } from './output.ts';
+
+export interface Context {
+  readonly home: string;
+  readonly programs: Programs;
+  readonly variables: Variables;
+  readonly output: Output;
+  /** Resolves on the first SIGINT or SIGTERM. A second signal terminates the process immediately. */
+  readonly interrupted: Promise<void>;
+}
+
+type Options = Readonly<Record<string, Option<unknown>>>;
+
+export interface Syntax<O, R> extends Omit<CommandHelp, 'options'> {
+  readonly name: string;
+  /** Each key names the option's value in the order that `run` gets. */
+  readonly options: O;
+  /** Without it, `read` checks the number of words. */
+  readonly mostWords?: number;
+  /** If so, an empty word is refused. In a script, that is a variable that is not set. */
+  readonly takesPaths?: true;
+  /** The exit code for an invalid command line, if 2 means something else. */
+  readonly invalidCode?: number;
+  /** True if another program takes over the terminal and its signals. */
+  readonly handsOver?: true;
+  /** Reads the words, and checks what concerns several options. Its result is laid over the options' values. */
+  readonly read?: (words: readonly string[], given: Given<O>, variables: Variables) => Result<R, string>;
+}
+
+type Order<O, R> = Omit<Given<O>, keyof R> & Readonly<R>;
+export type OrderOf<S> = S extends Syntax<infer O, infer R> ? Order<O, R> : never;
+
+export interface Invocation {
+  readonly order: object;
+  /** Returns the exit code. */
+  readonly run: (context: Context) => number | Promise<number>;
+}
+
+export interface Command extends Omit<Syntax<readonly Option<unknown>[], never>, 'read'> {
+  parse(words: readonly string[], ...line: Parameters<Option<unknown>['read']>): Result<Invocation, string>;
+}
+
+export const syntaxOf = <O extends Options, R = object>(syntax: Syntax<O, R>): Syntax<O, R> => syntax;
+
+export function command<O extends Options, R = object>(
+  { options, read, ...facts }: Syntax<O, R>,
+  run: (order: NoInfer<Order<O, R>>, context: Context) => number | Promise<number>,
+): Command {
+  const { name, mostWords = read === undefined ? 0 : Infinity, takesPaths } = facts;
+  const parse: Command['parse'] = (words, line, variables) => {
+    const surplus = words[mostWords];
+    if (takesPaths && words.includes('')) return err(`${name} got an empty path; write . for the current folder`);
+    if (surplus !== undefined) return err(`${name} does not take ${quoted(surplus)}; see kapacitor-lab help ${name}`);
+    const values: Record<string, unknown> = {};
+    for (const [key, option] of Object.entries(options)) {
+      const value = option.read(line, variables);
+      if (!value.ok) return value;
+      values[key] = value.value;
+    }
+    // The casts are safe, because each key of `options` now has the value that its option has read.
+    const rest = read?.(words, values as Given<O>, variables) ?? ok({});
+    if (!rest.ok) return rest;
+    const order = { ...values, ...rest.value } as Order<O, R>;
+    return ok({ order, run: (context) => run(order, context) });
+  };
+  return { ...facts, options: Object.values(options), parse };
+}

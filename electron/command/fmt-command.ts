@@ -1,0 +1,19 @@
+import { runInTerminal } from '../lab/processes/run-program.ts';
+import { command, syntaxOf } from './command.ts';
+import { helperWords } from './helper-command.ts';
+import { flag } from './options.ts';
+
+const syntax = syntaxOf({
+  name: 'fmt',
+  words: '[PATH …]',
+  text: 'Format scripts, and print the names of those that change.',
+  more: ['The path - stands for standard input.'],
+  options: { check: flag('check', 'change nothing; the exit status is 1 if a file is not formatted') },
+  takesPaths: true,
+  handsOver: true,
+  read: helperWords,
+});
+
+export const fmtCommand = command(syntax, ({ words }, { programs }) =>
+  runInTerminal([programs.scriptFiles, 'fmt', ...words]),
+);

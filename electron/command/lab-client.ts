@@ -1,0 +1,58 @@
+/** Lets a command control a lab in another process. */
+import { resolve } from 'node:path';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { LabBridge } from '../contract/bridge.ts';
+import type { HostState } from '../contract/state.ts';
+import { connectControl, type ControlClient } from '../host/control/control-client.ts';
+import { lastLab } from '../lab/storage/lab-files.ts';
+import type { Context } from './command.ts';
+
+const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
+const notRunning = (dir: string): string => `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${dir}`;
+
+export async function connectLab(
+  command: { readonly dir: string | null },
+  surroundings: Context,
+): Promise<Result<ControlClient, string>> {
+  const dir = await labDir(command, surroundings);
+  if (dir === null) return err(noLab);
+  const client = await connectControl(dir);
+  return client === null ? err(notRunning(dir)) : ok(client);
+}
+
+/** Returns the exit code of `work`, or that of `ifStopped` if the lab is not running. */
+export async function withLab(
+  order: { readonly dir: string | null },
+  context: Context,
+  work: (client: ControlClient) => Promise<number>,
+  ifStopped?: (dir: string) => Promise<number>,
+): Promise<number> {
+  const dir = await labDir(order, context);
+  const client = dir === null ? null : await connectControl(dir);
+  if (client !== null) return work(client).finally(() => client.close());
+  if (dir !== null && ifStopped !== undefined) return ifStopped(dir);
+  context.output.trouble(dir === null ? noLab : notRunning(dir));
+  return 1;
+}
+
+/** A lab sets `KAPACITOR_LAB_DIR` in its own terminals, so that commands typed there target that lab. */
+export async function labDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
+  return dir === null ? (context.variables['KAPACITOR_LAB_DIR'] ?? lastLab(context.home)) : resolve(dir);
+}
+
+export function snapshot(bridge: LabBridge): Promise<HostState> {
+  return new Promise((resolve) => {
+    const undo = bridge.subscribe('state', null, (notice) => {
+      if (notice.kind !== 'snapshot') return;
+      setImmediate(() => undo());
+      resolve(notice.state);
+    });
+  });
+}
+
+/** The `run` of a command that needs a running lab. */
+export function onLab<O extends { readonly dir: string | null }>(
+  work: (client: ControlClient, order: O, context: Context) => Promise<number>,
+) {
+  return (order: O, context: Context) => withLab(order, context, (client) => work(client, order, context));
+}

@@ -1,0 +1,33 @@
+import { errorText } from '../../member/base/error-text.ts';
+import { err, ok } from '../../member/base/result.ts';
+import { writeWhole } from '../lab/storage/lab-files.ts';
+import { command, syntaxOf } from './command.ts';
+import { inLab } from './common-options.ts';
+import { onLab } from './lab-client.ts';
+import { refuse } from './output.ts';
+
+const syntax = syntaxOf({
+  name: 'save',
+  words: 'FILE',
+  text: 'Save the running lab as a profile: members, configuration, tasks, handlers, data and faults.',
+  more: ['The file has no secrets. Give it a name that ends in .kaplab, so that the window offers to open it.'],
+  options: inLab,
+  read: ([file, surplus]) =>
+    file === undefined || surplus !== undefined
+      ? err('save needs one file, as in kapacitor-lab save workshop.kaplab')
+      : ok({ file }),
+});
+
+export const saveCommand = command(
+  syntax,
+  onLab(async (client, { file }, { output }) => {
+    const profile = await client.bridge.request('lab.profile', null);
+    if (!profile.ok) return refuse(profile.error.message, output);
+    const { text, notes } = profile.value;
+    const problem = await writeWhole(file, text).then(() => null, errorText);
+    if (problem !== null) return refuse(`cannot write ${file}: ${problem}`, output);
+    output.event({ event: 'saved', file, notes });
+    output.text([`Saved ${file}.`, ...notes].join('\n'));
+    return 0;
+  }),
+);

@@ -1,0 +1,32 @@
+import { err } from '../../member/base/result.ts';
+import { runInTerminal } from '../lab/processes/run-program.ts';
+import { command, syntaxOf } from './command.ts';
+import { envOption, jsonFlag } from './common-options.ts';
+import { helperWords } from './helper-command.ts';
+import { flag, optional, quoted } from './options.ts';
+
+const syntax = syntaxOf({
+  name: 'test',
+  words: '[FOLDER]',
+  text: 'Run the tests of scripts and of whole projects. The exit status is 0 if all alerts are as expected.',
+  more: ['Without FOLDER, it runs the tests in the current folder and below. They need no lab.'],
+  options: {
+    env: envOption,
+    strict: flag('strict', 'make a test fail if it has a warning'),
+    coverage: flag('coverage', 'list the rules and handlers that no test tries; the exit status is 1 if there are any'),
+    update: flag('update', 'write the present results into the tests that fail'),
+    watch: flag('watch', 'run the tests again whenever a file changes'),
+    junit: optional('junit', 'FILE', 'also write the results as JUnit XML'),
+    json: jsonFlag,
+  },
+  takesPaths: true,
+  handsOver: true,
+  read(words, given) {
+    if (words[1] !== undefined) return err(`test takes only one folder; remove ${quoted(words[1])}`);
+    return given.update && given.watch ? err('test takes either --update or --watch') : helperWords(words, given);
+  },
+});
+
+export const testCommand = command(syntax, ({ words }, { programs }) =>
+  runInTerminal([programs.scriptTests, ...words]),
+);

@@ -1,0 +1,23 @@
+import { err, ok } from '../../member/base/result.ts';
+import { openWindow } from '../start/open-window.ts';
+import { command, syntaxOf } from './command.ts';
+import { flag, quoted } from './options.ts';
+
+const syntax = syntaxOf({
+  name: 'window',
+  words: '[FILM]',
+  text: 'Open the window, or a saved film in it.',
+  more: ['The first start downloads Electron. Without a display or a network, the window opens in your browser.'],
+  options: {
+    browser: flag('browser', 'use the browser, even if a desktop window is possible'),
+    'no-open': flag('no-open', 'in the browser, only print the link'),
+  },
+  handsOver: true,
+  read(words, given) {
+    const surplus = words.find((word, index) => index > 0 || !/\.kapfilm$/i.test(word));
+    if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quoted(surplus)}`);
+    return ok({ words: [...words, ...Object.entries(given).flatMap(([name, isOn]) => (isOn ? `--${name}` : []))] });
+  },
+});
+
+export const windowCommand = command(syntax, ({ words }, { programs }) => openWindow(programs.lab, words));

@@ -1,0 +1,9 @@
+import { ok } from '../../member/base/result.ts';
+import { parseLine } from '../command/command-line.ts';
+import type { Variables } from '../command/options.ts';
+
+/** The order that a command line gives to its command. */
+export function parseCommand(line: readonly string[], variables: Variables = {}) {
+  const parsed = parseLine(line, variables);
+  return parsed.ok && 'order' in parsed.value ? ok({ kind: parsed.value.command.name, ...parsed.value.order }) : parsed;
+}
