@@ -55,9 +55,13 @@ export function helpText(name: string | null): string {
   return [
     'Runs a cluster of Kapacitor members on this computer, and breaks it on purpose.',
     '',
+    'To begin, open the app with kapacitor-lab window, start a lab here with kapacitor-lab up, or write your first alert',
+    'rules with kapacitor-lab init.',
+    '',
     'Usage: kapacitor-lab COMMAND [options]',
     commandList(),
     '',
+    'copy takes a saved connection, and lets you roll your changes back out. import takes any address, and is for moving in.',
     clusterHelp,
     'A DURATION is a number with a unit, as in 200ms, 30s, 1h30m or 7d.',
     'Labs are kept in ~/.kapacitor-lab, or in the folder that KAPACITOR_LAB_HOME names.',
