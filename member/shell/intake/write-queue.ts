@@ -19,7 +19,11 @@ import { Overload, type WaitingWrite } from './overload.ts';
 export type WriteTarget = Pick<ParseRequest, 'database' | 'retentionPolicy' | 'precision'>;
 
 export interface Write extends WriteTarget {
-  readonly body: Uint8Array;
+  /**
+   * The queue empties this once it is parsed. After writes have had to wait, V8 may allocate these objects in the old
+   * generation, where each would keep its body until a full collection.
+   */
+  body: Uint8Array;
   readonly userAgent: string | undefined;
   /** The same object for all writes that come over one connection. */
   readonly connection: object;
@@ -62,6 +66,7 @@ const longestLingerMs = 100;
 /** Waiting for more reports than this saves little. */
 const enoughReports = 10;
 const idleSenderMs = 6 * 3_600_000;
+const noBytes = new Uint8Array(0);
 const noErrors: WriteErrors = { error: null, bad: [] };
 
 export class WriteQueue {
@@ -187,6 +192,7 @@ export class WriteQueue {
       } catch (error) {
         for (const { reject } of batch) reject(error);
       }
+      for (const { write } of batch) write.body = noBytes;
       isDelivered = intake.whenDelivered(() => batch.forEach((entry) => this.overload.noteDelivered(entry)));
       if (nowMs() >= untilMs) break;
     }
