@@ -9,6 +9,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from './server/definitions.ts';
 import { KapacitorApi } from './server/kapacitor-api.ts';
 import { readSamples, type Samples } from '../lab/data/samples.ts';
+import { withoutShortTimes } from '../lab/data/short-times.ts';
 import { ownerUrl } from '../lab/lab-context.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
 import type { LabFolder } from '../lab/storage/lab-folder.ts';
@@ -168,7 +169,7 @@ async function labDefinitions(
   if (plan.value === null || all?.ok !== true)
     return err(`start ${lab.name} first, because the changes are read from its members`);
   const samples = await readSamples(programs.resources, inboxUrl(plan.value));
-  return ok(withoutLabsOwn(all.value, record, samples));
+  return ok(withoutLabsOwn(withoutShortTimes(all.value), record, samples));
 }
 
 /**

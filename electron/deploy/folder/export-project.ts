@@ -11,6 +11,7 @@ import { settingsFile, testEnding } from '../../../member/base/project-files.ts'
 import { windowMarkOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
+import { withoutShortTimes } from '../../lab/data/short-times.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
@@ -131,7 +132,7 @@ export async function exportProject(
 ): Promise<Result<ExportResult, string>> {
   const refusal = hiddenRefusal(all);
   if (refusal !== null) return err(refusal);
-  const { definitions, removed } = withoutSecrets(all, withMark);
+  const { definitions, removed } = withoutSecrets(withoutShortTimes(all), withMark);
   const [dir, secrets] = [fullPath(wanted), [...removed]];
   const files: Files = new Map();
   const notes = all.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}`);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { withOwnTimes, withShortTimes } from './short-times.ts';
+import { taskSchema } from '../../deploy/server/definitions.ts';
+import { withoutShortTimes, withOwnTimes, withShortTimes } from './short-times.ts';
 
 const own = {
   hold: { type: 'duration', value: 900e9, description: 'Backups take\nten minutes.' },
@@ -15,4 +16,11 @@ test('puts back the times that the user had set, and removes the others', () => 
 test('shortening twice still remembers the first times', () => {
   const short = withShortTimes(own, { hold: 10 });
   expect(withShortTimes(short, { hold: 10 })).toEqual(short);
+});
+
+test('a task leaves the lab with the times that the user had set', () => {
+  const vars = withShortTimes(own, { hold: 10, clear: 5 });
+  const task = taskSchema.parse({ id: 'disk_full', type: 'stream', dbrps: [], script: '', status: 'enabled', vars });
+  const { tasks } = withoutShortTimes({ templates: [], tasks: [task], handlers: [], unreadable: [] });
+  expect(tasks).toEqual([{ ...task, vars: own }]);
 });

@@ -3,6 +3,7 @@
  * it can be put back even after the app has crashed, or in a lab that was made from a profile. Has no side effects.
  */
 import { formatGoDuration, parseGoDuration } from '../../../member/base/duration.ts';
+import type { Definitions } from '../../deploy/server/definitions.ts';
 
 export type TaskVars = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
@@ -21,12 +22,17 @@ export function withShortTimes(vars: TaskVars, times: Readonly<Record<string, nu
   return { ...own, ...Object.fromEntries(shortened) };
 }
 
-export function withOwnTimes(vars: TaskVars): TaskVars {
-  const restored = Object.entries(vars).flatMap(([name, one]) => {
+/** The definitions as they may leave the lab. In production, a shortened time would page for every spike. */
+export function withoutShortTimes(definitions: Definitions): Definitions {
+  return { ...definitions, tasks: definitions.tasks.map((task) => ({ ...task, vars: withOwnTimes(task.vars) })) };
+}
+
+export function withOwnTimes<Var extends TaskVars[string]>(vars: Readonly<Record<string, Var>>): Record<string, Var> {
+  const restored = Object.entries(vars).flatMap(([name, one]): (readonly [string, Var])[] => {
     const [, description, was] = mark.exec(String(one['description'])) ?? [];
-    if (was === undefined) return [[name, one] as const];
+    if (was === undefined) return [[name, one]];
     const ns = parseGoDuration(was);
-    return ns === undefined ? [] : [[name, { type: 'duration', value: Number(ns), description }] as const];
+    return ns === undefined ? [] : [[name, { ...one, value: Number(ns), description }]];
   });
   return Object.fromEntries(restored);
 }
