@@ -27,7 +27,7 @@ test('a shape changes what a host sends, from the window and from the command li
   await expect(rates).toContainText('paused');
   await lab.page.getByRole('button', { name: 'Resume' }).click();
   await expect(rates).toContainText('all equal');
-  await lab.page.getByRole('button', { name: 'Calm all hosts' }).click();
+  await lab.page.getByRole('button', { name: 'Reset all hosts' }).click();
   await expect(shapes.getByRole('radio', { name: 'steady' })).toBeChecked();
   await expect(points.getByRole('row').nth(4)).toContainText('web-04');
   await expect(points.getByRole('row').nth(4)).toContainText('kapacitor-1, kapacitor-2, kapacitor-3');

@@ -92,7 +92,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   const shapes = page.getByRole('radiogroup', { name: 'Shape of web-04' });
   await keys.choose(shapes, shapes.getByRole('radio', { name: 'gap' }));
   await expect(page.getByRole('row', { name: /^web-04, silent, / })).toBeVisible();
-  await keys.activate(page.getByRole('button', { name: 'Calm all hosts' }));
+  await keys.activate(page.getByRole('button', { name: 'Reset all hosts' }));
 
   await open(page, keys, 5, 'Own lines');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });

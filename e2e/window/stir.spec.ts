@@ -46,8 +46,8 @@ async function stir({ page, home }: AppHost, seed: number, members: number): Pro
   const watch = await watchStir(labFolder(home));
   const noted = await noteStatements(page);
   await page.getByRole('textbox', { name: 'Seed' }).fill(String(seed));
-  await page.getByRole('button', { name: 'Stir the lab' }).click();
-  const verdict = page.getByRole('region', { name: 'Stir' }).getByRole('status');
+  await page.getByRole('button', { name: 'Run chaos test' }).click();
+  const verdict = page.getByRole('region', { name: 'Chaos test' }).getByRole('status');
   await expect(verdict).toBeVisible({ timeout: 220_000 });
   const shown = await noted();
   await expect(verdict).toContainText('Good verdict');

@@ -49,7 +49,7 @@ test('entries keep their places whatever the page offers, and are disabled if it
   const outline = (part: Partial<MenuFacts>): string[][] => template(part).map((menu) => labels(below(menu)));
   expect(outline({})).toEqual(outline({ actions: [] }));
   expect(labels(below(find(template(), '&Lab') ?? {})).join()).toBe(
-    'Start Lab,Stop Lab…,-,Add Member,-,Undo Last Fault,Heal All Faults,-,Play Scenario,Stir',
+    'Start Lab,Stop Lab…,-,Add Member,-,Undo Last Fault,Heal All Faults,-,Play Scenario,Chaos Test',
   );
   expect(['Heal All Faults', 'Start Lab'].map((label) => find(template(), label)?.enabled)).toEqual([true, false]);
   expect(['Dark', 'Light'].map((label) => find(template(), label)?.checked)).toEqual([true, false]);

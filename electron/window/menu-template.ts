@@ -178,6 +178,6 @@ function labMenu({ actions }: MenuFacts, action: Action): Entry[] {
     [action('lab.start', 'Start Lab'), action('stop', 'Stop Lab…')],
     [action('add', 'Add Member')],
     [action('undo', 'Undo Last Fault'), action('heal', 'Heal All Faults', 'Ctrl Shift H')],
-    [{ label: 'Play Scenario', enabled: scenarios.length > 0, submenu: scenarios }, action('stir', 'Stir')],
+    [{ label: 'Play Scenario', enabled: scenarios.length > 0, submenu: scenarios }, action('stir', 'Chaos Test')],
   );
 }

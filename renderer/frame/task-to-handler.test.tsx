@@ -7,7 +7,7 @@ import { readAgain } from '../shared/api/read-again.ts';
 import { aTask } from '../testing/fake-tasks.ts';
 import { renderLab } from '../testing/render-lab.tsx';
 
-test('"Nobody is told" leads to a new handler for the task’s topic, and back', async () => {
+test('"No handler" leads to a new handler for the task’s topic, and back', async () => {
   const { host, user, pass } = await renderLab('topics', { screen: 'tasks', isTaskTable: false });
   const script = "stream|from()|alert().topic('queues')";
   host.options.api['GET /tasks'] = () => ({ tasks: [aTask('queue_long', { script })] });

@@ -13,7 +13,7 @@ test("the map shows a stir's owners until its verdict is closed, although its to
   await links.request('triangle-mon', 'stir.run', { seed: 1 });
   await pass(500);
   expect(inspector()).toContain('Topic lab-stir1stkapacitor-3');
-  await user.click(within(screen.getByRole('region', { name: 'Stir' })).getByRole('button', { name: 'Close' }));
+  await user.click(within(screen.getByRole('region', { name: 'Chaos test' })).getByRole('button', { name: 'Close' }));
   await pass(500);
   expect(inspector()).toContain('Topic cpu-alerts1st');
 });

@@ -30,7 +30,7 @@ test('a shape is chosen with one click or key, and can be ended for all hosts', 
   await lab.user.keyboard('{ArrowDown}{Shift>}[Digit3]{/Shift}');
   await lab.pass(50);
   expect(hosts.getByRole('row', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
-  await lab.user.click(screen.getByRole('button', { name: 'Calm all hosts' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Reset all hosts' }));
   await lab.pass(50);
   expect(hosts.getAllByRole('row', { name: /^web-0\d, steady$/ })).toHaveLength(6);
   expect(commands(lab).slice(-4)).toEqual([
@@ -91,7 +91,7 @@ test('controls are disabled while the connection to the lab is lost', async () =
   const controls = [
     gap,
     screen.getByText('Pause'),
-    screen.getByText('Calm all hosts'),
+    screen.getByText('Reset all hosts'),
     screen.getByText('Raise an alert for web-01'),
   ];
   for (const control of controls) expect(control.closest('button')?.getAttribute('aria-disabled')).toBe('true');

@@ -134,11 +134,11 @@ function Generator(): ReactElement {
                 <Button
                   icon={Wind}
                   bare={isNarrow}
-                  aria-label="Calm all hosts"
+                  aria-label="Reset all hosts"
                   isOff={isLost}
                   onClick={() => actions.shape('all', 'steady')}
                 >
-                  {isNarrow ? null : 'Calm all hosts'}
+                  {isNarrow ? null : 'Reset all hosts'}
                 </Button>
                 <Button icon={isPaused ? Play : Pause} isOff={isLost} onClick={() => actions.pauseData(!isPaused)}>
                   {isPaused ? 'Resume' : 'Pause'}

@@ -13,10 +13,10 @@ export function StirForm(): ReactElement {
   const seed = text.trim() === '' ? undefined : Number(text);
   const isValid = stirSeed.optional().safeParse(seed).success;
   return (
-    <section aria-label="Stir" className="mt-3 max-w-[860px] rounded-md bg-raised p-4 shadow-line">
+    <section aria-label="Chaos test" className="mt-3 max-w-[860px] rounded-md bg-raised p-4 shadow-line">
       <h2 className="flex items-center gap-2.5 text-md font-semibold tracking-[-.01em]">
         <Icon of={Dices} size={16} className="text-ink-3" />
-        Stir
+        Chaos test
       </h2>
       <p className="mt-1.5 text-ink-2">
         Members, links and the inbox fail at random for a minute. Then the lab heals them and checks that the alerts
@@ -32,7 +32,7 @@ export function StirForm(): ReactElement {
           error={isValid ? null : 'Must be a whole number with up to 9 digits.'}
         />
         <Button icon={Dices} className="mt-5" isOff={!isValid} onClick={() => void actions.stir(seed)}>
-          Stir the lab
+          Run chaos test
         </Button>
       </div>
     </section>

@@ -24,14 +24,14 @@ export function StirCard({ className }: { readonly className?: string }): ReactE
   if (stir === null) return null;
   const isOver = stir.phase === 'over';
   return (
-    <section aria-label="Stir" className={className ?? classes(place, 'px-4 py-3')}>
+    <section aria-label="Chaos test" className={className ?? classes(place, 'px-4 py-3')}>
       <div className="flex items-center gap-2 text-xs">
-        <h2 className="font-semibold">Stir</h2>
+        <h2 className="font-semibold">Chaos test</h2>
         <span className="num mr-auto text-ink-3">seed {stir.seed}</span>
         {isOver ? (
           <>
             <Button icon={RotateCcw} onClick={() => void actions.stir(stir.seed)}>
-              Stir again
+              Run again
             </Button>
             <Button bare icon={X} aria-label="Close" onClick={actions.stopStir} />
           </>
@@ -58,7 +58,7 @@ function Progress({ stir: { phase, steps, startedAt } }: { readonly stir: StirRu
   return (
     <>
       <p className="mt-1.5 min-h-10 text-ink-2">{text}</p>
-      <Bar label="Time stirred" fraction={doneMs / stirMs} className="mt-1.5" valueText={age(doneMs)} />
+      <Bar label="Time elapsed" fraction={doneMs / stirMs} className="mt-1.5" valueText={age(doneMs)} />
     </>
   );
 }
@@ -77,7 +77,7 @@ function Verdict({ stir: { verdict, error } }: { readonly stir: StirRun }): Reac
           Invariant {invariant}: {text}
         </p>
       ))}
-      {error !== null && <p>The stir did not finish: {error}.</p>}
+      {error !== null && <p>The chaos test did not finish: {error}.</p>}
     </div>
   );
 }

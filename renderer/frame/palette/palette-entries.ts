@@ -289,7 +289,7 @@ function dataEntries({ data }: HostState, actions: Actions): readonly PaletteEnt
       id: 'calm',
       group: 'Lab',
       icon: Wind,
-      title: 'Calm all hosts',
+      title: 'Reset all hosts',
       command: 'kapacitor-lab data all steady',
       run: () => void actions.shape('all', 'steady'),
     },
@@ -510,7 +510,7 @@ function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
       void actions.startScenario(each.name);
     },
   }));
-  const stir = { id: 'stir', title: 'Stir', detail: 'random faults for a minute', command: 'kapacitor-lab stir' };
+  const stir = { id: 'stir', title: 'Chaos test', detail: 'random faults for a minute', command: 'kapacitor-lab stir' };
   return [...lessons, { ...stir, group: 'Scenarios', icon: Clapperboard, run: () => void actions.stir() }];
 }
 

@@ -432,9 +432,9 @@ function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
   return {
     stir: async (seed = 1 + Math.floor(Math.random() * 99_999)) => {
       goTo('topology');
-      await ask('stir.run', { seed }, 'Could not stir the lab.');
+      await ask('stir.run', { seed }, 'Could not run the chaos test.');
     },
-    stopStir: async () => void (await ask('stir.stop', null, 'Could not stop the stir.')),
+    stopStir: async () => void (await ask('stir.stop', null, 'Could not stop the chaos test.')),
   };
 }
 

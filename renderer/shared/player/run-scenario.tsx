@@ -31,7 +31,7 @@ export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean })
           run: () => void actions.startScenario(each.name),
         })),
         [
-          { name: 'Stir', detail: 'random faults', run: () => void actions.stir() },
+          { name: 'Chaos test', detail: 'random faults', run: () => void actions.stir() },
           { name: 'All scenarios', run: openScenarios },
         ],
       ]}

@@ -11,7 +11,7 @@ export const problems = {
   silent: 'No input',
   unfed: 'Disabled, but needed',
   undelivered: 'Handler failing',
-  untold: 'Nobody is told',
+  untold: 'No handler',
   differs: 'Differs between members',
   inline: 'Handlers in the script',
   outdated: 'May run an older script',
