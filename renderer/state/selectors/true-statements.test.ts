@@ -234,7 +234,7 @@ describe('an alert is not delivered', () => {
   });
 
   test("a remote cluster's waiting events and deliveries are not given as exact numbers", () => {
-    const alerts = ['a', 'b'].map((key) => ({ ...retried, key, isRemote: true }));
+    const alerts = ['a', 'b'].map((key) => ({ ...retried, key, event: key, isRemote: true }));
     expect(storyText(story(aHost({ alerts })))).toMatch(/^At least 2 events have not got through/);
     expect(alertAsText(aHost({ alerts }), emptyStatusLog, alerts[0])).toContain('deliveries unknown');
   });
