@@ -189,7 +189,7 @@ module.exports = {
     only(
       'renderer-imports',
       '^renderer/',
-      '^(renderer|electron/contract|member/(api|base|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment)\\.ts$',
+      '^(renderer|electron/contract|member/(api|base|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment|overrides/hidden-options)\\.ts$',
       // The host parses configuration files, because the TOML parser needs eval. The page only describes their options.
       'the page sees the contract, and pure cores that run a script while it is typed, and describe handlers',
     ),

@@ -115,10 +115,10 @@ test('production asks once before a task is redefined, and its tab returns after
   // address and quotes the value.
   await remote.goTo('Configuration');
   await page.getByRole('button', { name: 'smtp', exact: true }).click();
-  await page.getByRole('textbox', { name: 'from' }).fill("it's");
+  await page.getByRole('textbox', { name: 'username' }).fill("it's");
   await page.getByRole('button', { name: 'Review 1 change' }).click();
   await page.getByRole('button', { name: /^Apply to / }).click();
-  await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"from":"it'\\''s"\}\}'/);
+  await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"username":"it'\\''s"\}\}'/);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
   await expect.poll(() => readFileSync(join(app.home, 'settings.json'), 'utf8')).toContain('"screen":"configuration"');
