@@ -97,7 +97,7 @@ test('finds the members and tasks of a read-only connection, without actions', a
   const { user, pass } = await renderLab('remote');
   await user.keyboard('{Control>}k{/Control}r-2');
   await pass(50);
-  expect(titles()).toEqual(['kapacitor-2', 'Log of kapacitor-2']);
+  expect(titles()).toEqual(['kapacitor-2', 'Terminal for kapacitor-2', 'Log of kapacitor-2']);
   await user.keyboard('{Backspace>3/}deadm');
   expect(titles()).toEqual(['deadman_hosts']);
   await user.keyboard('{Enter}');
