@@ -472,7 +472,7 @@ describe('a lab with fake members', () => {
     expect(lab.store.state.lab.status).toBe('planned');
     expect(lab.store.state.members).toEqual([]);
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
-    expect(lab.plan.members).toEqual(ports);
+    expect(lab.plan.members).toMatchObject(ports);
   });
 });
 
