@@ -32,7 +32,7 @@ test('only a program with the password is served, and the member sees the real l
 });
 
 test('a stream arrives as it is written, and ends at the member when the program leaves', async () => {
-  let closed;
+  let closed: Promise<unknown> | undefined;
   const { open } = await relayTo((_request, response) => {
     closed = once(response, 'close');
     response.write('first line');
