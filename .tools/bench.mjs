@@ -12,8 +12,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { tsImport } from 'tsx/esm/api';
 import { reportOf } from './bench/report.mjs';
 
+const { freePorts } = await tsImport('../member/shell/testing/free-ports.ts', import.meta.url);
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const bench = join(root, '.tools/bench/compare.mjs');
 if (process.platform !== 'linux') {
@@ -43,6 +45,8 @@ if (!existsSync(program)) {
 const all = args.indexOf('--all');
 if (all >= 0) args.splice(all, 1, '--workload', 'all', ...(args.includes('--runs') ? [] : ['--runs', '5']));
 const scratch = mkdtempSync(join(tmpdir(), 'kapacitor-bench-'));
+// On fixed ports, a running lab could answer instead, and would get the benchmark's tasks and points.
+const [api, gossip, rpc, anchorApi] = await freePorts(4);
 
 // Both servers use these settings: no stored statistics, no access log, and only errors logged (performance.md).
 const config = (port, more) => `
@@ -74,13 +78,13 @@ ${more.rest ?? ''}
 const memberConfig = join(scratch, 'member.conf');
 writeFileSync(
   memberConfig,
-  config(19292, {
+  config(api, {
     http: 'allowed-origins = ["*"]',
-    rest: '[cluster]\nbind-address = "127.0.0.1:19290"\n[rpc]\nbind-address = "127.0.0.1:19291"\n',
+    rest: `[cluster]\nbind-address = "127.0.0.1:${gossip}"\n[rpc]\nbind-address = "127.0.0.1:${rpc}"\n`,
   }),
 );
 const anchorConfig = join(scratch, 'anchor.conf');
-writeFileSync(anchorConfig, config(19192, {}));
+writeFileSync(anchorConfig, config(anchorApi, {}));
 
 const folders =
   'KAPACITOR_DATA_DIR={dir} KAPACITOR_REPLAY_DIR={dir}/replay KAPACITOR_STORAGE_BOLTDB={dir}/k.db KAPACITOR_LOAD_DIR={dir}/load';
@@ -88,14 +92,14 @@ const quoted = (word) => `'${word.replaceAll("'", `'\\''`)}'`;
 const member = `${folders} ${quoted(process.execPath)} ${nodeFlags} ${quoted(program)} -config ${quoted(memberConfig)}`;
 const sides =
   anchor === null
-    ? ['--a', 'member=http://127.0.0.1:19292', '--a-cmd', member]
+    ? ['--a', `member=http://127.0.0.1:${api}`, '--a-cmd', member]
     : [
         '--a',
-        'kapacitord=http://127.0.0.1:19192',
+        `kapacitord=http://127.0.0.1:${anchorApi}`,
         '--a-cmd',
         `${folders} ${anchor} -config ${anchorConfig}`,
         '--b',
-        'member=http://127.0.0.1:19292',
+        `member=http://127.0.0.1:${api}`,
         '--b-cmd',
         member,
       ];
