@@ -53,7 +53,7 @@ async function run(
   if (known === undefined)
     return () => ({
       cause: 'its members do not say which InfluxDB they use',
-      remedy: "Give its address with --influx, in INFLUX_URL, or as influx in the environment's file.",
+      remedy: "Give its address in INFLUX_URL, or as influx in the environment's file.",
     });
   if (!isInfluxAddress(known))
     return () => ({ cause: "InfluxDB's address is no http or https URL", remedy: 'Correct INFLUX_URL.' });
