@@ -36,6 +36,8 @@ export const configCommand = command(
       return 0;
     }
     const text = changes.reduce(withTomlChange, file);
+    const checked = await client.bridge.request('config.check', { name, text });
+    for (const { message } of checked.ok ? checked.value.warnings : []) output.trouble(`warning: ${message}`);
     const applied = await client.bridge.request('config.apply', { name, text });
     if (!applied.ok) return refuse(applied.error.message, output);
     output.event({ event: 'configured', member: name, settings: words });

@@ -44,7 +44,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
   const entries = useMemo(() => tomlEntries(text), [text]);
   const problem = check?.problem ?? null;
   const wrongLine = problem?.line ?? null;
-  const notes = useMemo(() => sourceNotes(text, config, wrongLine), [text, config, wrongLine]);
+  const notes = useMemo(() => sourceNotes(text, config, wrongLine, check?.warnings), [text, config, wrongLine, check]);
   const current = entryAt(entries, text, line);
   const wrong = entries.find((entry) => entry.line === problem?.line);
   const [place] = useState(() => document.createElement('div'));

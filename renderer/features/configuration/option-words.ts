@@ -1,5 +1,5 @@
 /** UI text for the kapacitor.conf options: defaults, allowed values, end-of-line notes, and quick fixes. */
-import type { ConfigValue, MemberConfigFile } from '../../../electron/contract/configuration.ts';
+import type { ConfigCheck, ConfigValue, MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import type { Field, FieldKind } from '../../../member/base/config-fields.ts';
 import { hidePasswords } from '../../../member/base/hide-passwords.ts';
 import { tomlEntries, tomlEntry, valueText } from '../../../member/base/toml-text.ts';
@@ -66,6 +66,7 @@ export function sourceNotes(
   text: string,
   config: MemberConfigFile,
   wrongLine: number | null = null,
+  warnings: ConfigCheck['warnings'] = [],
 ): ReadonlyMap<number, LineNote> {
   const running = tomlEntries(config.running);
   const notes = new Map<number, LineNote>();
@@ -76,6 +77,7 @@ export function sourceNotes(
     const note = isEdited ? ({ text: 'edited', tone: 'changed' } as const) : noteFor(entry.path, config);
     if (note !== null) notes.set(entry.line, note);
   }
+  for (const { line, message } of warnings) if (line !== null) notes.set(line, { text: message, tone: 'warning' });
   if (wrongLine !== null) notes.set(wrongLine, { text: 'invalid', tone: 'bad' });
   return notes;
 }
