@@ -67,6 +67,9 @@ const takeWords: Readonly<Record<Rule['take'], string>> = {
   sum: 'sum of',
   count: 'number of',
   last: 'newest',
+  p90: '90th percentile',
+  p95: '95th percentile',
+  p99: '99th percentile',
 };
 
 export function takeName(take: Rule['take']): string {

@@ -6,7 +6,16 @@ import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import type { CallNode, Node, StatementNode } from '../../../member/tick/syntax/node.ts';
-import { amountOf, calculations, comparisons, type Limit, type Rule, type RuleLevel } from './rule.ts';
+import {
+  amountOf,
+  calculations,
+  comparisons,
+  nodeOf,
+  percentileOf,
+  type Limit,
+  type Rule,
+  type RuleLevel,
+} from './rule.ts';
 
 const levels = ['warn', 'crit'] as const;
 
@@ -105,10 +114,11 @@ ${where}${groups}`;
  * earlier one, need alignment because only values with the same timestamp can be joined.
  */
 function calculated({ over, every, take, field }: Rule, isAligned: boolean): string {
+  const percentile = percentileOf(take);
   return `    |window()
         .period(${over})
         .every(${every})
-${isAligned ? '        .align()\n' : ''}    |${take}(${quoted(field)})
+${isAligned ? '        .align()\n' : ''}    |${nodeOf(take)}(${quoted(field)}${percentile === undefined ? '' : `, ${percentile}.0`})
         .as('value')
 `;
 }
@@ -158,7 +168,10 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     return arg?.kind === 'duration' ? arg.literal : otherwise;
   };
   const kind = argsOf('deadman') !== undefined ? 'deadman' : argsOf('join') !== undefined ? 'relative' : 'threshold';
-  const take = calculations.find((name) => argsOf(name) !== undefined);
+  const rank = argsOf('percentile')?.[1];
+  const take = calculations.find((name) =>
+    rank === undefined ? argsOf(name) !== undefined : name === `p${numberOf(rank)}`,
+  );
   return {
     ...base,
     kind,
@@ -169,7 +182,7 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     only: filterOf(calls),
     each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
     take: take ?? base.take,
-    field: take === undefined ? base.field : text(take, ''),
+    field: take === undefined ? base.field : text(nodeOf(take), ''),
     over: duration('period', base.over),
     every: duration('every', base.every),
     isAligned: kind === 'threshold' ? argsOf('align') !== undefined : base.isAligned,

@@ -4,8 +4,12 @@
  */
 export type RuleKind = 'threshold' | 'relative' | 'deadman';
 
-export const calculations = ['mean', 'median', 'max', 'min', 'sum', 'count', 'last'] as const;
+export const calculations = ['mean', 'median', 'max', 'min', 'sum', 'count', 'last', 'p90', 'p95', 'p99'] as const;
 export type Calculation = (typeof calculations)[number];
+
+/** The percentile that a calculation stands for, if any. */
+export const percentileOf = (take: Calculation): string | undefined => /^p(\d+)$/.exec(take)?.[1];
+export const nodeOf = (take: Calculation): string => (percentileOf(take) === undefined ? take : 'percentile');
 
 export const comparisons = ['<', '<=', '>', '>=', '==', '!='] as const;
 export type Comparison = (typeof comparisons)[number];
