@@ -2,6 +2,7 @@ import { WandSparkles } from 'lucide-react';
 import { useId, type ReactElement } from 'react';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
+import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDataNames } from '../../shared/tickscript/use-data-names.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
@@ -18,7 +19,8 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
   const name = task.name === '' ? (isTemplate ? 'new_template' : 'new_task') : task.name;
   const problem = useNameProblem(task, name);
   const { databases, retentionPolicies } = useDataNames();
-  const dbrps = isTemplate || hasOwnDbrps(script) ? [] : [{ db: rule.db, rp: rule.rp }];
+  const dbrps =
+    isTemplate || hasOwnDbrps(script) ? [] : followedDbrps({ script, vars: {} }, [{ db: rule.db, rp: rule.rp }]);
   const place = (part: { readonly db?: string; readonly rp?: string }): void =>
     changeNewTask({ rule: { ...rule, ...part } });
   return (
@@ -47,10 +49,15 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
               'The databases are set in the script.'
             ) : (
               <>
-                <Place label="Database" value={rule.db} known={databases} onChange={(db) => place({ db })} />
+                <Place
+                  label="Database"
+                  value={dbrps[0]?.db ?? rule.db}
+                  known={databases}
+                  onChange={(db) => place({ db })}
+                />
                 <Place
                   label="Retention policy"
-                  value={rule.rp}
+                  value={dbrps[0]?.rp ?? rule.rp}
                   known={retentionPolicies}
                   onChange={(rp) => place({ rp })}
                 />

@@ -2,6 +2,7 @@ import { PanelRightOpen } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { Dbrp } from '../../shared/api/tasks.ts';
+import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
@@ -27,9 +28,10 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
   // A low window has no room for a chart below the script, but has some beside it.
   const isBeside = isLow && !isNarrow && !isPipelineOpen;
   const { text: script, ...draft } = useDraft(id, model.script, true);
-  const declaresDbrps = useMemo(() => hasOwnDbrps(script), [script]);
-  const dbrps = useStable(declaresDbrps ? [] : model.dbrps);
-  const vars = useStable(model.vars ?? {});
+  const [vars, had] = [useStable(model.vars ?? {}), useStable(model.dbrps)];
+  const dbrps = useStable(
+    useMemo(() => (hasOwnDbrps(script) ? [] : followedDbrps({ script, vars }, had)), [script, vars, had]),
+  );
   const [shownMember, setShownMember] = useState<string | null>(null);
   const member = holders.find((name) => name === shownMember) ?? (shownMember === '' ? null : holders[0]);
   const read = useMemo(() => (member === null || member === undefined ? holders : [member]), [member, holders]);

@@ -9,7 +9,7 @@ import { isBeyondPatch, switchRequest, taskRequests, wholeTaskPath } from '../..
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
-import { useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
+import { isCancelled, useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
 import { noLimit, taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
 import { presentHost, useLab, type LabHandle } from '../app/lab-context.tsx';
 
@@ -69,6 +69,7 @@ interface Planned {
   readonly outcome: string;
   /** If the changes delete the old task first, this brings it back. */
   readonly restore?: ApiChange;
+  readonly isNew?: true;
 }
 
 type Plan = Result<Planned, HostError>;
@@ -102,7 +103,14 @@ function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {
       if (host().connection?.settings.isProduction === true) await Promise.all(planning);
       const answer = await api.change(member, ...plan.value.changes);
       if (answer.ok) return ok(plan.value.outcome);
-      const { restore } = plan.value;
+      const { restore, isNew } = plan.value;
+      if (isNew && answer.error.code === 'refused' && !isCancelled(answer)) {
+        // A member stores a task that it can't start, and that would block its own correction.
+        const left = await api.read(member, taskPath(content.id), taskDetail);
+        const isOurs = left.ok && left.value.error !== '' && answer.error.message.includes(left.value.error);
+        if (isOurs && !(await remove(member, 'tasks', content.id)).ok)
+          return err({ ...answer.error, message: `${answer.error.message}; the task is stored, but does not run` });
+      }
       if (restore === undefined || (await api.read(member, taskPath(content.id), taskDetail)).ok) return answer;
       const restored = await api.change(member, restore);
       const message = `${answer.error.message}; the old task could not be restored`;
@@ -139,6 +147,7 @@ async function planTask(
     return ok({
       changes: [creation(task, status, command)],
       outcome: status === 'enabled' ? definedAndEnabled : 'Defined',
+      isNew: true,
     });
   const had = known.value;
   const wanted = { status: had.status, 'template-id': task.templateId, vars: task.vars };

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { followedDbrps } from './script-sources.ts';
+
+test.for([
+  ['stream|from()', 'telegraf.week'],
+  ["stream|from().database('telegraf')", 'telegraf.week'],
+  ["var db = 'shop'\nstream|from().database(db)", 'shop.autogen'],
+  ["stream|from()\nstream|from().database('shop').retentionPolicy('day')", 'telegraf.week shop.day'],
+  ["stream|from().database('sh", 'telegraf.week'],
+])('the databases follow %j', ([script, places]) => {
+  const followed = followedDbrps({ script, vars: {} }, [{ db: 'telegraf', rp: 'week' }]);
+  expect(followed.map(({ db, rp }) => `${db}.${rp}`).join(' ')).toBe(places);
+});
