@@ -1,6 +1,7 @@
 /** The JSON lines that `kapacitor-lab up --json` prints when the state changes. Their formats are documented. */
 import type { Change } from '../contract/notices.ts';
 import { clusterIdOf, type AlertRecord, type HostState, type LabMember } from '../contract/state.ts';
+import { writeExamples } from '../contract/write-examples.ts';
 
 export type EventLine = { readonly event: string } & Readonly<Record<string, unknown>>;
 
@@ -71,6 +72,7 @@ export function labFacts(state: HostState): Record<string, unknown> {
     clusterId: clusterIdOf(members),
     members: members.map(({ name, id, pid, api, rpc, gossip }) => ({ name, id, pid, api, rpc, gossip })),
     inbox: lab.inbox,
+    write: writeExamples(lab.plan).url,
     data: { kind: data.kind, state: data.state, title: data.title, url: data.url },
   };
 }

@@ -2,6 +2,7 @@
 import { preciseText } from '../../member/base/duration.ts';
 import { busyPorts } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
+import { writeExamples } from '../contract/write-examples.ts';
 import { beliefs, type EventLine } from './event-lines.ts';
 
 /** Null for events that are not worth printing to a terminal. */
@@ -71,4 +72,9 @@ export function planText(state: HostState): string {
     table([['Member', 'Gossip', 'RPC', 'API'], ...rows]),
     ...(busy === null ? [] : [busy]),
   ].join('\n');
+}
+
+export function writeText({ lab }: HostState): string {
+  const { url, command, telegraf } = writeExamples(lab.plan);
+  return `\nWrite to ${url} as to InfluxDB, with curl or from Telegraf:\n${`${command}\n${telegraf}`.replaceAll(/^/gm, '  ')}`;
 }

@@ -9,7 +9,7 @@ import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { beliefs, labFacts } from './event-lines.ts';
-import { membersTable, table } from './human.ts';
+import { membersTable, table, writeText } from './human.ts';
 import { connectLab, snapshot } from './lab-client.ts';
 import { flag } from './options.ts';
 import { refuse, type Output } from './output.ts';
@@ -80,6 +80,7 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
   if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
   printVerdict(verdict, output);
+  output.text(writeText(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
 }

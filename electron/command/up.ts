@@ -17,7 +17,7 @@ import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { envOption, inLab, labFolder, trustFlag } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
-import { humanLine, membersTable, planText } from './human.ts';
+import { humanLine, membersTable, planText, writeText } from './human.ts';
 import { flag, oneOf, optional, quoted, repeated, valued, wholeNumber } from './options.ts';
 import type { Output } from './output.ts';
 import { folderStamp, fullPath } from '../deploy/folder/project-folder.ts';
@@ -255,6 +255,7 @@ function tellReady({ lab }: OpenedHost, ui: string | null, output: Output): void
   const line: EventLine = { event: 'ready', ...labFacts(state), ui };
   output.event(line);
   output.text(`\n${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}`);
+  output.text(`${writeText(state)}\n`);
   if (ui !== null) output.text(`Open ${ui} (once)`);
   // If this process was started in the background, notify the parent command that the lab is ready.
   if (isDetachedChild()) {

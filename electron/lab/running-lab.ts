@@ -426,6 +426,7 @@ export class RunningLab {
       port,
       secret,
       store,
+      writes: this.data.address,
       faultOf: (id) => this.context.faults.inboxFault(id === null ? null : nameOf(this.context)(id)),
       onDelivery: (delivery) => {
         this.watch.delivered(delivery);

@@ -17,6 +17,7 @@ import { RuleTasks } from './rule-tasks.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import type { Plan } from '../provisioning/plan.ts';
+import { WriteAddress } from './write-address.ts';
 
 const titles = {
   generator: 'Six sample hosts',
@@ -42,6 +43,16 @@ export function dataShown(plan: Plan): DataSource {
 
 export class LabData {
   readonly recent = new RecentData();
+  readonly address = new WriteAddress({
+    members: () => this.takers().map(({ url }) => url),
+    send: (url, { lines, ...place }) =>
+      httpCall(`${url}/write?${new URLSearchParams(place).toString()}`, {
+        method: 'POST',
+        body: lines,
+        timeoutMs: 30_000,
+      }),
+    onTaken: (write) => this.recent.add(Date.now(), write),
+  });
   private readonly context: LabContext;
   private readonly rules: RuleTasks;
   private generator: Generator | null = null;
@@ -231,7 +242,10 @@ export class LabData {
    */
   private targets(): DataTarget[] {
     const influx = this.context.plan.data.kind === 'spawn' ? influxUrl(this.context.plan) : null;
-    if (influx !== null) return [{ name: 'influxd', url: influx }];
+    return influx === null ? this.takers() : [{ name: 'influxd', url: influx }];
+  }
+
+  private takers(): DataTarget[] {
     const takes = (name: string): boolean => /^(running|frozen)$/.test(memberState(this.context, name)?.process ?? '');
     return this.context.plan.members
       .filter(({ name }) => takes(name))

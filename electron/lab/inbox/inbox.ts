@@ -13,6 +13,7 @@ import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
 import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { isOwnCall } from '../access/own-call.ts';
 import { isSameSecret } from '../access/secret.ts';
+import { isInfluxPath, type WriteAddress } from '../data/write-address.ts';
 import type { DeliveryStore } from './delivery-store.ts';
 import { readAlert, shownDelivery } from './read-delivery.ts';
 
@@ -35,6 +36,8 @@ interface Received {
 
 export interface InboxOptions {
   readonly port: number;
+  /** Answers InfluxDB's routes, which share this port. */
+  readonly writes: WriteAddress;
   readonly onDelivery: (delivery: EventDelivery) => void;
   /** The fault that a request from this member ID meets. The ID is null if the sender does not give one. */
   readonly faultOf: (member: string | null) => InboxFault | null;
@@ -89,9 +92,11 @@ export class Inbox {
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const at = Date.now();
     const path = (request.url ?? '').split('?')[0] ?? '';
-    if (request.headers.host !== this.host || request.headers.origin !== undefined) {
+    const isOwnHost = [this.host, `localhost:${this.options.port}`].includes(request.headers.host ?? '');
+    if (!isOwnHost || request.headers.origin !== undefined) {
       return answer(response, 403, { error: 'this inbox accepts no requests from web pages' });
     }
+    if (isInfluxPath(path)) return this.takePoints(request, response);
     if (request.method === 'GET' && path === '/deliveries') {
       if (!isSameSecret(request.headers.authorization ?? '', this.credentials) && !(await isOwnCall(request)))
         return answer(response, 403, {
@@ -110,6 +115,14 @@ export class Inbox {
     return this.receive(request, response, { at, path, topic: decoded(topic) });
   }
 
+  private async takePoints(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const body = await readBody(request);
+    if (body === null) return answer(response, 413, { error: `a write may have at most ${bodyLimit} bytes` });
+    const url = new URL(request.url ?? '', this.url);
+    const { status, json } = await this.options.writes.answer(url, body, request.headers['content-encoding']);
+    return json === undefined ? void response.writeHead(status).end() : answer(response, status, json);
+  }
+
   private async receive(
     request: IncomingMessage,
     response: ServerResponse,
@@ -119,8 +132,9 @@ export class Inbox {
     const member = typeof sender === 'string' ? sender : null;
     const fault = this.options.faultOf(member);
     if (fault !== null && fault.kind !== 'inbox-slow') return refuse(request, response, fault);
-    const body = await readBody(request);
-    if (body === null) return answer(response, 413, { error: `an alert may have at most ${bodyLimit} bytes` });
+    const bytes = await readBody(request);
+    if (bytes === null) return answer(response, 413, { error: `an alert may have at most ${bodyLimit} bytes` });
+    const body = decodeText(bytes).text;
     const alert = readAlert(body);
     if (alert === null)
       return answer(response, 400, { error: 'an alert must be a JSON object with id, time and level' });
@@ -184,7 +198,7 @@ function answer(response: ServerResponse, status: number, body: unknown): void {
 }
 
 /** Null if the body is too long. */
-function readBody(request: IncomingMessage): Promise<string | null> {
+function readBody(request: IncomingMessage): Promise<Buffer | null> {
   const chunks: Buffer[] = [];
   let size = 0;
   return new Promise((resolve) => {
@@ -193,7 +207,7 @@ function readBody(request: IncomingMessage): Promise<string | null> {
       if (size > bodyLimit) resolve(null);
       else chunks.push(chunk);
     });
-    request.on('end', () => resolve(decodeText(Buffer.concat(chunks)).text));
+    request.on('end', () => resolve(Buffer.concat(chunks)));
   });
 }
 

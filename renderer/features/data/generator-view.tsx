@@ -20,6 +20,7 @@ import { HostPlot } from './host-plot.tsx';
 import { IncidentMenu } from './incident-menu.tsx';
 import { LastPoints } from './last-points.tsx';
 import { HowItArrives, MemberRates, Readers, WrittenAs } from './member-rates.tsx';
+import { OwnApplication } from './own-application.tsx';
 import { onHostKey, ShapeChoice, ShapeDrawing, shapeName } from './shapes.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { useTaken } from './use-taken.ts';
@@ -155,6 +156,7 @@ function Generator(): ReactElement {
           <LastPoints second={second} taken={taken} />
         </div>
         <SideColumn label="About this data">
+          <OwnApplication />
           <MemberRates second={second} taken={taken} />
           <WrittenAs />
           <Readers />
