@@ -8,6 +8,13 @@ import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
 const canMount = process.getuid?.() === 0 && spawnSync('unshare', ['-m', 'true']).status === 0;
+/** A small task could still be saved, in the free pages inside the store's file. */
+const largeTask = {
+  id: 'x',
+  type: 'stream',
+  script: `// ${'x'.repeat(60_000)}\nstream\n    |from()\n`,
+  dbrps: [{ db: 'd', rp: 'r' }],
+};
 
 /**
  * Starts a member on a small file system. Only the member can see that file system, so the test accesses the data
@@ -63,7 +70,7 @@ test.runIf(canMount)(
     expect(await health()).toEqual([503, true]);
     await api.write('m,host=last v=1');
     await until(() => readFileSync(alerts, 'utf8').includes('"id":"last"'));
-    const refused = await api.ask('POST', '/tasks', { id: 'x', type: 'stream', script, dbrps: [{ db: 'd', rp: 'r' }] });
+    const refused = await api.ask('POST', '/tasks', largeTask);
     expect([refused.status, refused.text]).toEqual([500, expect.stringContaining('No space left on device')]);
 
     rmSync(join(data, 'fill'));
@@ -88,8 +95,7 @@ test.runIf(canMount)('a member on a full disk refuses changes that it could not 
     expect([refused.status, refused.text]).toEqual([500, expect.stringContaining('No space left on device')]);
   }
   expect(await folder.api.get('/alerts/topics/t/handlers')).toMatchObject({ handlers: [] });
-  const definition = { id: 'x', type: 'stream', script: 'stream\n    |from()\n', dbrps: [{ db: 'd', rp: 'r' }] };
-  expect((await folder.api.ask('POST', '/tasks', definition)).status).toBe(500);
+  expect((await folder.api.ask('POST', '/tasks', largeTask)).status).toBe(500);
   child.kill('SIGTERM');
   expect(await exited).toBe(0);
 });
