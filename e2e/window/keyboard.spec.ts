@@ -97,6 +97,8 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await open(page, keys, 5, 'Own lines');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
   await keys.write(editor, 'cpu,host=web-88,cpu=cpu-total usage_idle=50');
+  // The test before this one ends by restarting that member.
+  await expect(page.getByRole('checkbox', { name: 'kapacitor-2' })).toBeChecked();
   await keys.activate(page.getByRole('button', { name: 'Send 1 line' }));
   await expect(page.getByRole('status', { name: 'Outcome' })).toHaveText('1 line sent to 3 members.');
 
