@@ -32,7 +32,8 @@ for (const areOriginals of [false, true]) {
       'Tasks/Differences',
     ];
     for (const [screen = '', view] of views.map((name) => name.split('/'))) {
-      await (view === undefined ? onCall.link(screen).click() : onCall.open(screen, view));
+      if (view === 'Health' || view === 'Scripts') await onCall.openTasks(view === 'Health' ? 'table' : 'narrow');
+      else await (view === undefined ? onCall.link(screen).click() : onCall.open(screen, view));
       // This view reads everything once, and is at rest after that.
       if (view === 'Differences')
         await expect(page.getByRole('button', { name: 'Compare again' })).toBeEnabled({ timeout: 120_000 });
