@@ -13,11 +13,17 @@ async function noteStatements(page: Page): Promise<() => Promise<Statement[]>> {
     const statements: Statement[] = [];
     const textOf = (element: Element): string =>
       Array.from(element.childNodes, (node) => (node instanceof Element ? textOf(node) : node.textContent)).join(' ');
+    // A button may follow the sentence, and its label states nothing.
+    const sentenceOf = (story: Element): string => {
+      const label = Array.from(story.querySelectorAll('button, a'), (button) => button.textContent).join('');
+      const text = story.textContent;
+      return text.endsWith(label) ? text.slice(0, text.length - label.length) : text;
+    };
     const each = (selector: string, read: (element: Element) => string): string[] =>
       Array.from(document.querySelectorAll(selector), read);
     setInterval(() => {
       const texts = [
-        ...each('[aria-label="What is happening"]', (story) => story.textContent),
+        ...each('[aria-label="What is happening"]', sentenceOf),
         ...each('[data-member][aria-label]', (ring) => ring.ariaLabel),
         ...each('[aria-label^="Side of"]', (side) => `${side.ariaLabel}: ${textOf(side)}`),
         ...each('div:has(> [aria-label="Faults for the inbox"])', textOf),
