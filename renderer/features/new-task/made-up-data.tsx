@@ -4,8 +4,8 @@ import { useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import type { Rule } from '../../shared/rules/rule.ts';
 import { Button } from '../../ui/button.tsx';
-import { madeUpSeries } from './made-up-series.ts';
-import { measurementOf, type KnownMeasurement } from './measurements.ts';
+import { madeUpSeries } from '../../shared/rules/made-up-series.ts';
+import { measurementOf, type KnownMeasurement } from '../../shared/rules/measurements.ts';
 
 export function MadeUpData({
   rule,

@@ -5,7 +5,7 @@ import { usualMessages, type Rule } from '../../shared/rules/rule.ts';
 import { Button } from '../../ui/button.tsx';
 import { LongTextField } from '../../ui/fields.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
-import { takeName } from './rule-words.ts';
+import { takeName } from '../../shared/rules/rule-words.ts';
 
 interface MessageFieldProps {
   readonly rule: Rule;

@@ -3,7 +3,7 @@ import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from
 import { amountOf, type Rule, type RuleLevel } from '../../shared/rules/rule.ts';
 import { LineChart, type ChartLimit, type ChartScale } from '../../ui/line-chart.tsx';
 import type { FiredInRange } from './rule-events.ts';
-import { numberText, unitOf } from './rule-words.ts';
+import { numberText, unitOf } from '../../shared/rules/rule-words.ts';
 import { stepped } from './typed-field.tsx';
 
 const levels = [

@@ -15,12 +15,12 @@ import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, NameField, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { measurementOf, type KnownMeasurement } from './measurements.ts';
+import { measurementOf, type KnownMeasurement } from '../../shared/rules/measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
-import { comparisonWords, directionWords, takeName, unitOf } from './rule-words.ts';
+import { comparisonWords, directionWords, takeName, unitOf } from '../../shared/rules/rule-words.ts';
 import { DurationField, halfOf, NamesField, NumberInput } from './typed-field.tsx';
-import { unreachableLevel } from './unreachable-level.ts';
+import { unreachableLevel } from '../../shared/rules/unreachable-level.ts';
 
 interface RuleFormProps {
   readonly rule: Rule;

@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { noEvents, ruleEvents, stepFor } from './rule-events.ts';
 import { RuleFiring } from './rule-firing.tsx';
 import { RuleForm } from './rule-form.tsx';
-import { ruleSentence } from './rule-words.ts';
+import { ruleSentence } from '../../shared/rules/rule-words.ts';
 import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 import { useRuleDraft, type RuleDraft } from './use-rule-draft.ts';
 import { scriptOf } from '../../shared/rules/rule-script.ts';

@@ -3,7 +3,7 @@ import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactEleme
 import { formatDuration, parseDuration } from '../../../member/tick/text/duration.ts';
 import { classes } from '../../ui/class-names.ts';
 import { TextField } from '../../ui/fields.tsx';
-import { numberText, spaced } from './rule-words.ts';
+import { numberText, spaced } from '../../shared/rules/rule-words.ts';
 
 interface Typed<T> {
   readonly text: string;

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { useTryData, type TryDataState } from '../../shared/try/try-data.ts';
 import { useStoredMeasurements } from '../../shared/try/use-stored-measurements.ts';
-import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
+import { measurementsIn, withStored, type KnownMeasurement } from '../../shared/rules/measurements.ts';
 
 const noData = { writes: [] };
 

@@ -10,7 +10,7 @@ import { useHost } from '../../shared/app/lab-context.tsx';
 import type { Rule } from '../../shared/rules/rule.ts';
 import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import type { KnownMeasurement } from './measurements.ts';
+import type { KnownMeasurement } from '../../shared/rules/measurements.ts';
 import { withMeasurement } from './rule-form.tsx';
 import { useRuleData } from './use-rule-data.ts';
 

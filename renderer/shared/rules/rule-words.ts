@@ -1,5 +1,5 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
-import type { Comparison, Rule, RuleLevel } from '../../shared/rules/rule.ts';
+import type { Comparison, Rule, RuleLevel } from './rule.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freshRule, type Rule } from '../../shared/rules/rule.ts';
+import { freshRule, type Rule } from './rule.ts';
 import { ruleSentence } from './rule-words.ts';
 
 const say = (part: Partial<Rule>): string =>

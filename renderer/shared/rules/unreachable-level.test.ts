@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freshRule, type Limit, type Rule } from '../../shared/rules/rule.ts';
+import { freshRule, type Limit, type Rule } from './rule.ts';
 import { unreachableLevel } from './unreachable-level.ts';
 
 function limit(text: string): Limit {

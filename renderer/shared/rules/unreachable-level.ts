@@ -1,5 +1,5 @@
 /** Finds a level that a rule can never reach. This module has no side effects. */
-import { amountOf, type Comparison, type Rule, type RuleLevel } from '../../shared/rules/rule.ts';
+import { amountOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
 import { isPercentage } from './rule-words.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {

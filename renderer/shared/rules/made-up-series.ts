@@ -2,7 +2,7 @@
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
 import { parseDuration } from '../../../member/tick/text/duration.ts';
-import { amountOf, type Rule } from '../../shared/rules/rule.ts';
+import { amountOf, type Rule } from './rule.ts';
 import { isPercentage } from './rule-words.ts';
 import { isReached } from './unreachable-level.ts';
 
