@@ -1,6 +1,6 @@
 /** The data for a rule's chart: the values that the rule compares, and where it would have fired. */
 import type { PreviewOutcome, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { nodeOf, type Rule } from '../../shared/rules/rule.ts';
+import { isFromSums, nodeOf, type Rule } from '../../shared/rules/rule.ts';
 import type { SeverityShape } from '../../ui/glyphs.tsx';
 import type { ChartMark, ChartSeries } from '../../ui/line-chart.tsx';
 
@@ -79,9 +79,11 @@ export function stepFor({ series }: RuleEvents): number {
 
 /** Builds one chart series for each subject that the rule watches, such as each host. */
 function seriesOf(outcome: PreviewShown, rule: Rule): readonly ChartSeries[] {
-  const kind = { threshold: nodeOf(rule.take), relative: 'eval', deadman: 'from' }[rule.kind];
+  const kind = { threshold: isFromSums(rule.take) ? 'eval' : nodeOf(rule.take), relative: 'eval', deadman: 'from' }[
+    rule.kind
+  ];
   const field = { threshold: 'value', relative: 'change', deadman: rule.field }[rule.kind];
-  const points = outcome.nodes.find((node) => node.name.replace(/\d+$/, '') === kind)?.points ?? [];
+  const points = outcome.nodes.findLast((node) => node.name.replace(/\d+$/, '') === kind)?.points ?? [];
   const lines = new Map<string, { at: number; value: number | null }[]>();
   for (const point of points) {
     const [at, value] = [msOf(point.timeNs), numberIn(point, field)];

@@ -1,26 +1,18 @@
 /** The rule as a form. Each field updates its line in the script immediately. */
 import { useId, type ReactElement, type ReactNode } from 'react';
-import {
-  amountOf,
-  calculations,
-  comparisons,
-  withAmount,
-  withField,
-  withKind,
-  type Rule,
-  type RuleLevel,
-} from '../../shared/rules/rule.ts';
+import { amountOf, comparisons, withAmount, withKind, type Rule, type RuleLevel } from '../../shared/rules/rule.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { counted, listed } from '../../state/selectors/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
-import { CheckField, Field, NameField, SelectField } from '../../ui/fields.tsx';
+import { CheckField, Field, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { measurementOf, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import type { KnownMeasurement } from '../../shared/rules/measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
 import { comparisonWords, directionWords, takeName, unitOf } from '../../shared/rules/rule-words.ts';
-import { DurationField, halfOf, NamesField, NumberInput } from './typed-field.tsx';
+import { DurationField, NumberInput } from './typed-field.tsx';
 import { unreachableLevel } from '../../shared/rules/unreachable-level.ts';
+import { WatchFields } from './watch-fields.tsx';
 
 interface RuleFormProps {
   readonly rule: Rule;
@@ -39,21 +31,6 @@ export function RuleForm({ rule, onChange, known, step, example }: RuleFormProps
     <div className="grid grid-cols-[minmax(0,1fr)] content-start gap-3.5 py-3.5 pr-4 pl-5">
       <RuleKinds value={rule.kind} onChange={(kind) => onChange(withKind(rule, kind))} />
       <WatchFields rule={rule} set={set} known={known} />
-      {hasValue && (
-        <div className="grid grid-cols-2 gap-3">
-          <SelectField
-            label="Take the"
-            value={rule.take}
-            options={calculations.map((value) => ({ value, name: takeName(value) }))}
-            onChange={(take) => set({ take })}
-          />
-          <DurationField
-            label="Over the last"
-            value={rule.over}
-            onChange={(over) => set({ over, every: halfOf(over) })}
-          />
-        </div>
-      )}
       <Section title={rule.kind === 'deadman' ? 'Alert when no data arrives' : `Alert when the ${takeName(rule.take)}`}>
         {rule.kind === 'relative' && <ChangeFields rule={rule} set={set} />}
         {hasValue ? (
@@ -88,114 +65,6 @@ function Section({ title, children }: { readonly title: string; readonly childre
       {children}
     </>
   );
-}
-
-const everything = '';
-
-const topicFor = (measurement: string): string => `${measurement.replaceAll(/[^\w.-]+/g, '_') || 'new'}-alerts`;
-
-function WatchFields({ rule, set, known }: PartProps & { readonly known: readonly KnownMeasurement[] }): ReactElement {
-  const at = measurementOf(rule, known);
-  const tags = [...(at?.tags ?? [])];
-  const filters = tags.flatMap(([tag, values]) =>
-    values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
-  );
-  const groups = tags.map(([tag]) => [tag]);
-  // A host has several disks or interfaces, so each of those tags is also offered together with the host.
-  const pairs =
-    at?.tags.has('host') === true
-      ? groups.filter(([tag]) => tag !== 'host').map((tag) => ['host', ...tag])
-      : groups.length === 2
-        ? [groups.flat()]
-        : [];
-  const setMeasurement = (name: string): void => {
-    const next = known.find((one) => one.name === name);
-    // What was chosen for a known measurement says nothing about one that has not arrived yet.
-    const reset = at === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
-    // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
-    const topic = rule.topic === topicFor(rule.measurement) ? topicFor(name) : rule.topic;
-    set({ ...(next === undefined ? { measurement: name, ...reset } : withMeasurement(rule, next)), topic });
-  };
-  return (
-    <>
-      <h2 className="text-xs font-medium text-ink-3">Watch</h2>
-      <div className="grid grid-cols-2 gap-3">
-        <NameField
-          label="Measurement"
-          value={rule.measurement}
-          known={[...new Set(known.map(({ name }) => name))].toSorted()}
-          onChange={setMeasurement}
-        />
-        <NameField
-          label="Field"
-          value={rule.field}
-          known={at?.fields ?? []}
-          onChange={(field) => set(withField(rule, field))}
-        />
-        <SelectField
-          label="Only where"
-          value={rule.only === null ? everything : JSON.stringify(rule.only)}
-          options={withValue(
-            [null, ...filters].map((only) => ({
-              value: only === null ? everything : JSON.stringify(only),
-              name: only === null ? 'all points' : `${only.tag} is ${only.value}`,
-            })),
-            rule.only === null ? everything : JSON.stringify(rule.only),
-            rule.only === null ? '' : `${rule.only.tag} is ${rule.only.value}`,
-          )}
-          onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
-        />
-        {at === undefined ? (
-          <NamesField label="One alert for each" value={rule.each} onChange={(each) => set({ each })} />
-        ) : (
-          <SelectField
-            label="One alert for each"
-            value={JSON.stringify(rule.each)}
-            options={withValue(
-              [[], ...groups, ...pairs].map((each) => ({
-                value: JSON.stringify(each),
-                name: each.length === 0 ? 'measurement' : listed(each),
-              })),
-              JSON.stringify(rule.each),
-              listed(rule.each),
-            )}
-            onChange={(text) => set({ each: JSON.parse(text) as readonly string[] })}
-          />
-        )}
-      </div>
-    </>
-  );
-}
-
-/**
- * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
- * measurement doesn't have.
- */
-export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
-  const tags = [...known.tags];
-  // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
-  const total = tags.find(([tag, values]) =>
-    values.length === 0 ? tag === 'cpu' && known.name === 'cpu' : values.length > 1 && values.includes('cpu-total'),
-  );
-  const group = tags.find(([tag]) => tag === 'host') ?? tags.find(([tag]) => tag !== total?.[0]);
-  return {
-    ...withField(rule, known.fields[0] ?? ''),
-    db: known.db,
-    rp: known.rp,
-    measurement: known.name,
-    only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
-    each: group === undefined ? [] : [group[0]],
-  };
-}
-
-interface Option {
-  readonly value: string;
-  readonly name: string;
-}
-
-/** Adds the current value to the options if the data does not contain it, so that it can always be selected. */
-function withValue(options: readonly Option[], value: string, name: string): readonly Option[] {
-  return options.some((option) => option.value === value) ? options : [...options, { value, name }];
 }
 
 function ChangeFields({ rule, set }: PartProps): ReactElement {

@@ -9,6 +9,7 @@ import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
 import { useTry } from '../../shared/try/use-try.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
+import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
@@ -72,7 +73,13 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
         task={task}
         content={{ id: name, script, templateId: '', dbrps: [{ db, rp }], vars: {} }}
         isOff={isMissing || problem !== null}
-        whyOff={lacksOnlyAmount ? 'Enter a warning or critical threshold first.' : undefined}
+        whyOff={
+          lacksOnlyAmount
+            ? 'Enter a warning or critical threshold first.'
+            : isMissing
+              ? `Enter ${listed(missingIn(rule))} first.`
+              : undefined
+        }
       />
       <RuleStory draft={draft} />
       <div data-region="canvas" className={classes('flex min-h-0 flex-1', isNarrow && 'flex-col overflow-y-auto')}>

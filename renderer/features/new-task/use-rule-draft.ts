@@ -6,12 +6,11 @@ import { useEffect, useMemo, useState } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
-import type { Rule } from '../../shared/rules/rule.ts';
+import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { topicFor, type Rule } from '../../shared/rules/rule.ts';
 import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import type { KnownMeasurement } from '../../shared/rules/measurements.ts';
-import { withMeasurement } from './rule-form.tsx';
+import { measurementOf, withMeasurement, type KnownMeasurement } from '../../shared/rules/measurements.ts';
 import { useRuleData } from './use-rule-data.ts';
 
 /**
@@ -43,7 +42,7 @@ export interface RuleDraft {
 }
 
 export function useRuleDraft(task: NewTask): RuleDraft {
-  const { rule } = task;
+  const [{ rule }, isLab] = [task, useIsLab()];
   const { data, error, known } = useRuleData(rule.measurement, recentSeconds);
   const topic = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
   const script = task.script ?? scriptOf(rule);
@@ -51,12 +50,16 @@ export function useRuleDraft(task: NewTask): RuleDraft {
   const [before, setBefore] = useState<string | null>(null);
   const notes = useMemo(() => changedLines(before, script), [before, script]);
   const isUntouched = task.script === null;
-  const [most] = known;
+  // The Data screen opens the form for one measurement.
+  const most = rule.measurement === '' ? known[0] : measurementOf(rule, known);
   useEffect(() => {
     if (!isUntouched || most === undefined) return;
-    const first = { ...withMeasurement(rule, most), topic };
+    const first = {
+      ...withMeasurement(rule, most),
+      topic: most.name === 'cpu' || !isLab ? topic : topicFor(most.name),
+    };
     changeNewTask({ rule: first, script: scriptOf(first) });
-  }, [isUntouched, most, rule, topic]);
+  }, [isUntouched, most, rule, topic, isLab]);
   const setRule = (next: Rule): void => {
     setBefore(script);
     const isLost = !isForm && script.trim() !== '';

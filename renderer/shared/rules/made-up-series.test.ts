@@ -19,6 +19,10 @@ test.each<[string, Partial<Rule>]>([
   ['an exact value', { take: 'last', limits: limits('==', null, 2) }],
   ['a sum', { take: 'sum', limits: limits('>', null, 1_000) }],
   ['a count', { take: 'count', limits: limits('<', null, 5) }],
+  ['a rate', { take: 'rate', limits: limits('>', null, 50) }],
+  ["a counter's rate", { take: 'rate', isCounter: true, limits: limits('>', null, 50) }],
+  ['a ratio', { take: 'ratio', whole: 'size', limits: limits('>', null, 5) }],
+  ['a ratio of counters', { take: 'ratio', whole: 'size', isCounter: true, limits: limits('<', null, 99) }],
   ['a fall', { kind: 'relative', direction: 'down', ago: '30s' }],
   ['silence', { kind: 'deadman', field: '', silence: '10s' }],
   [

@@ -1,39 +1,63 @@
-/** Describes a series (series.md) that makes a rule fire and recover, again and again. This module has no side effects. */
+/** Describes series (series.md) that make a rule fire and recover. This module has no side effects. */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
-import { parseDuration } from '../../../member/tick/text/duration.ts';
-import { amountOf, type Rule } from './rule.ts';
-import { isPercentage } from './rule-words.ts';
+import { amountOf, isFromSums, secondsOf, type Rule } from './rule.ts';
+import { unitOf } from './rule-words.ts';
 import { isReached } from './unreachable-level.ts';
 
-export function madeUpSeries(rule: Rule): { readonly name: string; readonly text: string } {
+export interface MadeUpSeries {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The rule fires and recovers again and again. */
+export function madeUpSeries(rule: Rule): MadeUpSeries {
+  return seriesOf(rule, `${stepsOf(rule)}, repeat`);
+}
+
+/** The rule fires until `end` replaces `raise`. Null if a steady value in a group of its own can't do that. */
+export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', MadeUpSeries>> | null {
+  const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag);
+  if (rule.kind !== 'threshold' || rule.take === 'count' || !hasOwnGroup) return null;
+  const [calm, bad] = levelsOf(rule);
+  return { raise: seriesOf(rule, `${bad}`), end: seriesOf(rule, `${calm}`) };
+}
+
+function seriesOf(rule: Rule, steps: string): MadeUpSeries {
   const { measurement, only, each } = rule;
   const field = rule.field || 'value';
   const tags = { ...Object.fromEntries(each.map((tag) => [tag, 'made-up'])), ...(only && { [only.tag]: only.value }) };
+  const hasWhole = rule.kind !== 'deadman' && rule.take === 'ratio' && !['', field].includes(rule.whole);
+  const whole = hasWhole ? `  ${seriesField(rule.whole)}: ${steady(rule, 100)}\n` : '';
   return {
     name: `form-${measurement}-${field}`.replaceAll(/[^\w.-]+/g, '_').slice(0, 100),
-    text: `every 1s\n${seriesKey(measurement, tags)}\n  ${seriesField(field)}: ${stepsOf(rule)}, repeat\n`,
+    text: `every 1s\n${seriesKey(measurement, tags)}\n  ${seriesField(field)}: ${steps}\n${whole}`,
   };
 }
 
-function secondsOf(duration: string): number {
-  const ns = parseDuration(duration);
-  return ns.ok ? Math.ceil(Number(ns.value) / 1e9) : 0;
+const seconds = (duration: string): number => Math.ceil(secondsOf(duration));
+
+/** The step in which each second brings this value. */
+function steady({ take, isCounter }: Rule, value: number): string {
+  const text = formatFloatPlain(Number(value.toPrecision(12)));
+  return isFromSums(take) && isCounter ? `0 rising ${value > 0 ? text : 0}/s` : text;
 }
 
-const numberOf = (value: number): string => formatFloatPlain(Number(value.toPrecision(12)));
+/** The steps in which the rule is calm, and in which it is at its worst. */
+function levelsOf(rule: Rule): readonly string[] {
+  // A sum adds up one point for each second of the window.
+  const share = rule.take === 'sum' ? Math.max(1, seconds(rule.over)) : 1;
+  return (rule.kind === 'relative' ? changed(rule) : crossing(rule)).map((value) => steady(rule, value / share));
+}
 
 function stepsOf(rule: Rule): string {
   // Each value lasts until a whole window has held nothing else.
-  const hold = secondsOf(rule.over) + secondsOf(rule.every) + 1;
-  if (rule.kind === 'deadman') return `1 for 10s, gap for ${2 * secondsOf(rule.silence) + 5}s`;
+  const hold = seconds(rule.over) + seconds(rule.every) + 1;
+  if (rule.kind === 'deadman') return `1 for 10s, gap for ${2 * seconds(rule.silence) + 5}s`;
   if (rule.take === 'count') return `1 for ${hold}s, gap for ${hold}s`;
-  // A sum adds up one point for each second of the window.
-  const share = rule.take === 'sum' ? Math.max(1, secondsOf(rule.over)) : 1;
-  const [calm, bad] = (rule.kind === 'relative' ? changed(rule) : crossing(rule)).map((value) =>
-    numberOf(value / share),
-  );
-  if (rule.kind === 'relative') return `${calm} for ${secondsOf(rule.ago) + 2 * hold}s, ${bad} for ${hold}s`;
+  const [calm, bad] = levelsOf(rule);
+  if (rule.kind === 'relative') return `${calm} for ${seconds(rule.ago) + 2 * hold}s, ${bad} for ${hold}s`;
+  if (isFromSums(rule.take)) return `${calm} for ${hold}s, ${bad} for ${hold}s`;
   return `${calm} for ${hold}s, to ${bad} over 5s, ${bad} for ${hold}s, to ${calm} over 5s`;
 }
 
@@ -48,7 +72,7 @@ function crossing(rule: Rule): readonly number[] {
   const limits = (['warn', 'crit'] as const).flatMap((level) => amountOf(rule, level) ?? []);
   if (limits.length === 0) return [10, 90];
   const [low, high] = [Math.min(...limits), Math.max(...limits)];
-  const above = isPercentage(rule.field) && high < 100 ? (high + 100) / 2 : high + (Math.abs(high) / 2 || 1);
+  const above = unitOf(rule) === ' %' && high < 100 ? (high + 100) / 2 : high + (Math.abs(high) / 2 || 1);
   const values = [low - (Math.abs(low) / 2 || 1), above, (low + high) / 2, ...limits];
   const worst = amountOf(rule, 'crit') === null ? 'warn' : 'crit';
   return [

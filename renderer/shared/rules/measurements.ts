@@ -3,7 +3,7 @@ import type { StoredMeasurement } from '../../../electron/contract/requests.ts';
 import { hasValue, type Block } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
-import type { Rule } from './rule.ts';
+import { withField, type Rule } from './rule.ts';
 
 export interface KnownMeasurement {
   readonly db: string;
@@ -12,6 +12,8 @@ export interface KnownMeasurement {
   readonly points: number;
   /** The names of the numeric fields. Those that occur in the most points come first. */
   readonly fields: readonly string[];
+  /** The fields that have kept rising, and have never fallen. */
+  readonly counters: readonly string[];
   /** All values for each tag, keyed by tag name. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
 }
@@ -51,6 +53,7 @@ export function withStored(
       ...place,
       points: 0,
       fields: fields.filter(({ type }) => type === 'float' || type === 'int').map(({ name }) => name),
+      counters: [],
       tags: new Map(tags.map((tag) => [tag, []])),
     }));
   return [...read, ...unread];
@@ -61,9 +64,47 @@ export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): K
   return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
 }
 
+/**
+ * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
+ * measurement doesn't have.
+ */
+export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
+  const tags = [...known.tags];
+  // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
+  const total = tags.find(([tag, values]) =>
+    values.length === 0 ? tag === 'cpu' && known.name === 'cpu' : values.length > 1 && values.includes('cpu-total'),
+  );
+  const others = tags.filter(([tag]) => tag !== total?.[0]);
+  // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
+  const telling = others.filter(([, values]) => values.length !== 1);
+  const choice = telling.length > 0 ? telling : others;
+  const group = choice.find(([tag]) => tag === 'host') ?? choice[0];
+  return {
+    ...withField(rule, known.fields[0] ?? ''),
+    whole: '',
+    isCounter: known.counters.includes(known.fields[0] ?? ''),
+    db: known.db,
+    rp: known.rp,
+    measurement: known.name,
+    only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
+    each: group === undefined ? [] : [group[0]],
+  };
+}
+
+interface FoundField {
+  points: number;
+  rises: number;
+  falls: number;
+  /** By series. */
+  readonly latest: Map<unknown, number>;
+}
+
+/** Fewer rises in a row could be chance. */
+const counterRises = 5;
+
 interface Found extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
   points: number;
-  readonly fields: Map<string, number>;
+  readonly fields: Map<string, FoundField>;
   readonly tags: Map<string, Set<string>>;
 }
 
@@ -71,9 +112,17 @@ function add(found: Found, block: Block): void {
   found.points += block.length;
   for (const { name, column } of block.fields) {
     if (column.type !== 'float' && column.type !== 'int') continue;
-    let count = 0;
-    for (let row = 0; row < block.length; row++) if (hasValue(column, row)) count += 1;
-    found.fields.set(name, (found.fields.get(name) ?? 0) + count);
+    const field = found.fields.get(name) ?? { points: 0, rises: 0, falls: 0, latest: new Map<unknown, number>() };
+    found.fields.set(name, field);
+    for (let row = 0; row < block.length; row++) {
+      if (!hasValue(column, row)) continue;
+      const [series, value] = [block.tagIds[row], Number(column.values[row])];
+      const before = field.latest.get(series) ?? value;
+      field.latest.set(series, value);
+      field.points += 1;
+      if (value > before) field.rises += 1;
+      if (value < before) field.falls += 1;
+    }
   }
   for (const id of new Set(block.tagIds.subarray(0, block.length))) {
     const { keys, values } = block.tagTable.at(id);
@@ -84,7 +133,8 @@ function add(found: Found, block: Block): void {
 function shown({ fields, tags, ...rest }: Found): KnownMeasurement {
   return {
     ...rest,
-    fields: [...fields].toSorted(([a, x], [b, y]) => y - x || a.localeCompare(b)).map(([name]) => name),
+    fields: [...fields].toSorted(([a, x], [b, y]) => y.points - x.points || a.localeCompare(b)).map(([name]) => name),
+    counters: [...fields].flatMap(([name, { rises, falls }]) => (rises >= counterRises && falls === 0 ? [name] : [])),
     tags: new Map(
       [...tags].toSorted(([a], [b]) => a.localeCompare(b)).map(([name, values]) => [name, [...values].toSorted()]),
     ),

@@ -111,6 +111,8 @@ const rules: fc.Arbitrary<Rule> = fc.record({
   each: fc.uniqueArray(safe, { maxLength: 3 }),
   field: safe,
   take: fc.constantFrom(...calculations),
+  whole: safe,
+  isCounter: fc.boolean(),
   over: duration,
   every: duration,
   isAligned: fc.boolean(),
@@ -223,6 +225,41 @@ describe('in the real engine', () => {
       }),
       { numRuns: 60 },
     );
+  });
+
+  // Each second, each of two workers serves 10 requests, of which 2 fail. The second one's counters are far ahead.
+  const served = (isCounter, second, worker) => {
+    const n = isCounter ? second + 1_000 * worker : 1;
+    return `http,host=web,worker=${worker} failed=${2 * n}i,all=${10 * n}i`;
+  };
+
+  function valuesOf(part, lineAt) {
+    const limits = { warn: { is: '>', value: null }, crit: { is: '>', value: -1e9 } };
+    const message = '{{ index .Fields "value" }}';
+    const rule = { ...cpu, measurement: 'http', only: null, field: 'failed', whole: 'all', limits, message, ...part };
+    const points = Array.from(
+      { length: 80 },
+      (_, i) => `${lineAt(i >> 1, i % 2)} ${1_600_000_000 + (i >> 1)}000000000`,
+    );
+    const script = scriptOf({ ...rule, onlyChanges: false });
+    const writes = [{ place: rule, points: points.join('\n') }];
+    const outcome = preview({ script, type: null, wallNs: startNs, dbrps: [rule], writes, ending: 'open' }, () => 0);
+    expect(outcome.nodes.filter(({ errors }) => errors > 0)).toEqual([]);
+    return [...new Set(outcome.alerts.map((alert) => Number(alert.message)))];
+  }
+
+  test.for([false, true])('a rate and a ratio add up the series of a group; counters: %s', (isCounter) => {
+    const lineAt = (second, worker) => served(isCounter, second, worker);
+    for (const each of [['host'], []]) {
+      expect(valuesOf({ take: 'rate', isCounter, each }, lineAt)).toEqual([4]);
+      expect(valuesOf({ take: 'ratio', isCounter, each }, lineAt)).toEqual([20]);
+    }
+  });
+
+  test('a counter that is reset loses only that step, and a ratio of nothing has no value', () => {
+    const lineAt = (second, worker) => served(true, second % 22, worker);
+    expect(valuesOf({ take: 'rate', isCounter: true }, lineAt)).toEqual([4, 3.6]);
+    expect(valuesOf({ take: 'ratio' }, () => 'http,host=web failed=0i,all=0i')).toEqual([]);
   });
 
   test('a deadman rule fires for a host that has fallen silent, and again when it returns', () => {

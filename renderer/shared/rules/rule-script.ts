@@ -10,8 +10,11 @@ import {
   amountOf,
   calculations,
   comparisons,
+  isFromSums,
   nodeOf,
   percentileOf,
+  secondsOf,
+  type Calculation,
   type Limit,
   type Rule,
   type RuleLevel,
@@ -47,11 +50,9 @@ function canonical(script: string): string | null {
 // ---- writing ----
 
 const bodies: Readonly<Record<Rule['kind'], (rule: Rule) => string>> = {
-  threshold: (rule) => `${amounts(rule)}stream
-${source(rule)}${calculated(rule, rule.isAligned)}    |alert()
+  threshold: (rule) => `${amounts(rule)}${values(rule, '')}    |alert()
 ${texts(rule)}${conditions(rule)}${sending(rule)}`,
-  relative: (rule) => `${amounts(rule)}var now = stream
-${source(rule)}${calculated(rule, true)}
+  relative: (rule) => `${amounts(rule)}${values(rule, 'var now = ')}
 var before = now
     |shift(${rule.ago})
 
@@ -98,9 +99,43 @@ function floatText(value: number): string {
   return text.includes('.') ? text : `${text}.0`;
 }
 
-function source({ db, rp, measurement, only, each }: Rule): string {
+/** The statements that compute the field `value`. The last one begins with `head`. */
+function values(rule: Rule, head: string): string {
+  const { take, field, whole, over } = rule;
+  const stream = `stream\n${source(rule)}`;
+  if (take === 'ratio')
+    return `var data = ${stream}
+var whole = data
+${calculated(rule, whole)}
+${head}data
+${calculated(rule, field)}    |join(whole)
+        .as('part', 'whole')
+    |where(lambda: float("whole.value") != 0.0)
+${evaluated('100.0 * float("part.value") / float("whole.value")')}`;
+  const perSecond = take === 'rate' ? evaluated(`float("value") / ${floatText(secondsOf(over))}`) : '';
+  return `${head}${stream}${calculated(rule, field)}${perSecond}`;
+}
+
+function evaluated(expression: string): string {
+  return `    |eval${inParens(`lambda: ${expression}`)}\n        .as('value')\n`;
+}
+
+const hasCounters = ({ kind, take, isCounter }: Rule): boolean => kind !== 'deadman' && isFromSums(take) && isCounter;
+
+/** Each series counts for itself, so the rule's groups are formed afterwards. A fall means that a counter was reset. */
+function increases({ each }: Rule, field: string): string {
+  return `    |difference(${quoted(field)})
+        .as(${quoted(field)})
+    |where(lambda: float(${reference(field)}) >= 0.0)
+    |groupBy(${each.map(quoted).join(', ')})
+`;
+}
+
+function source(rule: Rule): string {
+  const { db, rp, measurement, only, each } = rule;
   const where = only === null ? '' : `        .where(lambda: ${reference(only.tag)} == ${quoted(only.value)})\n`;
-  const groups = each.length === 0 ? '' : `        .groupBy(${each.map(quoted).join(', ')})\n`;
+  const tags = hasCounters(rule) ? '*' : each.map(quoted).join(', ');
+  const groups = tags === '' ? '' : `        .groupBy(${tags})\n`;
   return `    |from()
         .database(${quoted(db)})
         .retentionPolicy(${quoted(rp)})
@@ -111,14 +146,18 @@ ${where}${groups}`;
 /**
  * Generates the `window` node and the aggregation after it. Clock-aligned windows are the same on all members,
  * regardless of when their tasks started. Chronograf aligns windows too. Relative rules, which compare a value with an
- * earlier one, need alignment because only values with the same timestamp can be joined.
+ * earlier one, need alignment because only values with the same timestamp can be joined. So do ratios.
  */
-function calculated({ over, every, take, field }: Rule, isAligned: boolean): string {
+function calculated(rule: Rule, field: string): string {
+  const { over, every, take } = rule;
   const percentile = percentileOf(take);
-  return `    |window()
+  const isAligned = rule.isAligned || rule.kind === 'relative' || take === 'ratio';
+  // A rate from the first, half-filled window would be too low.
+  const filled = take === 'rate' ? '        .fillPeriod()\n' : '';
+  return `${hasCounters(rule) ? increases(rule, field) : ''}    |window()
         .period(${over})
         .every(${every})
-${isAligned ? '        .align()\n' : ''}    |${nodeOf(take)}(${quoted(field)}${percentile === undefined ? '' : `, ${percentile}.0`})
+${isAligned ? '        .align()\n' : ''}${filled}    |${nodeOf(take)}(${quoted(field)}${percentile === undefined ? '' : `, ${percentile}.0`})
         .as('value')
 `;
 }
@@ -158,7 +197,7 @@ function reference(name: string): string {
  */
 function readRule(statements: readonly StatementNode[], base: Rule): Rule {
   const calls = statements.flatMap(callsIn);
-  const argsOf = (name: string): readonly Node[] | undefined => calls.find((call) => call.name === name)?.args;
+  const argsOf = (name: string): readonly Node[] | undefined => calls.findLast((call) => call.name === name)?.args;
   const text = (name: string, otherwise: string): string => {
     const [arg] = argsOf(name) ?? [];
     return arg?.kind === 'string' ? arg.value : otherwise;
@@ -167,11 +206,9 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     const arg = argsOf(name)?.[at];
     return arg?.kind === 'duration' ? arg.literal : otherwise;
   };
-  const kind = argsOf('deadman') !== undefined ? 'deadman' : argsOf('join') !== undefined ? 'relative' : 'threshold';
-  const rank = argsOf('percentile')?.[1];
-  const take = calculations.find((name) =>
-    rank === undefined ? argsOf(name) !== undefined : name === `p${numberOf(rank)}`,
-  );
+  const kind = argsOf('deadman') !== undefined ? 'deadman' : argsOf('shift') !== undefined ? 'relative' : 'threshold';
+  const take = calculationOf(calls);
+  const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
   return {
     ...base,
     kind,
@@ -183,9 +220,11 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
     take: take ?? base.take,
     field: take === undefined ? base.field : text(nodeOf(take), ''),
+    whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
+    isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
     over: duration('period', base.over),
     every: duration('every', base.every),
-    isAligned: kind === 'threshold' ? argsOf('align') !== undefined : base.isAligned,
+    isAligned: kind === 'threshold' && take !== 'ratio' ? argsOf('align') !== undefined : base.isAligned,
     ago: duration('shift', base.ago),
     silence: duration('deadman', base.silence, 1),
     ...(kind === 'threshold' ? { limits: limitsOf(statements, calls, base) } : {}),
@@ -194,6 +233,14 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     message: text('message', ''),
     topic: text('topic', ''),
   };
+}
+
+function calculationOf(calls: readonly CallNode[]): Calculation | undefined {
+  const named = (wanted: string): readonly CallNode[] => calls.filter(({ name }) => name === wanted);
+  if (named('sum').length > 1) return 'ratio';
+  if (named('fillPeriod').length > 0) return 'rate';
+  const rank = named('percentile')[0]?.args[1];
+  return calculations.find((name) => (rank === undefined ? named(name).length > 0 : name === `p${numberOf(rank)}`));
 }
 
 function callsIn(node: StatementNode): readonly CallNode[] {

@@ -20,16 +20,18 @@ export const directionWords: Readonly<Record<Rule['direction'], string>> = {
   down: 'falls by more than',
 };
 
-/** Returns the unit `%` for fields that are usually percentages. */
+/** The unit of the thresholds, as far as the calculation or the field's name tells it. */
 export function unitOf(rule: Rule): string {
-  if (rule.kind === 'relative' && rule.isPercent) return ' %';
+  if ((rule.kind === 'relative' && rule.isPercent) || rule.take === 'ratio') return ' %';
+  if (rule.take === 'rate') return ' /s';
   return rule.take !== 'count' && isPercentage(rule.field) ? ' %' : '';
 }
 
 export const isPercentage = (field: string): boolean => /^usage_|percent|pct/i.test(field);
 
 export function ruleSentence(rule: Rule): readonly StoryPart[] {
-  const subject = rule.each.length === 0 ? 'the data' : `a ${listed(rule.each)}`;
+  const subject =
+    rule.each.length === 0 ? 'the data' : `${/^[aeio]/i.test(rule.each[0] ?? '') ? 'an' : 'a'} ${listed(rule.each)}`;
   if (rule.kind === 'deadman')
     return [
       'Critical when ',
@@ -43,7 +45,7 @@ export function ruleSentence(rule: Rule): readonly StoryPart[] {
   const whose = rule.each.length === 0 ? '' : ` of ${subject}`;
   const value: readonly StoryPart[] = [
     `the ${takeWords[rule.take]} `,
-    { strong: `${rule.field || gap}${whose}` },
+    { strong: `${rule.field || gap}${rule.take === 'ratio' ? ` to ${rule.whole || gap}` : ''}${whose}` },
     ` over ${spaced(rule.over)} `,
   ];
   const since = rule.kind === 'relative' ? ` within ${spaced(rule.ago)}` : '';
@@ -70,6 +72,8 @@ const takeWords: Readonly<Record<Rule['take'], string>> = {
   p90: '90th percentile',
   p95: '95th percentile',
   p99: '99th percentile',
+  rate: 'rate of',
+  ratio: 'ratio of',
 };
 
 export function takeName(take: Rule['take']): string {

@@ -2,14 +2,35 @@
  * An alert rule as shown in the form. `rule-script.ts` converts it to and from TICKscript. Durations use script syntax,
  * such as `10s`.
  */
+import { parseDuration } from '../../../member/tick/text/duration.ts';
+
 export type RuleKind = 'threshold' | 'relative' | 'deadman';
 
-export const calculations = ['mean', 'median', 'max', 'min', 'sum', 'count', 'last', 'p90', 'p95', 'p99'] as const;
+export const calculations = [
+  'mean',
+  'median',
+  'max',
+  'min',
+  'sum',
+  'count',
+  'last',
+  'p90',
+  'p95',
+  'p99',
+  'rate',
+  'ratio',
+] as const;
 export type Calculation = (typeof calculations)[number];
 
 /** The percentile that a calculation stands for, if any. */
 export const percentileOf = (take: Calculation): string | undefined => /^p(\d+)$/.exec(take)?.[1];
-export const nodeOf = (take: Calculation): string => (percentileOf(take) === undefined ? take : 'percentile');
+/** A rate and a ratio are computed from the sums of their fields. */
+export const isFromSums = (take: Calculation): boolean => take === 'rate' || take === 'ratio';
+
+/** The node that reduces a window to one value. */
+export function nodeOf(take: Calculation): string {
+  return isFromSums(take) ? 'sum' : percentileOf(take) === undefined ? take : 'percentile';
+}
 
 export const comparisons = ['<', '<=', '>', '>=', '==', '!='] as const;
 export type Comparison = (typeof comparisons)[number];
@@ -36,6 +57,10 @@ export interface Rule {
   /** The field whose values the rule checks. Not used by deadman rules. */
   readonly field: string;
   readonly take: Calculation;
+  /** Used by ratios: the field that counts as 100 %. */
+  readonly whole: string;
+  /** Used by rates and ratios: whether the fields are running totals, of which only the increase counts. */
+  readonly isCounter: boolean;
   readonly over: string;
   readonly every: string;
   /**
@@ -80,6 +105,8 @@ export const freshRule: Rule = {
   each: [],
   field: '',
   take: 'mean',
+  whole: '',
+  isCounter: false,
   over: '10s',
   every: '5s',
   isAligned: true,
@@ -125,8 +152,19 @@ export function withField(rule: Rule, field: string): Rule {
 export function missingIn(rule: Rule): readonly string[] {
   const hasAmount = rule.kind === 'deadman' || amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;
   return [
+    ...(rule.db === '' || rule.rp === '' ? ['a database'] : []),
     ...(rule.measurement === '' ? ['a measurement'] : []),
     ...(rule.kind !== 'deadman' && rule.field === '' ? ['a field'] : []),
+    ...(rule.kind !== 'deadman' && rule.take === 'ratio' && rule.whole === '' ? ['a second field'] : []),
     ...(hasAmount ? [] : ['a threshold']),
   ];
+}
+
+/** The topic that the form suggests for a measurement's alerts. */
+export const topicFor = (measurement: string): string => `${measurement.replaceAll(/[^\w.-]+/g, '_') || 'new'}-alerts`;
+
+/** 0 if the text is no duration. */
+export function secondsOf(duration: string): number {
+  const ns = parseDuration(duration);
+  return ns.ok ? Number(ns.value) / 1e9 : 0;
 }

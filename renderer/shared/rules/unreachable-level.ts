@@ -1,5 +1,5 @@
 /** Finds a level that a rule can never reach. This module has no side effects. */
-import { amountOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
+import { amountOf, nodeOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
 import { isPercentage } from './rule-words.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
@@ -38,7 +38,7 @@ function rangeOf(rule: Rule): { readonly isPossible: (value: number) => boolean;
       because: ', because a number of points is a whole number from 0 up',
     };
   // The name only suggests a percentage, and some go higher, such as a container's CPU.
-  if (rule.kind === 'threshold' && rule.take !== 'sum' && isPercentage(rule.field))
+  if (rule.kind === 'threshold' && nodeOf(rule.take) !== 'sum' && isPercentage(rule.field))
     return { isPossible: (value) => value >= 0 && value <= 100, because: ` if ${rule.field} stays within 0 to 100 %` };
   return { isPossible: () => true, because: '' };
 }
