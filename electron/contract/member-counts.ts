@@ -1,5 +1,5 @@
 /**
- * Reads the total numbers of points received and alerts collected from a member's statistics. Kapacitor 1.5.4 reports
+ * Reads the numbers of points received and alerts collected from a member's statistics. Kapacitor 1.5.4 reports
  * these statistics too.
  */
 import { z } from 'zod';
@@ -16,15 +16,31 @@ const statistics = z.object({
   ),
 });
 
+export interface Arrival {
+  readonly db: string;
+  /** Empty if the writer has named none. */
+  readonly rp: string;
+  readonly measurement: string;
+  readonly points: number;
+}
+
+interface Counts {
+  readonly points: number;
+  readonly alerts: number;
+  readonly arrivals: readonly Arrival[];
+}
+
 /** Parses the response from `/debug/vars`. Null if it has an unexpected format. */
-export function countsIn(answer: unknown): { readonly points: number; readonly alerts: number } | null {
+export function countsIn(answer: unknown): Counts | null {
   const read = statistics.safeParse(answer);
   if (!read.success) return null;
-  let [points, alerts] = [0, 0];
+  const arrivals: Arrival[] = [];
+  let alerts = 0;
   for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
+    const { task_master: master, database: db = '', retention_policy: rp = '', measurement = '' } = tags;
     // Only statistics tagged `task_master=main` count live data. The others come from replays of recordings.
-    if (name === 'ingress' && tags['task_master'] === 'main') points += values.points_received;
+    if (name === 'ingress' && master === 'main') arrivals.push({ db, rp, measurement, points: values.points_received });
     else if (name === 'topics') alerts += values.collected;
   }
-  return { points, alerts };
+  return { points: arrivals.reduce((sum, { points }) => sum + points, 0), alerts, arrivals };
 }

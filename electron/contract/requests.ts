@@ -258,12 +258,6 @@ export const requests = {
   'data.influxHint': call(nothing, z.string().nullable(), false),
   /** Starts an InfluxDB for the lab, and restarts the members one by one. */
   'data.addInflux': call(nothing, nothing, true),
-  /** What has been written to the lab's own address since the lab started. */
-  'data.arrivals': call(
-    nothing,
-    z.array(z.object({ db: z.string(), rp: z.string(), measurement: z.string(), points: z.number() })),
-    false,
-  ),
   'data.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   /** Returns how many points of sample data each member accepted in each of the last 60 seconds. */
   'data.taken': call(

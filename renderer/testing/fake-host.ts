@@ -481,7 +481,6 @@ export class FakeHost {
       );
       return { dropped: subscriptions.length };
     },
-    'data.arrivals': async () => [],
     'data.recent': async ({ seconds }) => ({ writes: sampleWrites(this.cluster.now, seconds) }),
     'api.read': async ({ member, path }) => this.askApi({ member, method: 'GET', path, body: null }),
     'api.change': async ({ command, ...request }) => {

@@ -176,7 +176,8 @@ const reads: readonly RequestName[] = [
 const statistics = (since: number): FakeAnswers => ({
   'GET /debug/vars': () => {
     const values = { points_received: Math.round((wallNow() - since) * 0.03) };
-    return { kapacitor: { cpu: { name: 'ingress', tags: { task_master: 'main' }, values } } };
+    const tags = { task_master: 'main', database: 'telegraf', retention_policy: 'autogen', measurement: 'cpu' };
+    return { kapacitor: { cpu: { name: 'ingress', tags, values } } };
   },
 });
 

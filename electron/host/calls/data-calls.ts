@@ -34,7 +34,6 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
     },
     'data.addInflux': async () => valueOf(await lab.act('kapacitor-lab up --data spawn', addInflux)) ?? null,
     'data.taken': async () => lab.running?.data.taken ?? [],
-    'data.arrivals': async () => lab.running?.data.address.arrivals ?? [],
     'data.write': (input) => write(lab, input),
     'data.recent': async ({ seconds }) => ({ writes: valueOf(await recentWrites(lab, seconds)) }),
     'data.subscriptions': async ({ url }) => valueOf(await readSubscriptions(lab, url)),

@@ -51,7 +51,3 @@ function wordsByLine(body: string): readonly string[][] {
   }
   return lines;
 }
-
-export function measurementOf(line: string): string {
-  return line.slice(0, line.search(/(?<!\\)[, ]|$/)).replaceAll(/\\([, ])/g, '$1');
-}

@@ -6,15 +6,19 @@ import { WriteAddress } from './write-address.ts';
 
 /** Each member answers with its status. One without a status is frozen. */
 function labOf(statuses) {
-  const got = [];
+  const [got, taken] = [[], []];
   const send = (member, write) => {
     got.push(write);
     return new Promise((resolve) => void (statuses[member] && resolve(ok({ status: statuses[member], body: 'why' }))));
   };
-  const address = new WriteAddress({ members: () => Object.keys(statuses), send, onTaken: () => undefined });
+  const address = new WriteAddress({
+    members: () => Object.keys(statuses),
+    send,
+    onTaken: (write) => taken.push(write),
+  });
   return {
     got,
-    address,
+    taken,
     post: (path, body, encoding) => address.answer(new URL(path, 'http://lab'), Buffer.from(body), encoding),
   };
 }
@@ -24,10 +28,10 @@ test.for([
   ['/api/v2/write?bucket=app/week&org=x&precision=s', 'week'],
   ['/api/v3/write_lp?db=app', 'autogen'],
 ])('%s is taken', async ([path, rp]) => {
-  const { got, post, address } = labOf({ a: 204 });
+  const { got, post, taken } = labOf({ a: 204 });
   expect(await post(path, gzipSync('a\\ b v=1 1700000000'), 'gzip')).toEqual({ status: 204 });
   expect(got).toEqual([{ db: 'app', rp, lines: 'a\\ b v=1 1700000000000000000\n' }]);
-  expect(address.arrivals).toEqual([{ db: 'app', rp, measurement: 'a b', points: 1 }]);
+  expect(taken).toEqual(got);
 });
 
 test('all members get one time, and neither a frozen nor a cut-off one stops the write', async () => {
@@ -42,8 +46,8 @@ test.for([
   [{ cut: 503 }, 503],
   [{ well: 400 }, 400],
 ])('with the members %j, the writer learns that nothing was taken', async ([statuses, status]) => {
-  const { post, address } = labOf(statuses);
-  expect([(await post('/write?db=app', 'm v=')).status, address.arrivals]).toEqual([status, []]);
+  const { post, taken } = labOf(statuses);
+  expect([(await post('/write?db=app', 'm v=')).status, taken]).toEqual([status, []]);
 });
 
 test('strings, comments and invalid lines keep their meaning', () => {

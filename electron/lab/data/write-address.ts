@@ -3,12 +3,11 @@ import { gunzipSync } from 'node:zlib';
 import { errorText } from '../../../member/base/error-text.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, type Result } from '../../../member/base/result.ts';
-import type { RecentWrite, RequestOutput } from '../../contract/requests.ts';
+import type { RecentWrite } from '../../contract/requests.ts';
 import type { HttpAnswer } from '../../watch/http-call.ts';
-import { measurementOf, timedLines, timeUnits } from './timed-lines.ts';
+import { timedLines, timeUnits } from './timed-lines.ts';
 
 type Sent = Result<Pick<HttpAnswer, 'status' | 'body'>, string>;
-type Arrival = RequestOutput<'data.arrivals'>[number];
 
 interface WriteAddressOptions {
   /** The members that are running or frozen. */
@@ -31,7 +30,6 @@ const routes = {
 const mostBytes = 25_000_000;
 /** What a frozen member may be owed. It loses what comes beyond that, as it would with InfluxDB. */
 const mostWaiting = 2 * mostBytes;
-const mostArrivals = 200;
 
 export const isInfluxPath = (path: string): boolean => Object.hasOwn(routes, path) || /^\/(ping|query)$/.test(path);
 
@@ -40,14 +38,9 @@ const refused = (status: number, error: string): WriteReply => ({ status, json: 
 export class WriteAddress {
   private readonly options: WriteAddressOptions;
   private readonly queues = new Map<string, { last: Promise<unknown>; waiting: number }>();
-  private readonly seen = new Map<string, Arrival>();
 
   constructor(options: WriteAddressOptions) {
     this.options = options;
-  }
-
-  get arrivals(): Arrival[] {
-    return [...this.seen.values()];
   }
 
   async answer({ pathname, searchParams: query }: URL, sent: Buffer, encoding?: string): Promise<WriteReply> {
@@ -85,11 +78,6 @@ export class WriteAddress {
     if (!decided.ok) return refused(503, decided.error);
     if (decided.value.status !== 204) return refused(decided.value.status, decided.value.body.trim());
     this.options.onTaken(write);
-    for (const measurement of lines.map(measurementOf)) {
-      const key = JSON.stringify([db, rp, measurement]);
-      const points = (this.seen.get(key)?.points ?? 0) + 1;
-      if (points > 1 || this.seen.size < mostArrivals) this.seen.set(key, { db, rp, measurement, points });
-    }
     return { status: 204 };
   }
 

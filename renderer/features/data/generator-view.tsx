@@ -38,18 +38,23 @@ function NoGenerator(): ReactElement {
   const isOff = useHost((host) => host.data.kind === 'none');
   return (
     <>
-      <ScreenHeader title="Data" />
-      {isOff ? (
-        <FirstShape />
-      ) : (
-        <EmptyPanel
-          icon={Activity}
-          title="The data comes from your InfluxDB"
-          action={<Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>}
-        >
-          Sample data is turned off so that it does not mix with your own data.
-        </EmptyPanel>
-      )}
+      <ScreenHeader title="Data" actions={<OpenSideColumn />} />
+      <div data-region="canvas" className="relative flex min-h-0 flex-1">
+        {isOff ? (
+          <FirstShape />
+        ) : (
+          <EmptyPanel
+            icon={Activity}
+            title="The data comes from your InfluxDB"
+            action={<Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>}
+          >
+            Sample data is turned off so that it does not mix with your own data.
+          </EmptyPanel>
+        )}
+        <SideColumn label="About this data">
+          <OwnApplication />
+        </SideColumn>
+      </div>
     </>
   );
 }
@@ -70,7 +75,7 @@ function FirstShape(): ReactElement {
   };
   return (
     <div className="grid flex-1 place-content-center gap-5 p-6 text-center">
-      <p className="text-md font-semibold">This lab has no data. Choose which sample data to send.</p>
+      <p className="text-md font-semibold">This lab has no sample data. Choose which to send.</p>
       <div className="grid grid-cols-[repeat(4,minmax(0,176px))] gap-3">
         {shapes.options.map((each) => (
           <button

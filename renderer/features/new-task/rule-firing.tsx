@@ -6,10 +6,12 @@ import { useHost } from '../../shared/app/lab-context.tsx';
 import { amountOf, withAmount } from '../../shared/rules/rule.ts';
 import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';
+import { useUnseenData } from '../../shared/try/unseen-data.ts';
 import { clock, counted, listed } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { useStable } from '../../ui/use-stable.ts';
 import { MadeUpData } from './made-up-data.tsx';
 import { RuleChart } from './rule-chart.tsx';
 import { firedBetween, type FiredInRange, type RuleEvents } from './rule-events.ts';
@@ -34,13 +36,18 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
   const from = to - ranges[range];
   const fired = firedBetween(events, from, to);
   const { rule, isForm } = draft;
-  const why = useReason(draft, outcome);
+  const dbrps = useStable([{ db: rule.db, rp: rule.rp }]);
+  const unseen = useUnseenData(
+    { script: rule.measurement === '' ? '' : draft.script, vars: null, dbrps },
+    draft.writes,
+  );
+  const why = useReason(draft, outcome) ?? unseen;
   const hasLine = amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;
   return (
     <section aria-label="When this rule would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
       <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
         <h2 className="font-[550] whitespace-nowrap">When this rule would have fired</h2>
-        {outcome?.kind === 'shown' && (
+        {outcome?.kind === 'shown' && unseen === null && (
           <span className="max-w-[45%] shrink-0">
             <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />
           </span>
@@ -60,7 +67,7 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
           onChange={setRange}
         />
       </div>
-      {isForm && draft.writes !== null && <MadeUpData rule={rule} known={draft.known} />}
+      {isForm && draft.writes !== null && unseen === null && <MadeUpData rule={rule} known={draft.known} />}
       {why === null ? (
         <RuleChart
           rule={rule}

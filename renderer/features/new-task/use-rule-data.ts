@@ -1,9 +1,11 @@
 /** The data that a rule is written for. Of a connection's InfluxDB, only the rule's own measurement is read. */
 import { useMemo } from 'react';
+import { useArrivals } from '../../shared/api/arrivals.ts';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { useTryData, type TryDataState } from '../../shared/try/try-data.ts';
 import { useStoredMeasurements } from '../../shared/try/use-stored-measurements.ts';
 import { measurementsIn, withStored, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 const noData = { writes: [] };
 
@@ -16,6 +18,13 @@ export function useRuleData(
   const isStored = stored?.some(({ name }) => name === measurement);
   const recent = { kind: 'recent', seconds } as const;
   const read = useTryData(isLab ? recent : isStored === true ? { ...recent, measurements: [measurement] } : null);
-  const known = useMemo(() => withStored(measurementsIn(read.data?.writes ?? []), stored ?? []), [read.data, stored]);
+  const arrived = useStable(
+    useArrivals().flatMap(({ db, rp, measurement: name }) => (rp === '' ? [] : { db, rp, name, fields: [], tags: [] })),
+  );
+  const known = useMemo(
+    // The form must not begin with a bare name while the points are being read.
+    () => withStored(measurementsIn(read.data?.writes ?? []), stored ?? (read.data === null ? [] : arrived)),
+    [read.data, stored, arrived],
+  );
   return { data: isStored === false ? noData : read.data, error: error ?? read.error, known };
 }

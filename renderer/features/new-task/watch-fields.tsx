@@ -144,7 +144,7 @@ function TagFields({ rule, set, known }: WatchProps): ReactElement {
         )}
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
-      {at === undefined ? (
+      {tags.length === 0 ? (
         <NamesField label="One alert for each" value={rule.each} onChange={(each) => set({ each })} />
       ) : (
         <SelectField

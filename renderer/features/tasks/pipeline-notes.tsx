@@ -7,6 +7,7 @@ import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { whySilent, type Silence } from '../../shared/tickscript/why-silent.ts';
 import { useTryData } from '../../shared/try/try-data.ts';
 import { useTryChoice } from '../../shared/try/try-choice.tsx';
+import { useUnseenData } from '../../shared/try/unseen-data.ts';
 import { useTry } from '../../shared/try/use-try.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
@@ -81,7 +82,8 @@ function WhySilent({ row, onNode }: Pick<PipelineNotesProps, 'row' | 'onNode'>):
     );
     return whySilent({ script, vars: varsOf(vars), dbrps, outcome: tried.outcome, writes });
   }, [data, tried, script, vars, dbrps]);
-  return found && <Note {...found} onNode={onNode} />;
+  const unseen = useUnseenData(row.model, data?.writes ?? null);
+  return found && <Note {...found} {...(unseen !== null && { text: `can’t be tried. ${unseen}` })} onNode={onNode} />;
 }
 
 type NoteProps = Omit<Silence, 'isFine'> & Partial<Silence> & Pick<PipelineNotesProps, 'onNode'>;

@@ -106,6 +106,11 @@ export function openAsForm({ id, script }: { readonly id: string; readonly scrip
   replaceDraft({ from: 'rule', name: id, changes: id, rule, script });
 }
 
+/** Opens the form for a new rule about this measurement. */
+export function openRuleFor({ db, rp, measurement }: Pick<Rule, 'db' | 'rp' | 'measurement'>): void {
+  replaceDraft({ from: 'rule', rule: { ...freshRule, db, rp, measurement } });
+}
+
 /** Opens the form for editing the variables of a task that was created from a template. */
 export function openVariables({ id, vars, dbrps }: ListedTask, template: string): void {
   const values = Object.entries(vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);

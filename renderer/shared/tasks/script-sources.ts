@@ -1,15 +1,22 @@
-/** What the `from` nodes of a script read. */
+/** Where a script gets its data, and whether it needs InfluxDB. */
+import { applyFix } from '../../../member/pipeline/check/finding.ts';
+import { ScriptText } from '../../../member/pipeline/check/script-text.ts';
 import { definePipeline } from '../../../member/pipeline/define.ts';
+import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 
 type Script = Pick<ListedTask, 'script' | 'vars'>;
+export type PlacedScript = Script & { readonly dbrps: readonly Dbrp[] };
 
-function fromNodes({ script, vars }: Script): readonly FromNode[] {
+function definitionOf({ script, vars }: Script): PipelineDefinition | null {
   const defined = definePipeline(script, { vars: varsOf(vars) });
-  return defined.ok ? defined.value.nodes.filter((node) => node instanceof FromNode) : [];
+  return defined.ok ? defined.value : null;
 }
+
+const fromNodes = (task: Script): readonly FromNode[] =>
+  definitionOf(task)?.nodes.filter((node) => node instanceof FromNode) ?? [];
 
 const fits = ({ database, retentionPolicy }: FromNode, { db, rp }: Dbrp): boolean =>
   ['', db].includes(database) && ['', rp].includes(retentionPolicy);
@@ -24,9 +31,24 @@ export function followedDbrps(task: Script, had: readonly Dbrp[]): readonly Dbrp
   return all.length === had.length ? had : all.filter((place) => nodes.some((node) => fits(node, place)));
 }
 
-export function readerOf(task: Script & Pick<ListedTask, 'dbrps'>): (place: Dbrp, measurement: string) => boolean {
-  const nodes = fromNodes(task);
+/** The databases that a task reads: those that its script declares, or else those given. */
+export function placesOf(task: PlacedScript): readonly Dbrp[] {
+  return task.dbrps.length > 0 ? task.dbrps : (definitionOf(task)?.dbrps ?? []);
+}
+
+export function readerOf(task: PlacedScript): (place: Dbrp, measurement: string) => boolean {
+  const [nodes, places] = [fromNodes(task), placesOf(task)];
   return (place, measurement) =>
-    task.dbrps.some(({ db, rp }) => db === place.db && rp === place.rp) &&
+    places.some(({ db, rp }) => db === place.db && rp === place.rp) &&
     nodes.some((node) => fits(node, place) && ['', measurement].includes(node.measurement));
+}
+
+/** The script without its `influxDBOut` nodes. Null if it has none. */
+export function withoutInfluxOut(task: Script): string | null {
+  if (definitionOf(task)?.nodes.some(({ kind }) => kind === 'influxdb_out') !== true) return null;
+  const text = new ScriptText(task.script);
+  const edits = text
+    .spansOf('influxDBOut')
+    .map((node) => ({ from: text.endBefore(node), to: text.endOf(node), insert: '' }));
+  return applyFix(task.script, { title: '', edits });
 }

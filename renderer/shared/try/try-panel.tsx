@@ -27,6 +27,7 @@ import { TryEvents } from './try-events.tsx';
 import { TryPoints } from './try-points.tsx';
 import { PastedLines, RecordingChoice } from './try-sources.tsx';
 import { trySentence } from './try-words.ts';
+import { useUnseenData } from './unseen-data.ts';
 import { useTry } from './use-try.ts';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useScriptFacts, type ScriptFacts } from './script-facts.ts';
@@ -113,7 +114,11 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
         },
   );
   const isUnreadable = read.data === null && read.error !== null;
-  const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank ? null : tried;
+  const unseen = useUnseenData(
+    { script, vars: vars ?? null, dbrps },
+    (source?.kind === 'recent' && read.data?.writes) || null,
+  );
+  const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank || unseen !== null ? null : tried;
   return (
     <section
       aria-label="Try before define"
@@ -149,8 +154,8 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
           <PastedLines isAbove={isBeside} text={choice.text} onChange={(text) => useTryChoice.setState({ text })} />
         )}
         <div ref={result} className="flex min-h-0 min-w-0 flex-1 flex-col">
-          {isBlank ? (
-            <Note>Write a script above to see what it does with this data.</Note>
+          {isBlank || unseen !== null ? (
+            <Note>{unseen ?? 'Write a script above to see what it does with this data.'}</Note>
           ) : shown?.outcome.kind === 'shown' ? (
             <Result of={shown.outcome} view={choice.view} node={node} isOld={isRunning} height={resultHeight} />
           ) : (
@@ -305,7 +310,7 @@ function Missing({
     return <Note>Choose a recording below, or make one.</Note>;
   if (isEmpty && choice.kind === 'test') return <Note>This test has no data.</Note>;
   if (isEmpty && read.data?.recorded !== undefined) return <Note>The script’s queries return no rows.</Note>;
-  if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste line protocol or use a recording.</Note>;
+  if (isEmpty) return <Note>The lab has no data from the last 5 minutes. Paste line protocol or use a recording.</Note>;
   if (isRefused) return <Note>The script can't run yet.</Note>;
   return <Note>{read.data === null ? 'Reading the data' : 'Running the script'}</Note>;
 }
