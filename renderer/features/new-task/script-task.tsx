@@ -2,6 +2,7 @@ import { WandSparkles } from 'lucide-react';
 import { useId, type ReactElement } from 'react';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
+import { InfluxOutNotice } from '../../shared/tasks/influx-out-notice.tsx';
 import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDataNames } from '../../shared/tickscript/use-data-names.ts';
@@ -73,6 +74,7 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
             Format
           </Button>
         </div>
+        <InfluxOutNotice script={script} vars={null} onChange={(own) => changeNewTask({ own })} />
         <TickEditor
           label={`TICKscript of ${name}`}
           value={script}

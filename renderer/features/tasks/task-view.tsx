@@ -1,9 +1,12 @@
 import { PanelRightOpen } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
+import { SendToInbox } from '../../shared/alerts/send-to-inbox.tsx';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import type { Dbrp } from '../../shared/api/tasks.ts';
+import { InfluxOutNotice } from '../../shared/tasks/influx-out-notice.tsx';
 import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { TryPanel } from '../../shared/try/try-panel.tsx';
@@ -23,6 +26,7 @@ import { useStable } from '../../ui/use-stable.ts';
 /** One task: its script, and its pipeline with live statistics. */
 export function TaskView({ row, notice }: { readonly row: TaskRow; readonly notice?: ReactNode }): ReactElement {
   const { id, model, holders } = row;
+  const facts = factsOf(model);
   const { isNarrow, isLow } = useFrame();
   const isPipelineOpen = useInspectorOpen();
   // A low window has no room for a chart below the script, but has some beside it.
@@ -62,7 +66,12 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
         notice={
           <>
             {notice}
-            <RuleIncident id={id} script={model.script} />
+            {templateId === '' && <InfluxOutNotice script={script} vars={vars} onChange={draft.edit} />}
+            <RuleIncident
+              id={id}
+              script={model.script}
+              otherwise={<SendToInbox topic={facts.hasHandlers ? '' : (facts.topics[0] ?? '')} />}
+            />
           </>
         }
         isBeside={isBeside}

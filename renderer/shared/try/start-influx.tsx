@@ -3,8 +3,20 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { useLab } from '../app/lab-context.tsx';
 
-/** Offers to give the lab an InfluxDB, or says how to install one. `why` says what needs it. */
-export function StartInflux({ why }: { readonly why: string }): ReactElement {
+interface StartInfluxProps {
+  /** Says what needs InfluxDB. */
+  readonly why: string;
+  /** Another way out. With it, the offer is a bar above a script. */
+  readonly alternative?: ReactElement;
+}
+
+const looks = {
+  panel: 'm-auto grid max-w-[460px] justify-items-center gap-2 px-5 py-2 text-center text-xs text-balance text-ink-2',
+  bar: 'flex shrink-0 items-center gap-2 border-b border-line-1 bg-suspect-soft py-1.5 pr-3.5 pl-5 text-xs',
+};
+
+/** Offers to give the lab an InfluxDB, or says how to install one. */
+export function StartInflux({ why, alternative }: StartInfluxProps): ReactElement {
   const { bridge } = useLab();
   /** Null if `influxd` is installed, and undefined until that is known. */
   const [problem, setProblem] = useState<string | null>();
@@ -23,8 +35,8 @@ export function StartInflux({ why }: { readonly why: string }): ReactElement {
     if (!answer.ok) setProblem(answer.error.message);
   };
   return (
-    <div className="m-auto grid max-w-[460px] justify-items-center gap-2 px-5 py-2 text-center text-xs text-balance text-ink-2">
-      <p>
+    <div className={alternative === undefined ? looks.panel : looks.bar}>
+      <p className="min-w-0 flex-1">
         {why}{' '}
         {typeof problem === 'string'
           ? `It can’t be started: ${problem}.`
@@ -35,6 +47,7 @@ export function StartInflux({ why }: { readonly why: string }): ReactElement {
           {isStarting ? 'Starting InfluxDB' : 'Start InfluxDB'}
         </Button>
       )}
+      {alternative}
     </div>
   );
 }

@@ -1,0 +1,23 @@
+import { useMemo, type ReactElement } from 'react';
+import { Button } from '../../ui/button.tsx';
+import type { ListedTask } from '../api/tasks.ts';
+import { useHost } from '../app/lab-context.tsx';
+import { StartInflux } from '../try/start-influx.tsx';
+import { withoutInfluxOut } from './script-sources.ts';
+
+interface InfluxOutNoticeProps extends Pick<ListedTask, 'script' | 'vars'> {
+  readonly onChange: (script: string) => void;
+}
+
+/** Every rule from Chronograf also writes its alerts to InfluxDB, so it can't start in a lab that has none. */
+export function InfluxOutNotice({ script, vars, onChange }: InfluxOutNoticeProps): ReactElement | null {
+  const lacksInflux = useHost(({ connection, data }) => connection === null && data.url === null);
+  const without = useMemo(() => (lacksInflux ? withoutInfluxOut({ script, vars }) : null), [lacksInflux, script, vars]);
+  if (without === null) return null;
+  return (
+    <StartInflux
+      why="This script writes to InfluxDB, and the lab has none."
+      alternative={<Button onClick={() => onChange(without)}>Remove influxDBOut</Button>}
+    />
+  );
+}
