@@ -2,7 +2,6 @@ import { PanelRightOpen } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { SendToInbox } from '../../shared/alerts/send-to-inbox.tsx';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import type { Dbrp } from '../../shared/api/tasks.ts';
 import { InfluxOutNotice } from '../../shared/tasks/influx-out-notice.tsx';
 import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
@@ -16,6 +15,7 @@ import { lineFigures } from './line-figures.ts';
 import { PipelinePane } from './pipeline-pane.tsx';
 import { RuleIncident } from './rule-incident.tsx';
 import { ScriptEditor } from './script-editor.tsx';
+import { TaskDatabases } from './task-databases.tsx';
 import { TaskMenu } from './task-menu.tsx';
 import type { TaskRow } from './task-rows.ts';
 import { usePipeline } from './use-pipeline.ts';
@@ -61,7 +61,12 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
         {...draft}
         vars={model.vars}
         isReadOnly={templateId !== ''}
-        chips={<Chips dbrps={model.dbrps} templateId={templateId} />}
+        chips={
+          <>
+            <TaskDatabases row={row} templateId={templateId} shown={dbrps.length > 0 ? dbrps : had} />
+            {templateId !== '' && <Chip>from {templateId}</Chip>}
+          </>
+        }
         menu={<TaskMenu row={row} templateId={templateId} />}
         notice={
           <>
@@ -121,18 +126,5 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
         />
       )}
     </div>
-  );
-}
-
-function Chips({ dbrps, templateId }: { readonly dbrps: readonly Dbrp[]; readonly templateId: string }): ReactElement {
-  return (
-    <>
-      {dbrps.map(({ db, rp }) => (
-        <Chip key={`${db}.${rp}`} tone="line" className="mono shrink overflow-hidden">
-          {db}.{rp}
-        </Chip>
-      ))}
-      {templateId !== '' && <Chip>from {templateId}</Chip>}
-    </>
   );
 }
