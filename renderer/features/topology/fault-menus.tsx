@@ -7,6 +7,7 @@ import {
   ArrowLeftToLine,
   ArrowRightToLine,
   CircleDotDashed,
+  Inbox,
   LogOut,
   Play,
   Snowflake,
@@ -29,7 +30,7 @@ import type { MemberFacts } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { duration, numberOf, percent, rankWord } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { PointMenu, type MenuItem, type MenuPoint } from '../../ui/menu.tsx';
+import { PointMenu, type MenuItem, type MenuPoint, type Submenu } from '../../ui/menu.tsx';
 import { inboxItems } from './inbox-menu.tsx';
 import type { LabMember } from '../../../electron/contract/state.ts';
 
@@ -77,7 +78,7 @@ function memberItems(
   members: readonly LabMember[],
   hasFault: boolean,
   actions: Actions,
-): readonly (readonly MenuItem[])[] {
+): readonly (readonly (MenuItem | Submenu)[])[] {
   const { name } = facts;
   const runs = facts.process === 'running';
   const isFrozen = facts.process === 'frozen';
@@ -127,8 +128,7 @@ function memberItems(
         run: () => void actions.isolate(name),
       },
     ],
-    clockAndDataItems(facts, actions),
-    inboxItems(name, actions),
+    [...clockAndDataItems(facts, actions), { name: 'Delivery fault', icon: Inbox, choices: inboxItems(name, actions) }],
     [
       {
         name: isFrozen ? 'Thaw' : 'Start',

@@ -15,19 +15,12 @@ const names: Readonly<Record<InboxMode, string>> = {
   slow: 'Inbox is slow',
 };
 
-const memberNames: Readonly<Record<InboxMode, string>> = {
-  down: 'Deliveries fail',
-  '503': 'Deliveries get 503',
-  '429': 'Deliveries get 429',
-  slow: 'Deliveries are slow',
-};
-
 /** A null `member` stands for all members. */
 export function inboxItems(member: string | null, actions: Actions): readonly MenuItem[] {
   return inboxModes.map((mode) => {
     const fault = inboxFaultOf(mode);
     return {
-      name: member === null ? names[mode] : memberNames[mode],
+      name: names[mode],
       icon: faultIcons[fault.kind],
       isFault: true,
       command: inboxCommand(fault, member),

@@ -45,10 +45,7 @@ describe('given three members that agree', () => {
       ['No data', null],
       ['Clock 5 min ahead', null],
       ['Clock 5 min behind', null],
-      ['Deliveries fail', null],
-      ['Deliveries get 503', null],
-      ['Deliveries get 429', null],
-      ['Deliveries are slow', null],
+      ['Delivery fault', null],
       ['Start', 'true'],
       ['Heal this', 'true'],
       ['Remove from cluster', null],
@@ -56,6 +53,14 @@ describe('given three members that agree', () => {
     const written = vi.spyOn(navigator.clipboard, 'writeText');
     await user.keyboard('{ArrowDown}{Control>}c{/Control}');
     expect(written).toHaveBeenCalledWith('kapacitor-lab fault crash kapacitor-2');
+    await user.click(screen.getByRole('menuitem', { name: 'Delivery fault' }));
+    const choices = within(screen.getByRole('menu', { name: 'Delivery fault' })).getAllByRole('menuitem');
+    expect(choices.map((item) => item.textContent)).toEqual([
+      'Inbox is down',
+      'Inbox answers 503',
+      'Inbox answers 429',
+      'Inbox is slow',
+    ]);
   });
 });
 
