@@ -13,6 +13,7 @@ import { Button, SwitchButton } from '../../ui/button.tsx';
 import { useSize } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
+import { RaiseButton } from './raise-button.tsx';
 import { StirCard } from './stir-card.tsx';
 import { TopicChoice } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
@@ -108,6 +109,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
           Gossip
         </SwitchButton>
       )}
+      <RaiseButton />
       {isLab && (
         <Button
           icon={Plus}

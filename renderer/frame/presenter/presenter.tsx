@@ -6,10 +6,11 @@ import { Check, Pause, Play, Presentation, RotateCcw, StepBack, X } from 'lucide
 import { useEffect, useRef, type CSSProperties, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { stoppageOf } from '../../../electron/contract/stoppage.ts';
+import { RaiseButton } from '../../features/topology/raise-button.tsx';
+import { SplitButton } from '../../features/topology/split-button.tsx';
 import { OwnFaults } from '../../shared/verdict/own-faults.tsx';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { StirCard, useStir } from '../../features/topology/stir-card.tsx';
-import { WhatIfs } from '../../features/topology/what-ifs.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -386,7 +387,8 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
         </span>
         <span className="ml-auto flex gap-2">
           <LiveRemedy />
-          <WhatIfs isLarge />
+          <RaiseButton isLarge />
+          <SplitButton isLarge />
           <RunScenario isLarge />
           <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave presenter mode" onClick={leave} />
         </span>
