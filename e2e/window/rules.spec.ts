@@ -47,8 +47,8 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
 test('a described series is written until it is stopped', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Series' }).click();
-  const editor = page.getByRole('textbox', { name: 'Description of the series' });
+  await page.getByRole('tab', { name: 'Own lines' }).click();
+  const editor = page.getByRole('textbox', { name: 'Line protocol or series' });
   const describe = async (steps: string): Promise<void> => {
     await editor.press('ControlOrMeta+a');
     await page.keyboard.insertText(`every 1s\ncpu,cpu=cpu-total,host=web-88 usage_idle: ${steps}`);

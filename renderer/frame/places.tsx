@@ -49,7 +49,6 @@ const InboxPane = lazy(async () => ({ default: (await import('../features/inbox/
 const InboxTools = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxTools }));
 const TopicsScreen = lazy(() => import('../features/topics/topics-screen.tsx'));
 const GeneratorView = lazy(() => import('../features/data/generator-view.tsx'));
-const SeriesView = lazy(() => import('../features/data/series-view.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
 const TroubleshootingScreen = lazy(() => import('../features/troubleshooting/troubleshooting-screen.tsx'));
 const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
@@ -131,7 +130,6 @@ const screens: readonly ScreenPlace[] = [
     icon: Activity,
     body: [
       { id: 'generator', name: 'Generator', body: <GeneratorView /> },
-      { id: 'series', name: 'Series', body: <SeriesView /> },
       { id: 'lines', name: 'Own lines', body: <LinesView /> },
       { id: 'influxdb', name: 'InfluxDB', body: <InfluxView /> },
     ],

@@ -1,13 +1,14 @@
-import { ChevronDown, CircleX, Send, Square, Upload } from 'lucide-react';
+import { CircleX, Play, Send, Square, Upload } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { isSeries } from '../../../member/base/series/read-series.ts';
 import { ratesOf } from '../../shared/api/rates.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useSamples } from '../../shared/api/use-samples.ts';
-import type { ListedTask } from '../../shared/api/tasks.ts';
+import type { Dbrp, ListedTask } from '../../shared/api/tasks.ts';
 import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
@@ -21,38 +22,52 @@ import { Kbd } from '../../ui/chip.tsx';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import { CheckField } from '../../ui/fields.tsx';
+import { CheckField, NameField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { ButtonMenu } from '../../ui/menu.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { Spoken } from '../../ui/spoken.tsx';
 import { checkLines, type CheckedLine } from './check-lines.ts';
 import { lineProtocol } from './line-protocol.ts';
-import { ownLinesOf, sendLines, stopSending, type Pace } from './own-lines.ts';
+import { dbrpOf, ownLinesOf, sendLines, stopSending, type Pace } from './own-lines.ts';
+import {
+  seriesMistakes,
+  SeriesPreview,
+  SeriesSteps,
+  useSeriesDraft,
+  WrittenSeries,
+  type SeriesDraft,
+} from './series-parts.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { SideSection } from './side-section.tsx';
 import { WouldHappen } from './would-happen.tsx';
 
 const noTasks: readonly ListedTask[] = [];
 
-/** Lets the user send their own line protocol to selected members. */
+/** Sends the user's line protocol to chosen members. If the text describes series instead, the lab keeps writing them. */
 export default function LinesView(): ReactElement {
   const lab = useLab();
   const store = ownLinesOf(lab);
-  const { text, place, pace, leftOut, sending, outcome } = useStore(store);
+  const own = useStore(store);
+  const { text, pace, leftOut, sending, outcome } = own;
+  const [place, series] = [dbrpOf(own.place), useSeriesDraft(own)];
+  // A lone word is still the start of either.
+  const isDescribed = isSeries(text) && /\S\s+\S/.test(text);
   const { isNarrow } = useFrame();
-  const lines = useMemo(() => checkLines(text), [text]);
+  const lines = useMemo(() => (isDescribed ? [] : checkLines(text)), [text, isDescribed]);
   const running = useAnswering();
   const tasks = useCatalog(running[0] ?? null)?.tasks ?? noTasks;
   const members = running.filter((name) => !leftOut.includes(name));
   const good = lines.filter(({ problem }) => problem === null).length;
   const isLost = useIsLost();
-  const canSend =
-    useCanChange() && !isLost && lines.length > 0 && good === lines.length && members.length > 0 && sending === null;
+  const isReady = isDescribed ? series.start !== null : lines.length > 0 && good === lines.length && members.length > 0;
+  const canSend = useCanChange() && !isLost && isReady && place !== null && sending === null;
   const send = async (): Promise<void> => {
-    if (canSend) await sendLines(lab, lines, members);
+    if (canSend) await (isDescribed ? series.start?.() : sendLines(lab, lines, members, place));
   };
-  const sendName = `Send ${counted(lines.length, 'line')}`;
+  const sendName = !isDescribed
+    ? `Send ${counted(lines.length, 'line')}`
+    : series.isWritten
+      ? 'Start again'
+      : 'Start writing';
   return (
     <>
       <ScreenHeader
@@ -68,7 +83,13 @@ export default function LinesView(): ReactElement {
           <>
             <OpenFile isBare={isNarrow} onText={(opened) => store.setState({ text: opened })} />
             {sending === null ? (
-              <Button look="primary" icon={Send} isOff={!canSend} spokenName={sendName} onClick={send}>
+              <Button
+                look="primary"
+                icon={isDescribed ? Play : Send}
+                isOff={!canSend}
+                spokenName={sendName}
+                onClick={send}
+              >
                 {sendName} <Kbd isHint>{keyText('Ctrl Enter')}</Kbd>
               </Button>
             ) : (
@@ -90,27 +111,14 @@ export default function LinesView(): ReactElement {
             void send();
           }}
         >
-          <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
-            <span className="font-semibold">Line protocol</span>
-            <PlaceMenu place={place} tasks={tasks} onChange={(next) => store.setState({ place: next })} />
-            <span className="ml-auto" />
-            <Segmented<Pace>
-              label="Pace"
-              value={pace}
-              onChange={(next) => store.setState({ pace: next })}
-              segments={[
-                { value: 'all', label: 'All at once' },
-                { value: 'second', label: 'One per second' },
-              ]}
-            />
-          </div>
+          <Settings tasks={tasks} series={isDescribed ? series : null} />
           <CodeEditor
-            label="Line protocol"
+            label="Line protocol or series"
             value={text}
             onChange={(next) => store.setState({ text: next, outcome: null })}
-            extensions={lineProtocol}
+            extensions={isDescribed ? seriesMistakes : lineProtocol}
             notes={useMemo(() => notesOf(lines, pace), [lines, pace])}
-            className="flex-1 bg-sunken"
+            className="min-h-20 flex-1 bg-sunken"
           />
           <Mistake lines={lines} text={text} onFix={(next) => store.setState({ text: next })} />
           {outcome !== null && (
@@ -122,9 +130,19 @@ export default function LinesView(): ReactElement {
               {outcome.text}
             </p>
           )}
-          <Command members={members} place={place} />
+          {isDescribed && <SeriesPreview of={series.described} />}
+          {isDescribed ? (
+            <OfferCommand
+              line={commandLine('kapacitor-lab', 'data', 'write', `${own.name || series.usualName}.series`)}
+            />
+          ) : (
+            place && <Command members={members} place={place} />
+          )}
         </div>
-        <LinesSide lines={lines} running={running} tasks={tasks} />
+        <SideColumn label="About these lines">
+          <WrittenSeries />
+          {isDescribed ? <SeriesSteps /> : <LinesSide lines={lines} running={running} tasks={tasks} />}
+        </SideColumn>
       </div>
     </>
   );
@@ -143,7 +161,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
   const isLost = useIsLost();
   const rates = new Map(ratesOf(useSamples()).map(({ name, points }) => [name, points.at(-1)?.value]));
   return (
-    <SideColumn label="About these lines">
+    <>
       <SideSection title="Send to" note={<span className="text-ink-3">points received</span>}>
         <ul className="flex flex-col gap-1">
           {running.map((name) => (
@@ -169,7 +187,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
       <SideSection title="Time">
         <p className="text-xs text-ink-2">Lines without a timestamp use the current time.</p>
       </SideSection>
-    </SideColumn>
+    </>
   );
 }
 
@@ -183,33 +201,48 @@ function notesOf(lines: readonly CheckedLine[], pace: Pace): ReadonlyMap<number,
   );
 }
 
-function PlaceMenu({
-  place,
+/** `series` is null for line protocol. */
+function Settings({
   tasks,
-  onChange,
+  series,
 }: {
-  readonly place: string;
   readonly tasks: readonly ListedTask[];
-  readonly onChange: (place: string) => void;
+  readonly series: SeriesDraft | null;
 }): ReactElement {
+  const store = ownLinesOf(useLab());
+  const { name, place, pace } = useStore(store);
   const read = tasks.flatMap(({ dbrps }) => dbrps.map(({ db, rp }) => `${db}.${rp}`));
-  const places = [...new Set(['telegraf.autogen', ...read, place])].toSorted();
   return (
-    <ButtonMenu
-      label="Database and retention policy"
-      groups={[places.map((name) => ({ name, isChecked: name === place, run: () => onChange(name) }))]}
-      trigger={
-        <button
-          type="button"
-          className="flex h-7 items-center gap-2 rounded-sm bg-sunken px-2.5 shadow-line-ctl hover:bg-overlay"
-        >
-          <Spoken name={`Database and retention policy, ${place}`}>
-            <span className="mono">{place}</span>
-            <Icon of={ChevronDown} size={13} />
-          </Spoken>
-        </button>
-      }
-    />
+    <div className="grid shrink-0 grid-cols-[repeat(2,minmax(0,240px))] gap-3 border-b border-line-1 px-5 py-2.5">
+      <NameField
+        label="Database and retention policy"
+        value={place}
+        known={[...new Set(['telegraf.autogen', ...read])].toSorted()}
+        error={dbrpOf(place) === null ? 'Write it as telegraf.autogen.' : null}
+        onChange={(next) => store.setState({ place: next })}
+      />
+      {series === null ? (
+        <Segmented<Pace>
+          label="Pace"
+          className="mt-5 self-start justify-self-start"
+          value={pace}
+          onChange={(next) => store.setState({ pace: next })}
+          segments={[
+            { value: 'all', label: 'All at once' },
+            { value: 'second', label: 'One per second' },
+          ]}
+        />
+      ) : (
+        <TextField
+          label="Name"
+          isMono
+          value={name}
+          placeholder={series.usualName}
+          error={series.isNamed ? null : 'Use only letters, digits, hyphens, dots and underscores.'}
+          onChange={(next) => store.setState({ name: next })}
+        />
+      )}
+    </div>
   );
 }
 
@@ -254,15 +287,14 @@ function Command({
   place,
 }: {
   readonly members: readonly string[];
-  readonly place: string;
+  readonly place: Dbrp;
 }): ReactElement | null {
   const first = useHost((host) => host.members.find(({ name }) => name === members[0]));
   return first === undefined ? null : <OfferCommand line={writeCommand(first, place)} />;
 }
 
-function writeCommand({ api }: LabMember, place: string): string {
-  const dot = place.lastIndexOf('.');
-  const query = new URLSearchParams({ db: place.slice(0, dot), rp: place.slice(dot + 1) }).toString();
+function writeCommand({ api }: LabMember, { db, rp }: Dbrp): string {
+  const query = new URLSearchParams({ db, rp }).toString();
   return commandLine(curl, '--data-binary', '@lines.txt', `${withoutSecret(api)}/kapacitor/v1/write?${query}`);
 }
 

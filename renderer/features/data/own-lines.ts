@@ -1,9 +1,10 @@
 /**
- * The line protocol that the user has entered, and the options for sending it. Both are kept when the user switches
+ * The line protocol or series that the user has entered, and the options for sending it. Both are kept when the user switches
  * screens.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
+import type { Dbrp } from '../../shared/api/tasks.ts';
 import type { LabHandle } from '../../shared/app/lab-context.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { timedLines, type CheckedLine } from './check-lines.ts';
@@ -17,6 +18,8 @@ export interface Sending {
 
 export interface OwnLines {
   readonly text: string;
+  /** The name of described series. If it is empty, they are named after their first measurement. */
+  readonly name: string;
   /** The database and retention policy, such as `telegraf.autogen`. */
   readonly place: string;
   readonly pace: Pace;
@@ -35,6 +38,7 @@ export function ownLinesOf(lab: LabHandle): StoreApi<OwnLines> {
   if (known !== undefined) return known;
   const made = createStore<OwnLines>(() => ({
     text: '',
+    name: '',
     place: 'telegraf.autogen',
     pace: 'all',
     leftOut: [],
@@ -45,14 +49,21 @@ export function ownLinesOf(lab: LabHandle): StoreApi<OwnLines> {
   return made;
 }
 
+/** Null unless the text is written as `telegraf.autogen`. */
+export function dbrpOf(place: string): Dbrp | null {
+  const [, db, rp] = /^(.+)\.([^.]+)$/.exec(place) ?? [];
+  return db === undefined || rp === undefined ? null : { db, rp };
+}
+
 /** Sends the lines either all at once or one per second. Stops early if a line is rejected or the user cancels. */
 export async function sendLines(
   lab: LabHandle,
   lines: readonly CheckedLine[],
   members: readonly string[],
+  place: Dbrp,
 ): Promise<void> {
   const store = ownLinesOf(lab);
-  const { place, pace } = store.getState();
+  const { pace } = store.getState();
   const batches = pace === 'all' ? [lines] : lines.map((line) => [line]);
   for (const [index, batch] of batches.entries()) {
     const sending = { sent: pace === 'all' ? 0 : index, total: lines.length };
@@ -79,12 +90,11 @@ export function stopSending(lab: LabHandle): void {
 /** Returns what went wrong, or null. */
 async function sendBatch(
   { bridge }: LabHandle,
-  place: string,
+  place: Dbrp,
   lines: string,
   members: readonly string[],
 ): Promise<string | null> {
-  const dot = place.lastIndexOf('.');
-  const input = { members: [...members], db: place.slice(0, dot), rp: place.slice(dot + 1), lines };
+  const input = { members: [...members], ...place, lines };
   const answer = await bridge.request('data.write', input);
   return answer.ok ? refusals(answer.value) : answer.error.message;
 }
