@@ -2,9 +2,9 @@
  * Checks changed tasks and templates before a rollout: whether their scripts compile, and whether the cluster already
  * uses the databases that they read. It changes nothing in the cluster and has no side effects.
  */
-import { z } from 'zod';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import { isSameName, type RolloutCheck } from '../../contract/connections.ts';
+import { countsIn } from '../../contract/member-counts.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { withoutSecrets } from '../secrets.ts';
 import type { Change, Step } from '../change.ts';
@@ -84,27 +84,15 @@ export function placesReadBy(cluster: readonly Definitions[]): ReadonlySet<strin
   return new Set(enabled.flatMap(placesOf));
 }
 
-const statistics = z.object({
-  kapacitor: z.record(
-    z.string(),
-    z.object({ name: z.string(), tags: z.record(z.string(), z.string()), values: z.unknown().optional() }),
-  ),
-});
-const ingress = z.object({ points_received: z.number() });
-
 /**
  * Parses a `/debug/vars` response. Returns how many points each database and retention policy has received. They are
  * written like `telegraf.autogen`. Null if the response has an unexpected format.
  */
 export function receivedPoints(answer: unknown): ReadonlyMap<string, number> | null {
-  const read = statistics.safeParse(answer);
-  if (!read.success) return null;
+  const counts = countsIn(answer);
+  if (counts === null) return null;
   const points = new Map<string, number>();
-  for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
-    // Only statistics tagged `task_master=main` count live data. The others come from replays of recordings.
-    if (name !== 'ingress' || tags['task_master'] !== 'main') continue;
-    const place = `${tags['database']}.${tags['retention_policy']}`;
-    points.set(place, (points.get(place) ?? 0) + (ingress.safeParse(values).data?.points_received ?? 0));
-  }
+  for (const { db, rp, points: more } of counts.arrivals)
+    points.set(`${db}.${rp}`, (points.get(`${db}.${rp}`) ?? 0) + more);
   return points;
 }

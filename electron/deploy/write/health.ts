@@ -100,7 +100,8 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
       ]);
       const counts = countsIn(statistics);
       if (list === null || counts === null) return null;
-      return { at: now(), ...counts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
+      const { points, alerts } = counts;
+      return { at: now(), points, alerts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
     },
   };
 }

@@ -125,7 +125,7 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
     const problem = !recent.ok
       ? recent.error.message
       : recent.value.writes.length === 0
-        ? 'No data has arrived in the last 5 minutes.'
+        ? 'The lab has no data from the last 5 minutes.'
         : member === undefined
           ? 'No member is running.'
           : null;
