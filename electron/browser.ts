@@ -11,8 +11,9 @@ import { errorStack } from '../member/base/error-text.ts';
 import { BrowserServer } from './host/transport/browser-server.ts';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
-import { labHome, writeWhole } from './lab/storage/lab-files.ts';
-import { findPrograms } from './lab/processes/programs.ts';
+import { labHome } from './lab/storage/lab-files.ts';
+import { findPrograms } from './system/programs.ts';
+import { writeWhole } from './system/write-whole.ts';
 
 function say(text: string): void {
   process.stdout.write(`${text}\n`);

@@ -12,7 +12,7 @@ import { commandNamed } from './command/commands.ts';
 import { outputTo } from './command/output.ts';
 import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './lab/storage/lab-files.ts';
-import { findPrograms } from './lab/processes/programs.ts';
+import { findPrograms } from './system/programs.ts';
 import { readFromConsole } from './start/windows-console.ts';
 
 /**

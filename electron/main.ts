@@ -8,7 +8,7 @@ import { app, dialog, powerMonitor } from 'electron';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
 import { labHome } from './lab/storage/lab-files.ts';
-import { findPrograms } from './lab/processes/programs.ts';
+import { findPrograms } from './system/programs.ts';
 import { registerAppScheme, servePage } from './window/app-scheme.ts';
 import { DesktopSettings } from './window/desktop-settings.ts';
 import { Desktop, linkAsked } from './window/desktop.ts';

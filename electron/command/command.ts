@@ -1,7 +1,7 @@
 /** How a command of `kapacitor-lab` is defined. `commands.ts` lists them. */
 import type { CommandHelp } from '../../member/base/command-help.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { quoted, type Given, type Option, type Variables } from './options.ts';
 import type { Output } from './output.ts';
 

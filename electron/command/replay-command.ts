@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
-import { childEnvironment } from '../lab/processes/child-environment.ts';
+import { childEnvironment } from '../system/child-environment.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';

@@ -1,6 +1,6 @@
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok } from '../../member/base/result.ts';
-import { writeWhole } from '../lab/storage/lab-files.ts';
+import { writeWhole } from '../system/write-whole.ts';
 import { command, syntaxOf } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';

@@ -9,7 +9,7 @@ import { openHost, type OpenedHost } from '../host/open-host.ts';
 import { PageHost } from '../host/page-host.ts';
 import { parseMemberSetting } from '../lab/provisioning/member-setting.ts';
 import { portOffset } from '../lab/provisioning/port-offset.ts';
-import { childEnvironment } from '../lab/processes/child-environment.ts';
+import { childEnvironment } from '../system/child-environment.ts';
 import { defaultFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import { foreignFolder, labFiles } from '../lab/storage/lab-files.ts';
 import { storedPlan, type DataChoice, type Engine, type PlanOptions } from '../lab/provisioning/plan.ts';

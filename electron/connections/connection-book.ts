@@ -8,8 +8,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { lookAlikeWarnings, parseJson, withWarnings } from '../../member/base/text-checks.ts';
 import { connectionSecrets, connectionSettings } from '../contract/connections.ts';
 import type { ConnectionSecrets, ConnectionSettings, FoundMember } from '../contract/connections.ts';
-import { writeWhole } from '../lab/storage/lab-files.ts';
-import { savedText } from '../lab/storage/saved-file.ts';
+import { savedText } from '../system/saved-file.ts';
+import { writeWhole } from '../system/write-whole.ts';
 import { FoundMembers } from './found-members.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 

@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { foundMember, type ConnectionSettings, type FoundMember } from '../contract/connections.ts';
-import { writeWhole } from '../lab/storage/lab-files.ts';
-import { savedJson } from '../lab/storage/saved-file.ts';
+import { savedJson } from '../system/saved-file.ts';
+import { writeWhole } from '../system/write-whole.ts';
 
 const entry = z.object({ name: z.string(), route: z.string(), members: z.array(foundMember).readonly() });
 const fileSchema = z.object({ connections: z.array(entry) });

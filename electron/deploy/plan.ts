@@ -4,7 +4,7 @@ import { memberReport } from '../../member/api/member-report.ts';
 import type { ProjectRequest } from '../../member/api/project.ts';
 import { findingKinds } from '../../member/base/finding-kinds.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import type { InfluxAccess } from '../connections/influx-access.ts';
 import type { LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';

@@ -14,7 +14,7 @@ import { ownerUrl } from '../lab/lab-context.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
 import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { inboxUrl } from '../lab/provisioning/member-config.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { readMember, type LongWork } from '../connections/read-connection.ts';
 import type { ReachedMember } from '../connections/remote-comparison.ts';
 import { readCopy, recordRollout, type CopyRecord } from './lab/copy-record.ts';

@@ -11,7 +11,7 @@ import {
   type ProjectJob,
 } from '../../member/api/backtest.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
-import { childEnvironment } from '../lab/processes/child-environment.ts';
+import { childEnvironment } from '../system/child-environment.ts';
 import { outputOf } from '../lab/processes/run-program.ts';
 import type { CallGroup } from './calls/call-group.ts';
 import { HostFailure } from './host-failure.ts';

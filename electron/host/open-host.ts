@@ -7,7 +7,7 @@ import type { HostState } from '../contract/state.ts';
 import { Lab } from '../lab/lab.ts';
 import type { Release } from '../lab/lab-setup.ts';
 import type { PlanOptions } from '../lab/provisioning/plan.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { bundledScenarios, ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
 import { readScenario } from '../lab/scenarios/scenario-file.ts';
 import { summary } from '../lab/scenarios/scenario-file.ts';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
 import { up } from '../command/up.ts';
 import { rememberLab } from '../lab/storage/lab-files.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { parseCommand } from '../testing/parse-command.ts';
 import { ControlServer } from './control/control-server.ts';
 import { PageHost } from './page-host.ts';

@@ -12,7 +12,7 @@ import type { ConnectionSettings } from '../contract/connections.ts';
 import type { ClusterSummary, HostState } from '../contract/state.ts';
 import { labHome } from '../lab/storage/lab-files.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './transport/channel-server.ts';
 import { ClusterListWatch, listClusters } from './cluster-list.ts';

@@ -6,17 +6,10 @@ import { errorText } from '../../member/base/error-text.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { readProjectRecord } from '../deploy/folder/project-record.ts';
-import {
-  foreignFolder,
-  labFiles,
-  lastLab,
-  readPlan,
-  rememberLab,
-  savePlan,
-  writeWhole,
-} from '../lab/storage/lab-files.ts';
+import { foreignFolder, labFiles, lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
-import { rename } from '../lab/storage/rename.ts';
+import { rename } from '../system/rename.ts';
+import { writeWhole } from '../system/write-whole.ts';
 import { supervisorOf } from './control/control-client.ts';
 
 export const isSavedLab = (home: string, name: string): boolean =>

@@ -8,7 +8,7 @@ import { delimiter } from 'node:path';
 import { type IPty, spawn } from '@lydell/node-pty';
 import { terminalCompletion } from '../../member/base/completion.ts';
 import type { TerminalNotice } from '../contract/notices.ts';
-import { childEnvironment } from '../lab/processes/child-environment.ts';
+import { childEnvironment } from '../system/child-environment.ts';
 import type { WatchdogLink } from '../lab/processes/watchdog-link.ts';
 import { HostFailure } from './host-failure.ts';
 import { powerShell } from './powershell.ts';

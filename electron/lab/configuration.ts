@@ -2,11 +2,12 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
 import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
+import { writeWhole } from '../system/write-whole.ts';
 import { jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
-import { labFiles, savePlan, writeWhole } from './storage/lab-files.ts';
+import { labFiles, savePlan } from './storage/lab-files.ts';
 import { readSections } from '../deploy/server/overrides.ts';
 import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';

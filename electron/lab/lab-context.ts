@@ -12,7 +12,7 @@ import type { LabError } from './lab-error.ts';
 import { memberState } from '../watch/member-state.ts';
 import { MemberClient } from '../watch/member-client.ts';
 import type { Plan, PlannedMember } from './provisioning/plan.ts';
-import type { Programs } from './processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { Supervisor } from './processes/supervisor.ts';
 

@@ -2,7 +2,7 @@
 import type { Result } from '../../member/base/result.ts';
 import type { HostState } from '../contract/state.ts';
 import type { PlanOptions } from './provisioning/plan.ts';
-import type { Programs } from './processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 
 export interface LabSetup {
   readonly options: PlanOptions;

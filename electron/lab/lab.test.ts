@@ -14,7 +14,7 @@ import { apiOf } from './lab-context.ts';
 import { Lab } from './lab.ts';
 import type { PlanOptions } from './provisioning/plan.ts';
 import { processLetter } from './processes/process-start.ts';
-import type { Programs } from './processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { bundled } from './testing/bundle.ts';
 import { bundledScenarios, ScenarioPlayer } from './scenarios/scenario-player.ts';
 import { until } from '../../member/shell/testing/until.ts';

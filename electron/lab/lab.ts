@@ -13,7 +13,7 @@ import { readPlan, rememberLab } from './storage/lab-files.ts';
 import { restoring } from './storage/past.ts';
 import { withoutPorts, type Plan, type PlanOptions } from './provisioning/plan.ts';
 import { soundPlan } from './provisioning/sound-plan.ts';
-import type { Programs } from './processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { RunningLab } from './running-lab.ts';
 import { StateStore } from '../watch/state-store.ts';
 import type { LabSetup, Release } from './lab-setup.ts';

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { labHome } from '../lab/storage/lab-files.ts';
-import { rename } from '../lab/storage/rename.ts';
+import { rename } from '../system/rename.ts';
 import { installerNetwork, npmrcTexts } from './npm-network.ts';
 import type { Arrived } from './run-installer.ts';
 

@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs';
 import { lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { writeWhole } from '../lab/storage/lab-files.ts';
 import { isLauncher, type Launcher } from '../lab/processes/launchers.ts';
+import { writeWhole } from '../system/write-whole.ts';
 
 /** Returns the folder for the command-line programs. It is normally on the user's PATH, except on macOS. */
 export function commandFolder(environment = process.env): string {

@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../member/base/error-text.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
-import { writeWhole } from '../lab/storage/lab-files.ts';
-import { savedJson } from '../lab/storage/saved-file.ts';
+import { savedJson } from '../system/saved-file.ts';
+import { writeWhole } from '../system/write-whole.ts';
 import { placementSchema } from './window-placement.ts';
 
 /** A corrupt setting is ignored and does not affect the others. */

@@ -10,7 +10,7 @@ import { windowLink } from '../contract/bridge.ts';
 import type { DesktopAction } from '../contract/desktop.ts';
 import type { PageHost } from '../host/page-host.ts';
 import { launchersFor, ownAppImage } from '../lab/processes/launchers.ts';
-import type { Programs } from '../lab/processes/programs.ts';
+import type { Programs } from '../system/programs.ts';
 import { newsText } from './alert-news.ts';
 import { watchAlerts } from './alert-watch.ts';
 import { commandFolder, hasCommands, installCommands, removeCommands } from './command-lines.ts';

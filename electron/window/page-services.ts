@@ -5,7 +5,7 @@ import { basename, dirname, extname, join } from 'node:path';
 import { app, BrowserWindow, dialog, ipcMain, Menu, powerSaveBlocker } from 'electron';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { rename } from '../lab/storage/rename.ts';
+import { rename } from '../system/rename.ts';
 import { showTerminalMenu } from './context-menu.ts';
 import { isOurPage } from './wire-ipc.ts';
 

@@ -5,8 +5,8 @@ import { z } from 'zod';
 import { errorText } from '../../../member/base/error-text.ts';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
-import { savedJson } from '../../lab/storage/saved-file.ts';
+import { savedJson } from '../../system/saved-file.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import type { SecretStore } from './secret-store.ts';
 
 export interface Cipher {

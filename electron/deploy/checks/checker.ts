@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { z } from 'zod';
 import { alertOutlet, type AlertOutlet } from '../../../member/api/alert-outlets.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { childEnvironment } from '../../lab/processes/child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 
 const compileLimitMs = 60_000;

@@ -16,7 +16,7 @@ import type { RolloutMember } from '../write/rollout.ts';
 import { healthOf } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
 import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
-import type { Programs } from '../../lab/processes/programs.ts';
+import type { Programs } from '../../system/programs.ts';
 import { readMember, type LongWork } from '../../connections/read-connection.ts';
 import type { ReachedMember } from '../../connections/remote-comparison.ts';
 

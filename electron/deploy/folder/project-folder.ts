@@ -13,8 +13,8 @@ import {
 } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { FolderListing } from '../../contract/project.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
-import { savedText } from '../../lab/storage/saved-file.ts';
+import { savedText } from '../../system/saved-file.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 
 /** `~` stands for the user's home folder, as in a shell. */
 export function fullPath(dir: string): string {

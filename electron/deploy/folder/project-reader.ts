@@ -5,7 +5,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import type { Project, ProjectOrder } from '../../../member/api/project.ts';
 import { err, type Result } from '../../../member/base/result.ts';
-import { childEnvironment } from '../../lab/processes/child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import { withPlainEndings } from './project-folder.ts';
 
 type Read = Result<Project, string>;

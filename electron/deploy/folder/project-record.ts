@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { projectFile } from '../../../member/api/project.ts';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
-import { savedJson } from '../../lab/storage/saved-file.ts';
+import { savedJson } from '../../system/saved-file.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 
 const definition = projectFile.shape.definition.unwrap();
 

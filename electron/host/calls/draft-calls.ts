@@ -3,8 +3,8 @@ import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { isObject } from '../../../member/base/shape.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
-import { savedJson } from '../../lab/storage/saved-file.ts';
+import { savedJson } from '../../system/saved-file.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
 

@@ -5,10 +5,10 @@ import { dirname, join, posix } from 'node:path';
 import { errorText } from '../../../member/base/error-text.ts';
 import { testEnding } from '../../../member/base/project-files.ts';
 import { requests, testResult } from '../../contract/requests.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { outputOf } from '../../lab/processes/run-program.ts';
 import { placeIn } from '../../deploy/folder/project-folder.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
 

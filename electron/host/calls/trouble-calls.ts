@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { readTrouble, writeReport } from '../../lab/troubleshooting/trouble.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import type { CallGroup } from './call-group.ts';
 import { HostFailure } from '../host-failure.ts';
 

@@ -6,7 +6,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { link, readFile, rm, writeFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { foreignFolder, labFiles } from '../../lab/storage/lab-files.ts';
-import { rename } from '../../lab/storage/rename.ts';
+import { rename } from '../../system/rename.ts';
 
 const controlFile = z.object({
   pid: z.number(),

@@ -8,7 +8,7 @@ import { parseJson } from '../../../member/base/text-checks.ts';
 import { fromInfluxOf } from '../../connections/recent-data.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { AskInflux } from '../../lab/data/subscriptions.ts';
-import type { Programs } from '../../lab/processes/programs.ts';
+import type { Programs } from '../../system/programs.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
 import { jsonOf } from '../../watch/http-call.ts';
 import { StateStore } from '../../watch/state-store.ts';

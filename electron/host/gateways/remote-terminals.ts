@@ -17,7 +17,7 @@ import { needsConfirmation, type ConnectionSettings } from '../../contract/conne
 import { requests, type ClusterCalls, type RequestInput } from '../../contract/requests.ts';
 import { cleanText } from '../../deploy/secrets.ts';
 import { writeLaunchers } from '../../lab/processes/launchers.ts';
-import type { Programs } from '../../lab/processes/programs.ts';
+import type { Programs } from '../../system/programs.ts';
 import type { StateStore } from '../../watch/state-store.ts';
 import { shellCalls } from '../calls/terminal-calls.ts';
 import { HostFailure } from '../host-failure.ts';

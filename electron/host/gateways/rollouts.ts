@@ -6,7 +6,7 @@ import type { StateStore } from '../../watch/state-store.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
-import type { Programs } from '../../lab/processes/programs.ts';
+import type { Programs } from '../../system/programs.ts';
 import type { LongWork } from '../../connections/read-connection.ts';
 import type { RemoteMembers } from '../../connections/remote-comparison.ts';
 import { lastRolloutFile, readLastRollout } from '../../deploy/lab/last-rollout.ts';

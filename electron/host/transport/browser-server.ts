@@ -13,9 +13,9 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { portOffset } from '../../lab/provisioning/port-offset.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { writeWhole } from '../../lab/storage/lab-files.ts';
 import { isOwnCall } from '../../lab/access/own-call.ts';
 import { freshSecret, isSameSecret } from '../../lab/access/secret.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import type { WireServer } from './wire-server.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {

@@ -2,8 +2,8 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ok, type Result } from '../../../member/base/result.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import { httpCall } from '../../watch/http-call.ts';
-import { writeWhole } from '../storage/lab-files.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { firstInfluxPort, portsOf, type Plan } from '../provisioning/plan.ts';
 import { portOffset } from '../provisioning/port-offset.ts';

@@ -5,7 +5,7 @@
 import { delimiter, join, resolve } from 'node:path';
 import { accessSync, constants } from 'node:fs';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { childEnvironment } from '../processes/child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import type { ProcessSpec } from '../processes/supervisor.ts';
 

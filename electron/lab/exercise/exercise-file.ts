@@ -3,8 +3,9 @@ import { z } from 'zod';
 import { parseGoDuration } from '../../../member/base/duration.ts';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { labFiles, writeWhole } from '../storage/lab-files.ts';
-import { savedJson } from '../storage/saved-file.ts';
+import { writeWhole } from '../../system/write-whole.ts';
+import { labFiles } from '../storage/lab-files.ts';
+import { savedJson } from '../../system/saved-file.ts';
 
 export const msOf = (duration: string): number => Number(parseGoDuration(duration) ?? 0n) / 1e6;
 export const hintList = z.array(z.string().min(1).max(1_000)).default([]);

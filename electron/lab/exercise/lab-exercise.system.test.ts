@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { clientOf } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
-import { findPrograms } from '../processes/programs.ts';
+import { findPrograms } from '../../system/programs.ts';
 import { openProfile } from '../profile/open-profile.ts';
 import { profileText, readProfile, withCause } from '../profile/profile-file.ts';
 

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { inboxDelivery, type InboxDelivery, type InboxPage } from '../../contract/inbox.ts';
 import { BoundedFile } from '../storage/bounded-file.ts';
-import { formatLine } from '../storage/saved-file.ts';
+import { formatLine } from '../../system/saved-file.ts';
 
 const keptDeliveries = 1_000;
 const keptBytes = 16 * 1024 * 1024;

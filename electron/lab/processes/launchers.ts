@@ -1,8 +1,8 @@
 /** Small launcher scripts that make the command-line programs callable by name. They use the same binary as the lab. */
 import { mkdir } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
-import { writeWhole } from '../storage/lab-files.ts';
-import type { Programs } from './programs.ts';
+import type { Programs } from '../../system/programs.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 
 export interface Launcher {
   /** The file's name, such as `kapacitor`, or `kapacitor.cmd` on Windows. */

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { variableOf } from '../../../member/config/config.ts';
-import { savedText } from '../storage/saved-file.ts';
+import { savedText } from '../../system/saved-file.ts';
 import { lockedValues, memberDir } from '../provisioning/member-config.ts';
 import type { Plan, PlannedMember } from '../provisioning/plan.ts';
 

@@ -3,17 +3,18 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { savedText } from '../storage/saved-file.ts';
-import { childEnvironment } from './child-environment.ts';
+import { savedText } from '../../system/saved-file.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import { influxConfigText } from '../data/influx-process.ts';
 import { clientOf } from '../lab-context.ts';
-import { labFiles, readPlan, savePlan, writeWhole } from '../storage/lab-files.ts';
+import { labFiles, readPlan, savePlan } from '../storage/lab-files.ts';
 import { configToStartWith, memberDir } from '../provisioning/member-config.ts';
 import type { Plan, PlannedMember } from '../provisioning/plan.ts';
 import { writeLaunchers } from './launchers.ts';
-import type { Programs } from './programs.ts';
+import type { Programs } from '../../system/programs.ts';
 import type { ProcessSpec } from './supervisor.ts';
-import { rename } from '../storage/rename.ts';
+import { rename } from '../../system/rename.ts';
 
 /** Writes the lab's files. If any member's configuration is invalid, nothing is written. */
 export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Result<void, string>> {

@@ -1,7 +1,7 @@
 /** Runs one of the member's helper programs. They have the task engine, which the lab's own program lacks. */
 import { execFile, spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { childEnvironment } from './child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 
 /** Lets the program use this process's terminal. Returns its exit code. */
 export function runInTerminal(words: readonly string[]): Promise<number> {

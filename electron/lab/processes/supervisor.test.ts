@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
-import { childEnvironment } from './child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import { WatchdogLink } from './watchdog-link.ts';
 import { portHolder } from '../provisioning/port-holder.ts';
 import { isPortFree } from '../provisioning/port-probe.ts';

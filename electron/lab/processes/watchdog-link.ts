@@ -3,7 +3,7 @@
  * if the lab dies. If the watchdog itself dies, it is restarted and sent all current pids.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { childEnvironment } from './child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import { processStart } from './process-start.ts';
 
 export class WatchdogLink {

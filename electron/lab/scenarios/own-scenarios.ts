@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { errorText } from '../../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
-import { writeWhole } from '../storage/lab-files.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 
 const folderOf = (dir: string): string => join(dir, 'scenarios');
 

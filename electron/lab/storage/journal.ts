@@ -12,7 +12,7 @@ import type { StateStore } from '../../watch/state-store.ts';
 import { BoundedFile } from './bounded-file.ts';
 import type { ProcessInfo } from '../processes/supervisor.ts';
 import type { Mark } from '../../contract/marks.ts';
-import { formatLine } from './saved-file.ts';
+import { formatLine } from '../../system/saved-file.ts';
 
 export type JournalEntry =
   | { readonly kind: 'lab'; readonly status: string }

@@ -1,14 +1,14 @@
 /** A lab's folder and the files in it. Everything a lab writes goes under this folder. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, stat } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../../member/api/lab-home.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { writeWhole } from '../../system/write-whole.ts';
 import { storedPlan, storedPlanSchema, type Plan } from '../provisioning/plan.ts';
-import { rename } from './rename.ts';
-import { newerLines, savedJson } from './saved-file.ts';
+import { newerLines, savedJson } from '../../system/saved-file.ts';
 
 /** `~/.kapacitor-lab`, or the folder in KAPACITOR_LAB_HOME. */
 export function labHome(environment: NodeJS.ProcessEnv = process.env): string {
@@ -91,23 +91,6 @@ export async function savePlan(plan: Plan): Promise<void> {
   // plan, which shows that it is a lab's folder.
   if (existsSync(labFiles.plan(plan.dir))) await chmod(plan.dir, 0o700);
   await writeWhole(labFiles.plan(plan.dir), `${JSON.stringify(storedPlan(plan), null, 2)}\n`);
-}
-
-/**
- * Replaces a file atomically: readers see either the old contents or the new, never a partial write, even after a
- * crash.
- */
-export async function writeWhole(file: string, text: string, mode = 0o600): Promise<void> {
-  const part = `${file}.${randomBytes(4).toString('hex')}.part`;
-  try {
-    await writeFile(part, text, { mode, flush: true });
-    await chmod(part, mode);
-    await rename(part, file);
-  } catch (error) {
-    // The first error says more than a failure to clean up.
-    await rm(part, { force: true }).catch(() => undefined);
-    throw error;
-  }
 }
 
 /**

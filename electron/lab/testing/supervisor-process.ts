@@ -5,7 +5,7 @@
 import { tmpdir } from 'node:os';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { childEnvironment } from '../processes/child-environment.ts';
+import { childEnvironment } from '../../system/child-environment.ts';
 import { WatchdogLink } from '../processes/watchdog-link.ts';
 import { Supervisor } from '../processes/supervisor.ts';
 
