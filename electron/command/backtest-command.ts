@@ -25,7 +25,7 @@ import { taskSchema } from '../deploy/server/definitions.ts';
 import { followBacktest } from '../host/backtests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
-import { givenInflux, withInfluxLogin } from '../connections/influx-access.ts';
+import { givenInflux, withInfluxLogin } from '../deploy/server/influx-access.ts';
 import { headline, listed, remarks, timeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';

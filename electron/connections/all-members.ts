@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
+import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster, type RemoteOptions } from './remote-cluster.ts';
-import type { ReachedMember } from './remote-comparison.ts';
 
 export interface AllMembers {
   /** Each is named by its address, which is the same in every run. */

@@ -7,16 +7,11 @@ import type { ConnectionSecrets, ConnectionSettings } from '../contract/connecti
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import type { LongWork } from '../deploy/server/reached-member.ts';
 import { MemberClient } from '../watch/member-client.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
-
-/** Long work reports how far it has got, and stops when it is cancelled. */
-export interface LongWork {
-  readonly signal: AbortSignal;
-  readonly onProgress: (text: string) => void;
-}
 
 export interface ClusterSetup extends Definitions {
   /**
@@ -81,14 +76,6 @@ export async function fromAnyMember<T>(
   } finally {
     tunnel?.close();
   }
-}
-
-/** Reads the definitions of one member among several. The progress says which one it is. */
-export function readMember(
-  { name, api }: { readonly name: string; readonly api: KapacitorApi },
-  work: LongWork | undefined,
-): Promise<Result<Definitions, string>> {
-  return readDefinitions(api, work?.signal, (text) => work?.onProgress(`${name}: ${text}`));
 }
 
 async function readSetup(api: KapacitorApi, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {

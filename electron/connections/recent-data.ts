@@ -3,7 +3,7 @@ import { err, type Result } from '../../member/base/result.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { askInflux, type AskInflux } from '../lab/data/subscriptions.ts';
 import { agentFor, type Detour } from './access.ts';
-import { influxOf } from './influx-access.ts';
+import { influxOf } from '../deploy/server/influx-access.ts';
 
 /** Fails if that InfluxDB needs a login, because a member reveals only its address. */
 export async function fromInfluxOf<T>(

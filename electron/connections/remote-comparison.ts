@@ -10,12 +10,7 @@ import type { RequestInput } from '../contract/requests.ts';
 import { comparisonOf, copyItems, type MemberContent, type ReadContent } from '../deploy/align.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { readSections, setOverride } from '../deploy/server/overrides.ts';
-import { readMember, type LongWork } from './read-connection.ts';
-
-export interface ReachedMember {
-  readonly name: string;
-  readonly api: KapacitorApi;
-}
+import { readMember, type LongWork, type ReachedMember } from '../deploy/server/reached-member.ts';
 
 export interface RemoteMembers {
   /** The members that respond. */

@@ -5,9 +5,7 @@ import type { ProjectRequest } from '../../member/api/project.ts';
 import { findingKinds } from '../../member/base/finding-kinds.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Programs } from '../system/programs.ts';
-import type { InfluxAccess } from '../connections/influx-access.ts';
-import type { LongWork } from '../connections/read-connection.ts';
-import type { ReachedMember } from '../connections/remote-comparison.ts';
+import type { InfluxAccess } from './server/influx-access.ts';
 import { reportOf } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
@@ -16,6 +14,7 @@ import { projectEntries } from './folder/project-changes.ts';
 import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
 import { readProjectOnce } from './folder/project-reader.ts';
 import { cleanText } from './secrets.ts';
+import type { LongWork, ReachedMember } from './server/reached-member.ts';
 
 export interface PlanOrder {
   readonly dir: string;

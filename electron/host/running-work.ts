@@ -1,5 +1,5 @@
 /** Keeps track of long calls by name, so that other calls can ask how far they have got, and cancel them. */
-import type { LongWork } from '../connections/read-connection.ts';
+import type { LongWork } from '../deploy/server/reached-member.ts';
 
 export class RunningWork {
   private readonly all = new Set<{ readonly name: string; readonly stop: AbortController; progress: string | null }>();

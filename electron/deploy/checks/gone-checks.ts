@@ -1,9 +1,9 @@
 /** Says where `alertsEndWhenGone` has no effect. Older members accept the var, so nothing else would tell. */
 import { z } from 'zod';
 import { releaseOf, since } from '../../../member/base/cluster-version.ts';
-import type { ReachedMember } from '../../connections/remote-comparison.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Change } from '../change.ts';
+import type { ReachedMember } from '../server/reached-member.ts';
 
 const cluster = z.object({ members: z.array(z.object({ release: z.string().optional() })) });
 const needed = releaseOf(since.goneSeries);

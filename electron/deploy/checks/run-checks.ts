@@ -4,6 +4,7 @@ import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts
 import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
+import { readMember, type LongWork, type ReachedMember } from '../server/reached-member.ts';
 import { sendingChecks } from './sending-checks.ts';
 import { trialChecks, type TrialOrder } from './trials.ts';
 import { runChecker } from './checker.ts';
@@ -17,8 +18,6 @@ import { healthOf } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
 import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
 import type { Programs } from '../../system/programs.ts';
-import { readMember, type LongWork } from '../../connections/read-connection.ts';
-import type { ReachedMember } from '../../connections/remote-comparison.ts';
 
 export interface CheckedRollout {
   readonly members: readonly RolloutMember[];

@@ -4,7 +4,7 @@ import type { SideloadCopy } from '../../../member/api/project.ts';
 import { memberSources } from '../../../member/api/sources.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
-import type { ReachedMember } from '../../connections/remote-comparison.ts';
+import type { ReachedMember } from '../server/reached-member.ts';
 
 export interface SideloadComparison {
   /** What differs, and how to put it right. */

@@ -2,7 +2,7 @@
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { trialResults, type TaskTrial, type TrialJob, type TrialResult } from '../../../member/api/trial.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
-import { influxOf, isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../../connections/influx-access.ts';
+import { influxOf, isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Change, Member } from '../change.ts';
 import { cleaned, isHandler, isTask } from '../definition.ts';

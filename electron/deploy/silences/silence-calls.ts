@@ -2,8 +2,8 @@
 import { segmentOf, silencesPath } from '../../../member/api/paths.ts';
 import { silenceList, type SilenceView } from '../../../member/api/silences.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { ReachedMember } from '../../connections/remote-comparison.ts';
 import type { ApiAnswer, KapacitorApi } from '../server/kapacitor-api.ts';
+import type { ReachedMember } from '../server/reached-member.ts';
 import type { SilenceGroup, SilenceStep } from './silence-plan.ts';
 
 /** Null if the server has no silences. */

@@ -3,7 +3,7 @@ import type { ProjectSilence } from '../../../member/api/project.ts';
 import { reachResults, type ReachJob, type WindowFinding } from '../../../member/api/trial.ts';
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import { isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../../connections/influx-access.ts';
+import { isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { runChecker } from '../checks/checker.ts';
 import { influxOfAny, trialLimitMs, versionOf } from '../checks/trials.ts';

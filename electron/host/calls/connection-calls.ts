@@ -6,15 +6,11 @@ import { accountName } from '../../connections/change-log.ts';
 import { readConnections, type ConnectionBook } from '../../connections/connection-book.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
+import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../../connections/copy-to-lab.ts';
-import {
-  readConnection,
-  readDeployedTask,
-  type ClusterSetup,
-  type LongWork,
-} from '../../connections/read-connection.ts';
+import { readConnection, readDeployedTask, type ClusterSetup } from '../../connections/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';
 import { HostFailure } from '../host-failure.ts';

@@ -2,12 +2,12 @@
  * Manages rollouts for one connection. Compares a lab with the connected cluster, runs one rollout at a time, and
  * reports its progress.
  */
+import type { LongWork } from '../../deploy/server/reached-member.ts';
 import type { StateStore } from '../../watch/state-store.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import type { Programs } from '../../system/programs.ts';
-import type { LongWork } from '../../connections/read-connection.ts';
 import type { RemoteMembers } from '../../connections/remote-comparison.ts';
 import { lastRolloutFile, readLastRollout } from '../../deploy/lab/last-rollout.ts';
 import { prepareRollout, prepareUndo } from '../../deploy/prepare.ts';

@@ -1,9 +1,9 @@
 /** Finds the address and the login of the InfluxDB that has a cluster's data. */
-import { sourcesPath } from '../../member/api/paths.ts';
-import { memberSources, type MemberSources } from '../../member/api/sources.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
-import { readSections } from '../deploy/server/overrides.ts';
+import { sourcesPath } from '../../../member/api/paths.ts';
+import { memberSources, type MemberSources } from '../../../member/api/sources.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { KapacitorApi } from './kapacitor-api.ts';
+import { readSections } from './overrides.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
