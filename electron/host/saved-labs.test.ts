@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { noProject, saveProjectRecord } from '../deploy/folder/project-record.ts';
+import { noProject, saveProjectRecord } from '../lab/project/project-record.ts';
 import { lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { makePlan } from '../lab/provisioning/plan.ts';
 import { deleteLab, renameLab } from './saved-labs.ts';

@@ -5,7 +5,7 @@ import { join, resolve, sep } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { readProjectRecord } from '../deploy/folder/project-record.ts';
+import { readProjectRecord } from '../lab/project/project-record.ts';
 import { foreignFolder, labFiles, lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { rename } from '../system/rename.ts';

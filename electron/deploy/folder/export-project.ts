@@ -11,7 +11,7 @@ import { settingsFile, testEnding } from '../../../member/base/project-files.ts'
 import { windowMarkOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
-import { withoutShortTimes } from '../../lab/data/short-times.ts';
+import { withoutShortTimes } from '../lab/short-times.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { declaresDatabases } from '../definition.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';

@@ -6,7 +6,7 @@ import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
 import { readCopy, recordCopy, type CopyRecord } from './copy-record.ts';
 import { definitionsOf, nameOf, pathOf, listOf, type Definition } from '../definition.ts';
-import { withoutLabsOwn } from '../prepare.ts';
+import { withoutLabsOwn } from '../../lab/prepare-rollout.ts';
 
 const task = (id: string, script = 'stream') => ({
   id,

@@ -13,13 +13,13 @@ import { readMember } from '../../deploy/server/reached-member.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
 import { healthOf } from '../../deploy/write/health.ts';
 import { changesOf } from '../../deploy/lab/merge.ts';
-import { prepareRollout } from '../../deploy/prepare.ts';
+import { prepareRollout } from '../../lab/prepare-rollout.ts';
 import { shownChange } from '../../deploy/review.ts';
 import { someMember, type SomeMember } from '../../connections/testing/some-member.ts';
 import { ConnectionGateway } from './connection-gateway.ts';
 
 // Tests replace `prepareRollout`, because the real one needs a running lab.
-vi.mock('../../deploy/prepare.ts', { spy: true });
+vi.mock('../../lab/prepare-rollout.ts', { spy: true });
 
 let folder = '';
 let member: SomeMember;

@@ -10,7 +10,7 @@ import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import type { Programs } from '../../system/programs.ts';
 import type { RemoteMembers } from '../../connections/remote-comparison.ts';
 import { lastRolloutFile, readLastRollout } from '../../deploy/lab/last-rollout.ts';
-import { prepareRollout, prepareUndo } from '../../deploy/prepare.ts';
+import { prepareRollout, prepareUndo } from '../../lab/prepare-rollout.ts';
 import { reviewedChanges, shownChange } from '../../deploy/review.ts';
 import { Rollout, type RolloutMember } from '../../deploy/write/rollout.ts';
 import { HostFailure } from '../host-failure.ts';

@@ -14,7 +14,7 @@ import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import type { PlannedMember } from '../provisioning/plan.ts';
 import { shippedScript } from './rule-files.ts';
-import { withOwnTimes, withShortTimes } from './short-times.ts';
+import { withOwnTimes, withShortTimes } from '../../deploy/lab/short-times.ts';
 
 /** How long the short times outlast an incident, so that its alert ends as quickly as it began. */
 const lingerMs = 45_000;

@@ -19,7 +19,7 @@ import {
 } from '../../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from './rule-files.ts';
 import { sampleLines } from './sample-inputs.ts';
-import { withShortTimes } from './short-times.ts';
+import { withShortTimes } from '../../deploy/lab/short-times.ts';
 
 const resources = join(import.meta.dirname, '../../../resources');
 const folder = join(resources, 'rules');

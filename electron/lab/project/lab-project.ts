@@ -11,15 +11,15 @@ import { settingsFile } from '../../../member/base/project-files.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { FollowedFile, ProjectState } from '../../contract/project.ts';
 import { commandLine } from '../../contract/shell-word.ts';
-import { KapacitorApi } from '../server/kapacitor-api.ts';
-import { ownerUrl, runningMembers } from '../../lab/lab-context.ts';
-import type { LabCore } from '../../lab/lab-core.ts';
-import { failure, type LabError } from '../../lab/lab-error.ts';
-import type { RunningLab } from '../../lab/running-lab.ts';
-import { keyOf, MemberSync } from './member-sync.ts';
-import { folderStamp, fullPath } from './project-folder.ts';
+import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { ownerUrl, runningMembers } from '../lab-context.ts';
+import type { LabCore } from '../lab-core.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import type { RunningLab } from '../running-lab.ts';
+import { keyOf, MemberSync } from '../../deploy/folder/member-sync.ts';
+import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
 import { noProject, readProjectRecord, saveProjectRecord, type ProjectRecord } from './project-record.ts';
-import { ProjectReader } from './project-reader.ts';
+import { ProjectReader } from '../../deploy/folder/project-reader.ts';
 
 type Done = Result<void, LabError>;
 

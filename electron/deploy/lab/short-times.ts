@@ -3,7 +3,7 @@
  * it can be put back even after the app has crashed, or in a lab that was made from a profile. Has no side effects.
  */
 import { formatGoDuration, parseGoDuration } from '../../../member/base/duration.ts';
-import type { Definitions } from '../../deploy/server/definitions.ts';
+import type { Definitions } from '../server/definitions.ts';
 
 export type TaskVars = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
