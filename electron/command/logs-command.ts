@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { ok } from '../../member/base/result.ts';
 import type { LogLine } from '../contract/notices.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { logLevel } from '../lab/processes/log-level.ts';
+import { logLevel } from '../watch/log-level.ts';
 import { labFiles, readPlan } from '../lab/storage/lab-files.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { inLab } from './common-options.ts';

@@ -3,7 +3,7 @@ import { aConnection } from '../contract/testing/states.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { copyService, usedIn } from './alert-services.ts';
-import { contentsOf } from './copy-to-lab.ts';
+import { contentsOf } from '../host/copy-to-lab.ts';
 import { readConnection } from './read-connection.ts';
 
 async function memberWith(config: Readonly<Record<string, readonly object[]>> | null) {

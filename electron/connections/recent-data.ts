@@ -1,7 +1,7 @@
 /** Reads from the InfluxDB of a remote cluster, by the connection's route. */
 import { err, type Result } from '../../member/base/result.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
-import { askInflux, type AskInflux } from '../lab/data/subscriptions.ts';
+import { askInflux, type AskInflux } from '../watch/subscriptions.ts';
 import { agentFor, type Detour } from './access.ts';
 import { influxOf } from '../deploy/server/influx-access.ts';
 

@@ -5,7 +5,7 @@
 import { LineStream } from '../watch/line-stream.ts';
 import type { MemberClient } from '../watch/member-client.ts';
 import type { LogLine } from '../contract/notices.ts';
-import { logLevel } from '../lab/processes/log-level.ts';
+import { logLevel } from '../watch/log-level.ts';
 
 const keptLines = 5_000;
 

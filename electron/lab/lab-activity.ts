@@ -4,7 +4,7 @@ import type { LogLine } from '../contract/notices.ts';
 import { labFiles } from './storage/lab-files.ts';
 import type { InboxDelivery } from '../watch/alert-log.ts';
 import type { Noticed } from '../watch/cluster-watch.ts';
-import { logLine } from './processes/log-level.ts';
+import { logLine } from '../watch/log-level.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import type { FilmListeners } from './storage/film.ts';
 import { type Past, readPast } from './storage/past.ts';

@@ -9,7 +9,7 @@ import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
-import { chosenOf, contentsOf, copyIntoLab } from '../../connections/copy-to-lab.ts';
+import { chosenOf, contentsOf, copyIntoLab } from '../copy-to-lab.ts';
 import { readConnection, readDeployedTask, type ClusterSetup } from '../../connections/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';

@@ -4,7 +4,7 @@ import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/re
 import { shellWord, commandLine, curl } from '../../contract/shell-word.ts';
 import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
 import { recentInInflux } from '../../lab/data/influx-recent.ts';
-import { askInflux } from '../../lab/data/subscriptions.ts';
+import { askInflux } from '../../watch/subscriptions.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { failure, type LabError } from '../../lab/lab-error.ts';
 import { apiOf } from '../../lab/lab-context.ts';

@@ -8,7 +8,7 @@ import { parseJson } from '../../../member/base/text-checks.ts';
 import { fromInfluxOf } from '../../connections/recent-data.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
-import type { AskInflux } from '../../lab/data/subscriptions.ts';
+import type { AskInflux } from '../../watch/subscriptions.ts';
 import type { Programs } from '../../system/programs.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
 import { jsonOf } from '../../watch/http-call.ts';

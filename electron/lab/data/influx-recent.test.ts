@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hasInfluxd, startInfluxd } from '../../../member/daemon/testing/influxd-process.ts';
 import { recentInInflux, storedInInflux } from './influx-recent.ts';
-import { askInflux } from './subscriptions.ts';
+import { askInflux } from '../../watch/subscriptions.ts';
 
 test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently, with the same types', async () => {
   const influxd = await startInfluxd();

@@ -6,7 +6,7 @@ import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
-import { quoted, subscriptionsIn, type AskInflux, type Subscription } from './subscriptions.ts';
+import { quoted, subscriptionsIn, type AskInflux, type Subscription } from '../../watch/subscriptions.ts';
 
 /** Maximum number of series per measurement. */
 const seriesLimit = 200;

@@ -21,7 +21,7 @@ import {
   sentKey,
   withoutLogin,
   type FullSubscription,
-} from './subscriptions.ts';
+} from '../../watch/subscriptions.ts';
 
 const probeMs = 3_000;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { judgeSubscriptions, type Surroundings } from './subscription-states.ts';
-import type { FullSubscription } from './subscriptions.ts';
+import type { FullSubscription } from '../../watch/subscriptions.ts';
 
 const one = (name: string, ...destinations: string[]): FullSubscription => ({
   database: 'telegraf',

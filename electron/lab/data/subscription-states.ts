@@ -4,7 +4,7 @@
  * responded.
  */
 import type { SubscriptionState } from '../../contract/requests.ts';
-import type { FullSubscription } from './subscriptions.ts';
+import type { FullSubscription } from '../../watch/subscriptions.ts';
 
 export interface KnownMember {
   readonly name: string;

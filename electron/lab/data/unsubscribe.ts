@@ -3,7 +3,7 @@ import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
-import { dropStatement, dropSubscription, subscriptionsTo } from './subscriptions.ts';
+import { dropStatement, dropSubscription, subscriptionsTo } from '../../watch/subscriptions.ts';
 import type { LabCore } from '../lab-core.ts';
 
 /**

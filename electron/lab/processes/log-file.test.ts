@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { LogFile, type KeptLine } from './log-file.ts';
-import { logLevel } from './log-level.ts';
+import { logLevel } from '../../watch/log-level.ts';
 
 let dir = '';
 let lines: KeptLine[] = [];

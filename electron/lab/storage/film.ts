@@ -8,7 +8,7 @@ import type { HostState } from '../../contract/state.ts';
 import { textWithoutSecrets } from '../../../member/base/find-secrets.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
-import { logLevel } from '../processes/log-level.ts';
+import { logLevel } from '../../watch/log-level.ts';
 import { readStoredLine } from '../processes/log-time.ts';
 import { eachLine, openPart } from './read-lines.ts';
 

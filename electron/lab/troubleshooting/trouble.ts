@@ -10,7 +10,7 @@ import { journalLimitBytes } from '../storage/journal.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import type { Lab } from '../lab.ts';
 import { keptLines } from '../processes/log-file.ts';
-import { logLevel } from '../processes/log-level.ts';
+import { logLevel } from '../../watch/log-level.ts';
 import { checkLab } from './checks.ts';
 import { reportText, secretRemover, secretsIn } from './report.ts';
 

@@ -1,5 +1,5 @@
-import type { LogLine } from '../../contract/notices.ts';
-import type { KeptLine } from './log-file.ts';
+import type { LogLine } from '../contract/notices.ts';
+import type { KeptLine } from '../lab/processes/log-file.ts';
 
 /**
  * Returns the level of a logfmt line. Other lines are treated as errors if they look like errors, such as a stack trace

@@ -1,7 +1,7 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { httpCall, type Access } from '../../watch/http-call.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import { httpCall, type Access } from './http-call.ts';
 
 export interface Subscription {
   readonly database: string;

@@ -9,13 +9,13 @@ import type { TaskDefinition } from '../deploy/server/definitions.ts';
 import { samplePlace } from '../contract/lab-series.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
-import { connectControl } from '../host/control/control-client.ts';
+import { connectControl } from './control/control-client.ts';
 import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { LabFolder } from '../lab/storage/lab-folder.ts';
-import { copyService, leftBehind, usedIn, type AlertService } from './alert-services.ts';
-import type { ClusterSetup } from './read-connection.ts';
+import { copyService, leftBehind, usedIn, type AlertService } from '../connections/alert-services.ts';
+import type { ClusterSetup } from '../connections/read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
