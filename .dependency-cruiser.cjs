@@ -42,6 +42,19 @@ const alertsFloors = [
   'restore.ts',
   'alerts.ts',
 ];
+/** The same for `electron`. The programs at its top come last. */
+const hostFloors = [
+  'contract/',
+  'system/',
+  'watch/',
+  'deploy/',
+  'connections/',
+  'lab/',
+  'host/',
+  'start/',
+  'command/',
+  'window/',
+];
 /** The page's layers. The app shell may import the screens, and the screens may import the shared layers below them. */
 const pageFloors = {
   ui: [],
@@ -93,6 +106,15 @@ const only = (name, from, allowed, comment) => ({
   to: { path: '^(member|electron|renderer|e2e)/', pathNot: allowed },
 });
 
+const floorRules = (parent, floors) =>
+  floors.map((floor, index) => ({
+    name: `${parent}/${floor}-order`.replaceAll(/\W+/g, '-'),
+    comment: `${parent}/${floor} may import only what comes before it in ${floors.join(' ')}`,
+    severity: 'error',
+    from: { path: `^${parent}/${floor}`, ...noTests },
+    to: { path: `^${parent}/`, pathNot: `^${parent}/${alternatives(floors.slice(0, index + 1))}` },
+  }));
+
 /** One rule for each folder in `parent`: no file in `common` is imported from that folder alone. Tests don't count. */
 const usedBySeveral = (common, parent, exempt) =>
   readdirSync(`${__dirname}/${parent}`, { withFileTypes: true })
@@ -114,13 +136,8 @@ module.exports = {
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
     ...coreRules,
-    ...alertsFloors.map((floor, index) => ({
-      name: `alerts-${floor.replace(/\/|\.ts/, '')}-imports`,
-      comment: `member/alerts/${floor} may import only what comes before it in alertsFloors`,
-      severity: 'error',
-      from: { path: `^member/alerts/${floor}`, ...noTests },
-      to: { path: '^member/alerts/', pathNot: `^member/alerts/${alternatives(alertsFloors.slice(0, index + 1))}` },
-    })),
+    ...floorRules('member/alerts', alertsFloors),
+    ...floorRules('electron', hostFloors),
     only('member-base-imports', '^member/base/', '^member/base/', 'member/base imports the language only'),
     only(
       'member-shell-imports',
