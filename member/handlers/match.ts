@@ -99,13 +99,13 @@ export function compileExpression(expression: Node, runtime: MatchRuntime): Resu
 }
 
 function matcherOf(program: LambdaProgram, runtime: MatchRuntime): Matcher {
-  let problem: string | undefined;
+  let problem: ReturnType<Matcher> | undefined;
   const run: LambdaRun = {
     now: 0,
     groups: undefined,
     states: program.createStates(),
-    onError: (_row, message) => {
-      problem = message;
+    onError: (_row, message, missing) => {
+      problem = { ...err(message), missing };
     },
   };
   return (context) => {
@@ -113,7 +113,7 @@ function matcherOf(program: LambdaProgram, runtime: MatchRuntime): Matcher {
     if (program.needsClock) run.now = runtime.wallNs();
     const columns = program.references.map((reference) => columnOf(reference, context));
     const matches = program.forColumns(columns).test(columns, 0, run);
-    return problem === undefined ? ok(matches) : err(problem);
+    return problem ?? ok(matches);
   };
 }
 

@@ -6,7 +6,7 @@ import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
 import type { Batch } from './engine/batch.ts';
 import type { MachineContext } from './engine/machine.ts';
-import type { LastError } from './engine/node-errors.ts';
+import type { LastError, PointError } from './engine/node-errors.ts';
 import type { Rows } from './engine/rows.ts';
 import type { Bookmark } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
@@ -52,7 +52,7 @@ export interface PipelineRun {
   error(): string | null;
   stats(): RunStats;
   /** The first node that fails on every point that it gets, unless the script says `.quiet()` there. */
-  failingNode(): { readonly name: string; readonly error: string } | undefined;
+  failingNode(): (PointError & { readonly name: string }) | undefined;
   /** Undefined unless the number of groups keeps growing. */
   growth(): Growth | undefined;
   /** Which nodes have shown that they work: all, only those that have had points so far, or not even those. */

@@ -84,7 +84,10 @@ export interface MatchContext {
  * A compiled `match` expression. If it fails, for example because a tag is missing, the event does not match and the
  * error is reported.
  */
-export type Matcher = (context: MatchContext) => Result<boolean, string>;
+export type Matcher = (context: MatchContext) => Result<boolean, string> & {
+  /** The tag or field whose absence has caused the error. */
+  readonly missing?: string | undefined;
+};
 
 export interface SendLimits {
   /** The most requests that the handler sends at once while it has a backlog. */

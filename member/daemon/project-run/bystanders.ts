@@ -6,6 +6,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { nearest } from '../../config/nearest.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import type { RunnableTask } from '../../shell/project/runnable-project.ts';
+import type { NodeProblem } from '../../tasks/script-tests/node-doubts.ts';
 import { alertNodeKey, type Bystander } from '../../tasks/script-tests/run-test.ts';
 import type { FailingTask } from './project-run.ts';
 import { visibleAlerts } from './seen-alerts.ts';
@@ -14,7 +15,7 @@ export interface PlayedFacts {
   readonly tasks: readonly RunnableTask[];
   readonly failing: readonly FailingTask[];
   /** The errors of a task's nodes that would be a warning. */
-  readonly doubtsOf: (task: RunnableTask) => readonly string[];
+  readonly doubtsOf: (task: RunnableTask) => readonly NodeProblem[];
   /** The IDs of the tasks that have raised an alert. */
   readonly raising: ReadonlySet<string>;
   /** The fields of each measurement in the data. */
@@ -31,10 +32,10 @@ export function bystanders(facts: PlayedFacts): Result<readonly Bystander[], str
       // A failure for a single point is only a doubt.
       const doubts = facts.doubtsOf(task);
       if (doubts.length > 0 && doubts.every((doubt) => excuse(task, doubt, facts).ok))
-        found.push({ task: task.id, nodes, otherwise: ok(doubts) });
+        found.push({ task: task.id, nodes, otherwise: ok(doubts.map(({ text }) => text)) });
       continue;
     }
-    const remedy = excuse(task, failure.text, facts);
+    const remedy = excuse(task, failure, facts);
     if (!remedy.ok) return remedy;
     found.push({ task: task.id, nodes, otherwise: err(`${remedy.value}, or write a test in which ${task.id} fires`) });
   }
@@ -42,8 +43,11 @@ export function bystanders(facts: PlayedFacts): Result<readonly Bystander[], str
 }
 
 /** Succeeds if the problem need not be this test's. Either way, the text is the problem with its remedy. */
-function excuse(task: RunnableTask, problem: string, facts: PlayedFacts): Result<string, string> {
-  const [, field] = /"([^"]+)"(?: is missing value| missing from point|, field does not exist)/.exec(problem) ?? [];
+function excuse(
+  task: RunnableTask,
+  { text: problem, missing: field }: NodeProblem,
+  facts: PlayedFacts,
+): Result<string, string> {
   if (field === undefined) return err(problem);
   const given = task.definition.measurements.flatMap((name) => [...(facts.fields.get(name) ?? [])]);
   const unread = given.filter((name) => name !== field && !facts.tasks.some((one) => isNamedIn(one, name)));

@@ -19,7 +19,7 @@ import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.t
 import { effectPorts, type EffectPorts } from '../../pipeline/preview/effects.ts';
 import type { RunWatch } from '../../pipeline/run.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
-import type { NodeCounts } from '../../tasks/script-tests/node-doubts.ts';
+import type { NodeCounts, NodeProblem } from '../../tasks/script-tests/node-doubts.ts';
 import { createAlertPort } from '../compose/alert-port.ts';
 import { LoneMember } from '../compose/virtual/lone-member.ts';
 import { VirtualTasks } from '../compose/virtual/virtual-tasks.ts';
@@ -33,9 +33,8 @@ export interface Sent {
 }
 
 /** A task with a node that has failed for every point. */
-export interface FailingTask {
+export interface FailingTask extends NodeProblem {
   readonly task: RunnableTask;
-  readonly text: string;
 }
 
 export interface RunWitness {
@@ -159,8 +158,8 @@ export class ProjectRun {
     return this.#project.tasks.flatMap((task) => {
       const node = this.#tasks.runner.failingNode(task.id);
       if (node === undefined) return [];
-      const { name, error } = node;
-      return [{ task, text: `in the task ${task.id}, ${name} failed for every point: ${error}` }];
+      const { name, error, missing } = node;
+      return [{ task, missing, text: `in the task ${task.id}, ${name} failed for every point: ${error}` }];
     });
   }
 
@@ -170,7 +169,15 @@ export class ProjectRun {
         const { collected = 0, emitted = 0, errors = 0 } = values;
         const isQuiet = definition.nodes.some((node) => node.name === name && node.isQuiet);
         const error = isQuiet || lastError === undefined ? null : `${lastError.message}: ${lastError.error}`;
-        return { name: `${name} of the task ${id}`, kind, collected, emitted, errors, lastError: error };
+        return {
+          name: `${name} of the task ${id}`,
+          kind,
+          collected,
+          emitted,
+          errors,
+          lastError: error,
+          missing: lastError?.missing,
+        };
       }),
     );
   }

@@ -11,7 +11,7 @@ import { readSilence } from '../../shell/silences/silence-request.ts';
 import { requestOfTyped } from '../../shell/silences/typed-silence.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
-import { nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
+import { doubtfulErrors, nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
 import type { ProjectTest } from '../../tasks/script-tests/project-test.ts';
 import { testLimits } from '../../tasks/script-tests/run-test.ts';
 import type { TestAlert } from '../../tasks/script-tests/script-test.ts';
@@ -33,7 +33,7 @@ export const runProjectTest: RunProjectTest = mindingWindows(async (test, conten
   const { run, sent, seen, writes, raising, fields } = played.value;
   const [breakdown] = run.breakdowns();
   if (breakdown !== undefined) return err(breakdown);
-  const doubtsOf = (task: RunnableTask): readonly string[] => nodeDoubts(run.nodeCounts([task]), true);
+  const doubtsOf = (task: RunnableTask) => doubtfulErrors(run.nodeCounts([task]));
   const aside = bystanders({ tasks: project.tasks, failing: run.failingTasks(), doubtsOf, raising, fields });
   if (!aside.ok) return aside;
   const tried = project.tasks.filter(({ id }) => !aside.value.some(({ task }) => task === id));

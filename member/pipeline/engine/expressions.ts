@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { lambdaOptions } from '../environment.ts';
 import type { Clock, LambdaWorld } from '../environment.ts';
 import type { Column } from '../../tick/lambda/column.ts';
-import type { LambdaRun } from '../../tick/lambda/compiled.ts';
+import type { LambdaRun, OnRowError } from '../../tick/lambda/compiled.ts';
 import { OutputColumn } from '../../tick/lambda/output-column.ts';
 import { LambdaProgram } from '../../tick/lambda/program.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
@@ -39,8 +39,6 @@ interface Expression {
   /** The columns in the current block that the expression refers to. */
   readonly columns: Column[];
 }
-
-type OnError = (row: number, message: string) => void;
 
 /** The lambdas of an `eval` node. They are evaluated in order, and each can use the earlier results. */
 export class Expressions {
@@ -92,7 +90,7 @@ export class Expressions {
     selected: Int32Array,
     count: number,
     into: Int32Array | undefined,
-    onError: OnError,
+    onError: OnRowError,
     done: (rows: Rows, evaluated: Evaluated) => void,
   ): void {
     const now = this.needsClock ? this.clock.wallNs() : 0;

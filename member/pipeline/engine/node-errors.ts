@@ -1,8 +1,13 @@
 /** A node's last error, and whether the node fails on every point. */
 
-export interface LastError {
-  readonly message: string;
+export interface PointError {
   readonly error: string;
+  /** The field or tag whose absence is the cause. */
+  readonly missing?: string | undefined;
+}
+
+export interface LastError extends PointError {
+  readonly message: string;
   readonly timeNs: bigint;
 }
 

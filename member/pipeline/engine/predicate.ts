@@ -3,15 +3,13 @@ import type { Result } from '../../base/result.ts';
 import { lambdaOptions } from '../environment.ts';
 import type { Clock, LambdaWorld } from '../environment.ts';
 import { LambdaProgram } from '../../tick/lambda/program.ts';
-import type { LambdaRun } from '../../tick/lambda/compiled.ts';
+import type { LambdaRun, OnRowError } from '../../tick/lambda/compiled.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import type { Group } from './groups.ts';
 import { inHalves, LambdaInput, mixed } from './lambda-input.ts';
 import type { Rows } from './rows.ts';
 
-type OnError = (row: number, message: string) => void;
-
-const ignoreError: OnError = () => {};
+const ignoreError: OnRowError = () => {};
 
 /** A lambda used as a condition, with its state. */
 export class Predicate {
@@ -40,13 +38,13 @@ export class Predicate {
    * Writes the indexes of the matching rows to `into`, which may be the same array as `selected`. Returns the number of
    * matches.
    */
-  filter(rows: Rows, selected: Int32Array, count: number, into: Int32Array, onError: OnError): number {
+  filter(rows: Rows, selected: Int32Array, count: number, into: Int32Array, onError: OnRowError): number {
     this.prepare(rows, onError);
     return this.filterPart(rows, selected, count, into);
   }
 
   /** Tests one row. If the lambda fails, reports the error and returns false. */
-  test(rows: Rows, row: number, onError: OnError): boolean {
+  test(rows: Rows, row: number, onError: OnRowError): boolean {
     this.prepare(rows, onError);
     this.single[0] = row;
     const columns = this.input.columns(this.program.references, rows, this.single, 1);
@@ -62,7 +60,7 @@ export class Predicate {
     if (this.isGrouped) this.run.states.drop(group.number);
   }
 
-  private prepare(rows: Rows, onError: OnError): void {
+  private prepare(rows: Rows, onError: OnRowError): void {
     if (this.program.needsClock) this.run.now = this.clock.wallNs();
     this.run.groups = this.isGrouped ? rows.groups : undefined;
     this.run.onError = onError;

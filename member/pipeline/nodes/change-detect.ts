@@ -60,7 +60,10 @@ class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
       const name = this.fields[place] ?? '';
       const column = fieldOf(rows, name);
       if (column === undefined || !isPresent(column, row)) {
-        this.report('Invalid field in change detect', `expected field ${name} not found`, ['field', name]);
+        this.report('Invalid field in change detect', { error: `expected field ${name} not found`, missing: name }, [
+          'field',
+          name,
+        ]);
         continue;
       }
       const before = values[place];

@@ -166,8 +166,8 @@ class CombineMachine extends MomentMachine<CombineNode> {
     }
   }
 
-  private readonly onError = (_row: number, message: string): void => {
-    this.report('error evaluating lambda expression', message);
+  private readonly onError = (_row: number, error: string, missing?: string): void => {
+    this.report('error evaluating lambda expression', { error, missing });
   };
 }
 

@@ -82,7 +82,12 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
     if (column === undefined || (type !== 'float' && type !== 'int')) {
       const text = `field is the wrong type${type === undefined ? `: "${this.node.field}" is missing value` : ''}`;
       const found = type === undefined ? '<nil>' : goTypeOfCell(type);
-      this.report('cannot perform derivative', text, ['field', this.node.field], ['type', found]);
+      this.report(
+        'cannot perform derivative',
+        { error: text, missing: type === undefined ? this.node.field : undefined },
+        ['field', this.node.field],
+        ['type', found],
+      );
       return false;
     }
     const { isKnown, value: before, seconds, nanos } = previous;

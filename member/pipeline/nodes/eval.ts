@@ -104,9 +104,9 @@ class EvalMachine extends GroupMachine<EvalNode> {
     this.expressions.dropGroup(group);
   }
 
-  private readonly onError = (_row: number, message: string): void => {
+  private readonly onError = (_row: number, error: string, missing?: string): void => {
     // With `.quiet()`, errors are neither logged nor counted.
-    if (!this.context.isQuiet) this.report('error evaluating expression', message);
+    if (!this.context.isQuiet) this.report('error evaluating expression', { error, missing });
   };
 
   private made(rows: Rows, evaluated: Evaluated, isStream: boolean): RowSelection {
@@ -160,7 +160,7 @@ class EvalMachine extends GroupMachine<EvalNode> {
     for (let i = 0; i < evaluated.count; i++) {
       const row = evaluated.selected[i] ?? 0;
       if (column !== undefined && isPresent(column, row)) evaluated.selected[count++] = row;
-      else this.onError(row, `cannot keep field "${name}", field does not exist`);
+      else this.onError(row, `cannot keep field "${name}", field does not exist`, name);
     }
     evaluated.count = count;
     return column === undefined ? [] : [{ name, column }];

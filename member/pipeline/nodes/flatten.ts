@@ -106,7 +106,10 @@ class FlattenMachine extends MomentMachine<FlattenNode> {
       for (const [index, tag] of tags.entries()) {
         const value = own.get(tag);
         if (value === undefined) {
-          this.report('point missing tag for flatten operation', `tag ${tag} is missing from point`);
+          this.report('point missing tag for flatten operation', {
+            error: `tag ${tag} is missing from point`,
+            missing: tag,
+          });
           continue points;
         }
         prefix += index > 0 ? delimiter + value : value;

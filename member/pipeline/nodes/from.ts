@@ -135,8 +135,8 @@ class FromMachine extends Machine<FromNode> {
     this.emitRows(this.timed(withGroups(rows, groups)), chosen, chosenCount);
   }
 
-  private readonly onConditionError = (_row: number, message: string): void => {
-    this.report('failed to evaluate WHERE expression', message);
+  private readonly onConditionError = (_row: number, error: string, missing?: string): void => {
+    this.report('failed to evaluate WHERE expression', { error, missing });
   };
 
   private timed(rows: Rows): Rows {

@@ -67,8 +67,8 @@ class WhereMachine extends GroupMachine<WhereNode> {
     this.predicate.dropGroup(group);
   }
 
-  private readonly onError = (_row: number, message: string): void => {
-    this.report('error while evaluating expression', message);
+  private readonly onError = (_row: number, error: string, missing?: string): void => {
+    this.report('error while evaluating expression', { error, missing });
   };
 }
 

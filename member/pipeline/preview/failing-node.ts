@@ -12,7 +12,7 @@ export function failingNode({ nodes, dot }: Pick<PreviewShown, 'nodes' | 'dot'>)
     const parents = nodes.filter(({ name }) => dot.includes(`\n${name} -> ${node.name} `));
     const points = parents.reduce((sum, parent) => sum + pointsFrom(parent), 0);
     // An alert has one error for each of its conditions, so the count alone doesn't show that every point failed.
-    const [, missing = ''] = /"([^"]+)" is missing value/.exec(node.lastError ?? '') ?? [];
+    const { missing = '' } = node;
     const isOnlySometimesMissing = node.kind === 'alert' && parents.some(({ fields }) => fields.has(missing));
     if (points > 0 && node.errors >= points && !isOnlySometimesMissing) return { node, points };
   }

@@ -80,6 +80,8 @@ export interface PreviewNode {
   readonly fields: ReadonlySet<string>;
   readonly errors: number;
   readonly lastError: string | null;
+  /** The field or tag whose absence has caused `lastError`. */
+  readonly missing: string | undefined;
   /** Requests that the node would have sent, and changes that it would have made. */
   readonly sent: readonly PreviewEffect[];
   readonly cutSent: number;

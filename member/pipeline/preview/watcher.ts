@@ -95,10 +95,10 @@ export class Watcher {
     }
   }
 
-  nodeOf({ name, kind, values }: NodeStats): PreviewNode {
+  nodeOf({ name, kind, values, lastError }: NodeStats): PreviewNode {
     const { keptPoints: _kept, ...seen } = this.seenOf(name);
     const { errors = 0, ...stats } = values;
-    return { name, kind, ...seen, errors, stats };
+    return { name, kind, ...seen, errors, missing: seen.lastError === null ? undefined : lastError?.missing, stats };
   }
 
   cut(text: string): string {

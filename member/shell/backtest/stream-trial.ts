@@ -82,7 +82,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
   const result = own === undefined || own.isCutOff ? await playOn(true) : own;
   const { shown, samples, isWhole, offered } = result;
   const failing = failingNode(shown)?.node;
-  const isRare = await isRareField(failing?.lastError, samples, recent);
+  const isRare = await isRareField(failing?.missing, samples, recent);
   const erring = shown.nodes.filter(({ errors }) => errors > 0);
   const names = erring.length === 0 ? [] : await namesInUse(samples, result.selected, recent);
   return {
@@ -91,7 +91,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     isBroken: shown.taskError !== null || (failing !== undefined && !isRare),
     /** True if it fails only for points that lack a field or a tag which others have. */
     onlySkips: erring.every(
-      ({ lastError, errors }) => missingName(lastError, names) !== undefined && (isWhole || isRare || errors < offered),
+      ({ missing, errors }) => names.some((name) => name === missing) && (isWhole || isRare || errors < offered),
     ),
     errors: erring.reduce((sum, { errors }) => sum + errors, shown.taskError === null ? 0 : 1),
     lastError: shown.taskError ?? (failing ?? erring[0])?.lastError,
@@ -173,22 +173,14 @@ async function namesInUse(
   return names;
 }
 
-/** The one among these names of which the error says that a point lacks it. */
-function missingName(error: string | null | undefined, names: readonly string[]): string | undefined {
-  const text = error ?? '';
-  const [, quoted] = /"([^"]+)" is missing/.exec(text) ?? [];
-  const words = quoted === undefined ? text.split(/[\s"',:]+/) : [quoted];
-  return /missing|not exist/.test(text) ? names.find((name) => words.includes(name)) : undefined;
-}
-
-/** Whether the error is about a field that the day has, and only the sample lacks. */
+/** Whether the day has the missing field, and only the sample lacks it. */
 async function isRareField(
-  error: string | null | undefined,
+  missing: string | undefined,
   samples: readonly Sample[],
   recent: RecentPoints,
 ): Promise<boolean> {
   for (const { stored, named, blocks } of samples) {
-    const field = missingName(error, named);
+    const field = named.find((name) => name === missing);
     if (field === undefined || blocks.some(({ fields }) => fields.some(({ name }) => name === field))) continue;
     if ((await recent.newest(stored, [field])).length > 0) return true;
   }

@@ -9,22 +9,33 @@ export interface NodeCounts {
   readonly errors: number;
   /** Null for a node with `quiet()`. */
   readonly lastError: string | null;
+  /** The field or tag whose absence has caused `lastError`. */
+  readonly missing: string | undefined;
+}
+
+export interface NodeProblem {
+  readonly text: string;
+  readonly missing: string | undefined;
 }
 
 /** These pass nothing on until enough time has gone by, or all their parents have data. */
 const holding = new Set(['window', 'join', 'union', 'derivative']);
 
+/** Real data often lacks a field in some of its points, so that alone is no cause for doubt. */
+export function doubtfulErrors(nodes: readonly NodeCounts[]): readonly NodeProblem[] {
+  return nodes.flatMap(({ name, errors, collected, lastError, missing }) =>
+    errors > 0 && lastError !== null && (collected === 1 || missing === undefined)
+      ? [{ text: `${name} has failed for some of the data: ${lastError}`, missing }]
+      : [],
+  );
+}
+
 /** `hasFired` is true if any alert was raised. */
 export function nodeDoubts(nodes: readonly NodeCounts[], hasFired: boolean): readonly string[] {
-  // Real data often lacks a field in some of its points.
-  const failing = nodes.filter(
-    ({ errors, collected, lastError }) =>
-      errors > 0 && lastError !== null && (collected === 1 || !/\bmissing\b|not found/.test(lastError)),
-  );
   const isJudged = hasFired || nodes.some(({ kind, collected }) => kind === 'alert' && collected > 0);
   const stuck = nodes.find(({ kind, collected, emitted }) => holding.has(kind) && collected > 0 && emitted === 0);
   return [
-    ...failing.map(({ name, lastError }) => `${name} has failed for some of the data: ${lastError ?? ''}`),
+    ...doubtfulErrors(nodes).map(({ text }) => text),
     ...(isJudged || stuck === undefined
       ? []
       : [`no point reaches an alert node, because ${stuck.name} has passed nothing on. The test needs more data`]),

@@ -79,13 +79,14 @@ function columnClosure(index: number, isTime: boolean): RowClosure {
 
 function failClosure(typed: Typed & { op: 'fail' }, context: KernelContext): RowClosure {
   const before = typed.before.map((part) => closureOf(part, context));
-  const { message } = typed;
+  const { message, missing } = typed;
   return (columns, row) => {
     for (const part of before) {
       part(columns, row);
       if (context.fault !== undefined) return nothing;
     }
     context.fault = message;
+    context.missing = missing;
     return nothing;
   };
 }
@@ -97,7 +98,7 @@ function choiceClosure(typed: Typed & { op: 'choice' }, context: KernelContext):
   const branch = (of: RowClosure, isChosen: boolean, columns: readonly Column[], row: number): Operand => {
     if (context.fault !== undefined) return nothing;
     const value = of(columns, row);
-    if (!isChosen) context.fault = undefined;
+    if (!isChosen) context.fault = context.missing = undefined;
     return value;
   };
   return (columns, row) => {

@@ -21,9 +21,12 @@ export interface LambdaRun {
   groups: ArrayLike<number> | undefined;
   /** State of `count()`, `sigma()` and `spread()` for each group, from `LambdaProgram.createStates`. */
   states: LambdaStates;
-  /** Called for each row whose evaluation fails, in row order. `message` is the same as in Kapacitor 1.5.4. */
-  onError(row: number, message: string): void;
+  /** Called for each row whose evaluation fails, in row order. */
+  onError: OnRowError;
 }
+
+/** `message` is the same as in Kapacitor 1.5.4. `missing` is the field or tag whose absence is the cause. */
+export type OnRowError = (row: number, message: string, missing?: string) => void;
 
 export interface CompiledLambda {
   /** Type of the result. `'missing'` if the evaluation fails for every row. */

@@ -28,7 +28,7 @@ export function evaluateConstant(expression: Node, now: Int, zone: ZoneOffset): 
   const shared = Array.from({ length: nestedLambdas }, newFunctionState);
   const { line, char } = expression.position;
   const random = seededRandom(Number(BigInt.asUintN(32, BigInt(now))) + 1_000 * line + char);
-  const context: KernelContext = { fault: undefined, now, state, own: state, shared, zone, random };
+  const context: KernelContext = { fault: undefined, missing: undefined, now, state, own: state, shared, zone, random };
   const value = closureOf(typed, context)([], 0);
   if (context.fault !== undefined) return err(context.fault);
   return typeof value === 'object' ? err('expression returned unexpected type regex') : ok({ type: typed.type, value });

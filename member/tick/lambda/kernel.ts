@@ -14,6 +14,8 @@ export interface KernelContext {
    * with this error.
    */
   fault: string | undefined;
+  /** The field or tag whose absence has caused `fault`. */
+  missing: string | undefined;
   now: Int;
   /** The state that a stateful function works on. Before each call, it is set to `own` or to one of `shared`. */
   state: FunctionState;

@@ -82,7 +82,7 @@ export class LambdaProgram {
   private newContext(): KernelContext {
     const state = newFunctionState();
     const { zone = () => 0, random = seededRandom(1) } = this.options;
-    return { fault: undefined, now: 0, state, own: state, shared: [], zone, random };
+    return { fault: undefined, missing: undefined, now: 0, state, own: state, shared: [], zone, random };
   }
 }
 

@@ -102,12 +102,12 @@ class Emitter {
   readonly statements: string[] = [];
   readonly constants: Operand[] = [];
   readonly kernels: KernelFunction[] = [];
-  /** Returns the statements that report an error and abandon what is being evaluated. */
-  private failure: (message: string) => string;
+  /** Returns the statements that report an error and abandon what is being evaluated. `error` is the code for `onError`'s last arguments. */
+  private failure: (error: string) => string;
   private temporaries = 0;
 
   constructor(bailOut: string) {
-    this.failure = (message) => `run.onError(row, ${message}); ${bailOut}`;
+    this.failure = (error) => `run.onError(row, ${error}); ${bailOut}`;
   }
 
   declarations(): string[] {
@@ -134,7 +134,14 @@ class Emitter {
         return 'false';
       case 'fail':
         for (const part of typed.before) this.statements.push(`${this.expression(part)};`);
-        this.statements.push(this.failure(this.constant(typed.message)));
+        this.statements.push(
+          this.failure(
+            [typed.message, typed.missing ?? []]
+              .flat()
+              .map((text) => this.constant(text))
+              .join(', '),
+          ),
+        );
         return zeroOf(typed.type);
       case 'not':
         return `!${this.operand(typed.operand)}`;
@@ -178,7 +185,7 @@ class Emitter {
       [no, `!${isYes}`],
     ] as const) {
       const label = `b${this.temporaries++}`;
-      this.failure = (message) => `if (${isChosen}) { ${outer(message)} } break ${label};`;
+      this.failure = (error) => `if (${isChosen}) { ${outer(error)} } break ${label};`;
       this.statements.push(`${label}: {`);
       const value = this.expression(branch);
       this.statements.push(`if (${isChosen}) ${result} = ${value};`, '}');

@@ -176,9 +176,9 @@ export class ClosureLambda extends Specialized {
     }
     const value = closure(columns, row);
     if (context.fault === undefined) return typeof value === 'object' ? undefined : value;
-    const { fault } = context;
-    context.fault = undefined;
-    run.onError(row, fault);
+    const { fault, missing } = context;
+    context.fault = context.missing = undefined;
+    run.onError(row, fault, missing);
     return undefined;
   }
 }

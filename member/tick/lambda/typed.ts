@@ -19,8 +19,13 @@ export type Typed =
   | (Common & { readonly op: 'seconds'; readonly index: number })
   /** Stands in for the argument of `isPresent` when that field or tag is missing. */
   | (Common & { readonly op: 'missing' })
-  /** Evaluates the expressions in the `before` list in order, then fails. */
-  | (Common & { readonly op: 'fail'; readonly before: readonly Typed[]; readonly message: string })
+  /** Evaluates the expressions in the `before` list in order, then fails. `missing` names the field or tag that is to blame. */
+  | (Common & {
+      readonly op: 'fail';
+      readonly before: readonly Typed[];
+      readonly message: string;
+      readonly missing?: string | undefined;
+    })
   | (Common & { readonly op: 'not'; readonly operand: Typed })
   | (Common & { readonly op: 'negate'; readonly operand: Typed })
   | (Common & { readonly op: 'and'; readonly left: Typed; readonly right: Typed })

@@ -37,7 +37,7 @@ const resultTypes: ReadonlySet<ExpressionType> = new Set(['int', 'float', 'strin
 export function typeExpression(root: Expression, input: TypingInput, mode: Mode): Typed {
   const typing = new Typing(input);
   const type = typing.typeOf(root);
-  if (!type.ok) return fail('missing', type.error);
+  if (!type.ok) return typing.blamed(root, fail('missing', type.error));
   if (mode === 'predicate') return typing.build(root, 'bool', '');
   if (type.value === 'invalid' || !resultTypes.has(type.value))
     return fail('missing', `expression returned unexpected type ${typeName(type.value)}`);
@@ -160,6 +160,24 @@ class Typing {
    * Builds the expression as a value of type `wanted`. `prefix` is the text that enclosing calls prepend to an error.
    */
   build(expression: Expression, wanted: ValueType, prefix: string): Typed {
+    return this.blamed(expression, this.buildKind(expression, wanted, prefix));
+  }
+
+  /** If `typed` fails because the point lacks a field or tag, notes which one. */
+  blamed(expression: Expression, typed: Typed): Typed {
+    return typed.op === 'fail' ? { ...typed, missing: typed.missing ?? this.lacking(expression) } : typed;
+  }
+
+  private lacking(expression: Expression): string | undefined {
+    if (expression.kind === 'reference')
+      return this.referenceType(expression.name) === 'missing' ? expression.name : undefined;
+    const parts = neededParts(expression);
+    const cause =
+      parts.find((part) => !this.typeOf(part).ok) ?? parts.find((part) => this.valueType(part) === undefined);
+    return cause && this.lacking(cause);
+  }
+
+  private buildKind(expression: Expression, wanted: ValueType, prefix: string): Typed {
     switch (expression.kind) {
       case 'literal':
         if (expression.type !== wanted) return unexpected(wanted, expression.type, prefix);
@@ -243,7 +261,7 @@ class Typing {
     const strict = this.callType(call);
     const [condition, yes, no] = call.args.map((arg, index) => {
       const type = this.valueType(arg);
-      if (type === undefined) return fail(wanted, strict.ok ? prefix : prefix + strict.error);
+      if (type === undefined) return this.blamed(arg, fail(wanted, strict.ok ? prefix : prefix + strict.error));
       return this.build(arg, type, `${prefix}Failed to handle ${index + 1} argument: `);
     });
     const signature = signatureFor(functionLibrary.get('if')?.signatures ?? [], ['bool', wanted, wanted]);
@@ -283,6 +301,16 @@ class Typing {
     const typed = applySignature(signature, signature.args.length === 0 ? [] : built, callPrefix, slot);
     return typed.type === wanted ? typed : fail(wanted, prefix + guardText(typed.type, wanted), [typed]);
   }
+}
+
+/** The parts that an expression needs values for. */
+function neededParts(expression: Expression): readonly Expression[] {
+  if (expression.kind === 'binary') return [expression.left, expression.right];
+  if (expression.kind === 'unary') return [expression.operand];
+  if (expression.kind === 'lambda') return [expression.inner];
+  return expression.kind === 'call' && expression.name !== 'isPresent' && functionLibrary.has(expression.name)
+    ? expression.args
+    : [];
 }
 
 function applySignature({ kernel, onSeconds }: Signature, args: readonly Typed[], prefix: string, slot: number): Typed {

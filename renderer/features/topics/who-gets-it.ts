@@ -53,7 +53,7 @@ export function doesMatch(match: string, context: MatchContext | null): boolean 
 export function isUnknown(match: string, context: MatchContext | null): boolean {
   const matcher = matcherOf(match);
   const result = matcher.ok && context !== null ? matcher.value(context) : undefined;
-  return result?.ok === false && result.error.includes('missing');
+  return result?.missing !== undefined;
 }
 
 export interface HandlerRow {

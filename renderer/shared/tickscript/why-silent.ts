@@ -150,10 +150,8 @@ class Reasons {
 
   /** Explains the node's last error. */
   private failure(): string | null {
-    const { lastError } = this.node;
+    const { lastError, missing } = this.node;
     if (lastError === null) return null;
-    const [, missing] =
-      /"([^"]+)" is missing value/.exec(lastError) ?? /field "(.+)" missing from point/.exec(lastError) ?? [];
     if (missing !== undefined) {
       if (this.points.some(({ tags, fields }) => [...Object.values(tags), ...Object.values(fields)].includes(missing)))
         return `fails: "${missing}" in double quotes is a field or tag. For text, write '${missing}'.`;

@@ -1,5 +1,6 @@
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
+import type { PointError } from '../../engine/node-errors.ts';
 import type { LambdaWorld } from '../../environment.ts';
 import { Predicate } from '../../engine/predicate.ts';
 import { allRows, type Rows } from '../../engine/rows.ts';
@@ -12,7 +13,7 @@ export const critical: LevelRank = 3;
 /** The result if the current level's own lambda fails. Such a point says nothing about the fault. */
 export const unknownLevel: LevelRank = -1;
 
-type OnLevelError = (level: LevelRank, message: string, isReset: boolean) => void;
+type OnLevelError = (level: LevelRank, error: PointError, isReset: boolean) => void;
 
 /** Uses the node's expressions to determine a row's level. */
 export class Levels {
@@ -71,7 +72,7 @@ export class Levels {
     const isUnknown = this.failed === current;
     const reset = this.resets[current];
     if (reset !== undefined) {
-      const passes = reset.test(row, (message) => onError(current, message, true));
+      const passes = reset.test(row, (error) => onError(current, error, true));
       if (passes === false) return current;
     }
     const lower = this.firstHolding(current, 0, row, onError);
@@ -96,7 +97,7 @@ export class Levels {
     for (let level = start; level > Math.max(0, stop); level--) {
       const condition = this.levels[level];
       if (condition === undefined) continue;
-      const holds = condition.test(row, (message) => onError(level, message, false));
+      const holds = condition.test(row, (error) => onError(level, error, false));
       if (holds === true) return level;
       if (holds === undefined) this.failed = level;
     }
@@ -121,7 +122,7 @@ class Condition {
   private isEvaluated = false;
   private outcomes = new Uint8Array(0);
   private kept = new Int32Array(0);
-  private messages = new Map<number, string>();
+  private errors = new Map<number, PointError>();
 
   constructor(predicate: Predicate) {
     this.predicate = predicate;
@@ -136,22 +137,22 @@ class Condition {
   }
 
   /** Undefined if the evaluation fails. */
-  test(row: number, onError: (message: string) => void): boolean | undefined {
+  test(row: number, onError: (error: PointError) => void): boolean | undefined {
     const { rows } = this;
     if (rows === undefined) return undefined;
     if (this.predicate.program.isStateful) return this.testNow(rows, row, onError);
     if (!this.isEvaluated) this.evaluate(rows);
     const outcome = this.outcomes[row] ?? isFalse;
     if (outcome !== isError) return outcome === isTrue;
-    onError(this.messages.get(row) ?? '');
+    onError(this.errors.get(row) ?? { error: '' });
     return undefined;
   }
 
-  private testNow(rows: Rows, row: number, onError: (message: string) => void): boolean | undefined {
+  private testNow(rows: Rows, row: number, onError: (error: PointError) => void): boolean | undefined {
     let hasFailed = false;
-    const holds = this.predicate.test(rows, row, (_row, message) => {
+    const holds = this.predicate.test(rows, row, (_row, error, missing) => {
       hasFailed = true;
-      onError(message);
+      onError({ error, missing });
     });
     return hasFailed ? undefined : holds;
   }
@@ -161,13 +162,13 @@ class Condition {
     if (this.outcomes.length < rows.length) this.outcomes = new Uint8Array(rows.length);
     else this.outcomes.fill(isFalse, 0, rows.length);
     if (this.kept.length < this.count) this.kept = new Int32Array(this.count);
-    if (this.messages.size > 0) this.messages = new Map();
+    if (this.errors.size > 0) this.errors = new Map();
     const kept = this.predicate.filter(rows, this.selected, this.count, this.kept, this.onError);
     for (let i = 0; i < kept; i++) this.outcomes[this.kept[i] ?? 0] = isTrue;
   }
 
-  private readonly onError = (row: number, message: string): void => {
+  private readonly onError = (row: number, error: string, missing?: string): void => {
     this.outcomes[row] = isError;
-    this.messages.set(row, message);
+    this.errors.set(row, { error, missing });
   };
 }

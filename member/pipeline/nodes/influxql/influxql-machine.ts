@@ -15,7 +15,10 @@ export abstract class InfluxqlMachine extends GroupMachine<InfluxqlNode> {
       type === undefined
         ? `field "${field}" missing from point`
         : `invalid influxql func ${kind} with field ${field}: cannot apply ${kind} to ${goTypeOfCell(type)} field`;
-    this.report('failed to realize reduce context from fields', error);
+    this.report('failed to realize reduce context from fields', {
+      error,
+      missing: type === undefined ? field : undefined,
+    });
   }
 
   /** Reports a point that was skipped because it doesn't match the earlier values, whose type is `expected`. */
@@ -24,6 +27,10 @@ export abstract class InfluxqlMachine extends GroupMachine<InfluxqlNode> {
       type === undefined
         ? 'missing from point cannot aggregate'
         : `has wrong type: got ${goTypeOfCell(type)} exp ${goTypeOfCell(expected)}`;
-    this.report(`failed to aggregate ${what}`, `field ${this.node.field} ${error}`);
+    const { field } = this.node;
+    this.report(`failed to aggregate ${what}`, {
+      error: `field ${field} ${error}`,
+      missing: type === undefined ? field : undefined,
+    });
   }
 }
