@@ -20,6 +20,8 @@ export interface HandlerTrap {
   /** `match`, `kind`, or the name of an option. */
   readonly key: string;
   readonly message: string;
+  /** True if `until-ok` in this handler's own options is the remedy. */
+  readonly lacksUntilOk?: boolean;
 }
 
 /** These services keep an incident open until they get an OK. */
@@ -185,14 +187,18 @@ function recoveryTraps(
   if (fedTopics(spec).length > 0) return [];
   const isIncident = keepsIncidents.has(spec.kind);
   const endless = passing(spec, outcome, sources).find(
-    ({ levels: own, noRecovery = '' }) => !own.includes('OK') && (isIncident || !noRecovery.includes('noRecoveries')),
+    ({ levels: own, noRecovery }) => !own.includes('OK') && (isIncident || noRecovery?.cause !== 'script'),
   );
   if (endless === undefined) return [];
   const effect = isIncident
     ? `${handlerKind(spec.kind)?.form.title ?? spec.kind} never gets an OK, so its incidents stay open`
     : 'This handler never gets an OK, so nobody is told when the problem is over';
-  const trap = warning('no-recovery', spec.match === '' ? 'kind' : 'match', `${effect}. ${endless.noRecovery ?? ''}.`);
-  return [{ ...trap, severity: isIncident ? 'warning' : 'note' }];
+  const trap = warning(
+    'no-recovery',
+    spec.match === '' ? 'kind' : 'match',
+    `${effect}. ${endless.noRecovery?.remedy ?? ''}.`,
+  );
+  return [{ ...trap, severity: isIncident ? 'warning' : 'note', lacksUntilOk: endless.noRecovery?.cause === 'match' }];
 }
 
 /** The sources of which the handler may get something, with the levels that it may get. */
@@ -201,12 +207,13 @@ export function passing(
   outcome: MatchOutcome,
   sources: readonly AlertSource[],
 ): readonly AlertSource[] {
-  return sources.flatMap((source) => {
+  return sources.flatMap((source): readonly AlertSource[] => {
     const selected = source.levels.filter((level) => outcome.maySelect(source, level));
     if (selected.length === 0) return [];
     if (isUntilOk(spec) && selected.some((level) => level !== 'OK')) return [source];
-    const noRecovery = `Set until-ok: true in the options${fedTopics(spec).length === 0 ? '' : ` of ${spec.topic}/${spec.id}`}`;
-    return [{ noRecovery, ...source, levels: selected }];
+    const cause = fedTopics(spec).length === 0 ? 'match' : 'forwarding';
+    const remedy = `Set until-ok: true in the options${cause === 'match' ? '' : ` of ${spec.topic}/${spec.id}`}`;
+    return [{ noRecovery: { cause, remedy }, ...source, levels: selected }];
   });
 }
 

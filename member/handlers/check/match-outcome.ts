@@ -17,8 +17,8 @@ export interface AlertSource {
   /** All tags and fields. */
   readonly tags: readonly string[] | undefined;
   readonly fields: readonly string[] | undefined;
-  /** Why no OK gets this far, if none does. */
-  readonly noRecovery?: string;
+  /** Why no OK gets this far, if none does: `noRecoveries()`, the match of a handler on the way, or that of the last one. */
+  readonly noRecovery?: { readonly cause: 'script' | 'forwarding' | 'match'; readonly remedy: string };
   /** True if a level is sent only when it changes, and never repeated. */
   readonly isSentOnce?: boolean;
 }

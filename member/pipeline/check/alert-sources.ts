@@ -33,7 +33,9 @@ export function alertSources(task: string, { nodes }: PipelineDefinition): reado
         levels: (Object.keys(raised) as Level[]).filter((level) => Boolean(raised[level])),
         tags: isKnown ? groups : undefined,
         fields: isKnown ? [...fields.keys()] : undefined,
-        ...(node.hasNoRecoveries && { noRecovery: `Remove noRecoveries() from the task ${task}` }),
+        ...(node.hasNoRecoveries && {
+          noRecovery: { cause: 'script' as const, remedy: `Remove noRecoveries() from the task ${task}` },
+        }),
         isSentOnce: node.isStateChangesOnly && node.stateChangesIntervalNs === 0n && !node.usesFlapping,
         topic,
         node: node.name,

@@ -141,7 +141,7 @@ export function noteOn(
   const mistake = traps.find(({ rule, key }) => rule !== 'no-recovery' && key !== 'kind');
   if (mistake !== undefined) return { kind: 'mistake', text: mistake.message };
   const endless = traps.find(({ rule }) => rule === 'no-recovery');
-  const isOwnFault = endless?.message.endsWith('in the options.') === true;
+  const isOwnFault = endless?.lacksUntilOk === true;
   const ending =
     endless && (isOwnFault ? ({ kind: 'no-ok' } as const) : ({ kind: 'mistake', text: endless.message } as const));
   return eventsNote(handler, others, events) ?? ending ?? null;
