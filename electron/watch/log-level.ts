@@ -1,5 +1,4 @@
 import type { LogLine } from '../contract/notices.ts';
-import type { KeptLine } from '../lab/processes/log-file.ts';
 
 /**
  * Returns the level of a logfmt line. Other lines are treated as errors if they look like errors, such as a stack trace
@@ -13,6 +12,6 @@ export function logLevel(text: string): LogLine['level'] {
 }
 
 /** A member's log line as the page receives it. */
-export function logLine(member: string, line: KeptLine): LogLine {
+export function logLine(member: string, line: Pick<LogLine, 'seq' | 'at' | 'text'>): LogLine {
   return { member, seq: line.seq, at: line.at, level: logLevel(line.text), text: line.text };
 }
