@@ -1,4 +1,4 @@
-/** What a topic stores about one alert. Only `topics/` changes such a state once it is made. */
+/** What a topic stores about one alert. Only `topics/` changes its stored parts. */
 import type { Millis } from '../../base/deadline.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Level, Publication } from './publication.ts';
@@ -39,6 +39,8 @@ export interface Register extends PlacedState {
   followers: readonly string[];
   sends: Sends;
   ownSend: OwnSend | null;
+  /** An event after this one, with another level, was late. Its twin is pending on some owner, but perhaps not here. Only in memory. */
+  isOutdated?: true;
 }
 
 /** The alert node and the group that an event came from. Only an open alert keeps its tags. */

@@ -1,4 +1,5 @@
 /** Which members have sent an alert's events to which handlers (see `ownership/corrections.ts`). */
+import type { Trail } from './copy.ts';
 import type { Publication } from './publication.ts';
 
 /**
@@ -10,6 +11,8 @@ export type Sends = { readonly [memberAndHandler: string]: string };
 /** What this member has, or may have, sent of an alert's current level. It is stored, but not sent to others. */
 export type OwnSend = Pick<Publication, 'level' | 'name' | 'group' | 'tags' | 'task' | 'recoverable'> & {
   readonly sends: Sends;
+  /** The last change that was dropped as a repeat of this send while another owner was silent. Only in memory. */
+  readonly unchangedAfter?: { readonly publication: Publication; readonly trail: Trail };
 };
 
 export const noSends: Sends = {};

@@ -30,15 +30,16 @@ export function mergeComplete(
 
 /** Call this when an event was dropped as no change. An owner that is silent may have sent another level just before it. */
 export function noteUnchanged(state: OwnershipState, pending: Pending): void {
-  const { publication, source, unanswered } = pending;
+  const { publication, trail, source, unanswered } = pending;
   if (publication.kind !== 'change' || unanswered === null || unanswered.length === 0) return;
-  const own = findHead(state, publication.topic, publication.event, source)?.ownSend;
-  if (own?.level === publication.level) state.unchangedAfter.set(own, pending);
+  const head = findHead(state, publication.topic, publication.event, source);
+  if (head?.ownSend?.level === publication.level)
+    head.ownSend = { ...head.ownSend, unchangedAfter: { publication, trail } };
 }
 
 /** A change that comes after the new head has the current level, even if it was dropped. Returns true if there is one. */
 function publishUnchanged(state: OwnershipState, overtaken: OwnSend, head: Register): boolean {
-  const dropped = state.unchangedAfter.get(overtaken);
+  const dropped = overtaken.unchangedAfter;
   if (dropped === undefined || dropped.publication.placeNs <= head.placeNs) return false;
   const { publication, trail } = dropped;
   const origin = { trail: { ...trail, ordinal: `${trail.ordinal}*` }, previousLevel: head.level };

@@ -17,7 +17,7 @@ import { sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { hasSentTwin } from './twins.ts';
 
-type Head = Placed & Pick<Register, 'confirmedMs'>;
+type Head = Placed & Pick<Register, 'confirmedMs' | 'isOutdated'>;
 
 export function verdictFor(
   state: OwnershipState,
@@ -90,13 +90,13 @@ function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: He
 /** Call this when an event is complete as late. */
 export function noteOutdatedHead(state: OwnershipState, pending: Pending): void {
   const head = lastComplete(state, pending);
-  if (head !== undefined && contradicts(pending, head)) state.outdatedHeads.add(head);
+  if (head !== undefined && contradicts(pending, head)) head.isOutdated = true;
 }
 
 function isOutdated(state: OwnershipState, pending: Pending, head: Head): boolean {
   if (pending.publication.kind !== 'change') return false;
   const before = pendingBefore(state, pending, ({ source }) => source === pending.source);
-  return state.outdatedHeads.has(head) || (before !== undefined && isLateForAny(before) && contradicts(before, head));
+  return head.isOutdated === true || (before !== undefined && isLateForAny(before) && contradicts(before, head));
 }
 
 /** A handler leaves a change out if it has begun with a later twin. The others may still make that change the head. */

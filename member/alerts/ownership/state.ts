@@ -7,9 +7,7 @@ import type { HistoryState } from '../history/state.ts';
 import type { Unsent } from '../model/copy.ts';
 import type { Level } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
-import type { OwnSend } from '../model/sends.ts';
 import type { Completion, HandlerProgress } from '../wire/messages.ts';
-import type { Placed } from './deduplication.ts';
 import type { Headway } from './headway.ts';
 
 export interface LateChange {
@@ -34,10 +32,6 @@ export interface OwnershipState extends HistoryState {
   readonly disclaimed: Map<string, Millis>;
   /** The corrections that this step has yet to publish (see `corrections.ts`). */
   readonly corrections: Unsent[];
-  /** For a send of this member, the last change that was dropped as a repeat of it while another owner was silent. */
-  readonly unchangedAfter: WeakMap<OwnSend, Pending>;
-  /** Heads after which an event with another level was late. Its twin is pending on some owner, but perhaps not here. */
-  readonly outdatedHeads: WeakSet<Placed>;
   /** The events that were dropped as late, until it is known whether a receiver has heard their level. */
   readonly lateChanges: LateChange[];
   /** By topic. */
@@ -131,8 +125,6 @@ export function noSharedEvents(): Omit<OwnershipState, keyof HistoryState> {
     announced: new Map(),
     disclaimed: new Map(),
     corrections: [],
-    unchangedAfter: new WeakMap(),
-    outdatedHeads: new WeakSet(),
     lateChanges: [],
     headways: new Map(),
     completed: new Map(),

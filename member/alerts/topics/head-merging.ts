@@ -66,5 +66,7 @@ export function isUnknownTo({ view }: TopicsState, { sends }: Register, own: Own
 }
 
 function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | null {
-  return newer === null || older === null ? (newer ?? older) : { ...newer, sends: joinSends(older.sends, newer.sends) };
+  if (newer === null || older === null) return newer ?? older;
+  // A further send of the same level doesn't undo `unchangedAfter`.
+  return { ...(older.level === newer.level && older), ...newer, sends: joinSends(older.sends, newer.sends) };
 }

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { createAlerts } from '../alerts.ts';
 import { eventState, topic, topicEvents } from '../queries.ts';
+import { Outgoing } from '../step/outgoing.ts';
 import { A } from '../testing/bench.ts';
 import { publication } from '../testing/publications.ts';
+import { toStoredRegister } from '../wire/registers.ts';
+import { addOwnSend } from './head-merging.ts';
 import { isWhole } from './registers.ts';
 
 /** A standalone member that keeps two recoveries whole. Its writes reach `disk` only when the test commits them. */
@@ -107,4 +110,19 @@ test('the shelved alerts of a task’s own topic follow their node when an edit 
   member.commit();
   expect(member.whole(to)).toHaveLength(2);
   expect(topicEvents(member.state, to, 'OK').map(({ details }) => details[0])).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test('what only memory knows of a state outlasts further sends and the shelf, and is not stored', () => {
+  const member = start();
+  member.publish('abcde', 'CRITICAL');
+  member.publish('abcde', 'OK');
+  const { events } = member.state.topics.get('cpu');
+  const own = { level: 'OK', name: 'cpu', group: '', tags: {}, task: 't', recoverable: true, sends: {} };
+  const unchangedAfter = { publication: publication({ topic: 'cpu', event: 'b', level: 'OK' }), trail: {} };
+  events.get('a').isOutdated = true;
+  events.get('b').ownSend = { ...own, unchangedAfter };
+  addOwnSend({ state: member.state, out: new Outgoing() }, unchangedAfter.publication, events.get('b'), own, true);
+  member.commit();
+  expect([events.get('a').isOutdated, events.get('b').ownSend.unchangedAfter]).toEqual([true, unchangedAfter]);
+  expect(toStoredRegister('cpu', 'b', events.get('b')).ownSend).toEqual(own);
 });

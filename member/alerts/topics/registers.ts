@@ -82,6 +82,8 @@ export class Registers {
     const { level, placeNs, updatedWallMs, completedMs, confirmedMs } = register;
     if (level !== 'OK' || this.#entries.get(event) !== register) return;
     this.#shelf.remove(register);
+    // A row has neither of these.
+    if (register.isOutdated === true || register.ownSend?.unchangedAfter !== undefined) return;
     const member = this.#shelf.sharedName(register.member);
     this.#entries.set(event, { level, placeNs, member, updatedWallMs, completedMs, confirmedMs });
   }

@@ -335,7 +335,8 @@ export type StoredPending = PublicationCopy & {
 
 export type StoredHeld = PublicationCopy & Omit<WireHeld, 'copy'>;
 
-export type StoredRegister = WireRegister & { readonly ownSend?: OwnSend | null };
+export type StoredRegister = WireRegister & { readonly ownSend?: StoredSend | null };
+type StoredSend = Omit<OwnSend, 'unchangedAfter'>;
 
 /** A failed delivery in store format 1, or an event that an `aggregate` handler had collected in format 4. */
 type StoredRetry = Pick<StoredDelivery, 'publication' | 'previousLevel'> & {
@@ -358,7 +359,7 @@ const pending = shape({
   union: added(list(member)),
   handlers: added(list(handlerProgress)),
 });
-const ownSend = message<OwnSend>({
+const ownSend = message<StoredSend>({
   level: [1, level],
   sends: [2, record(int64)],
   name: [3, text],

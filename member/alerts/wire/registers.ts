@@ -8,7 +8,9 @@ import type { WireRegister } from './messages.ts';
 
 export function toStoredRegister(topic: string, event: string, register: Register): StoredRegister {
   const wire = toWireRegister(topic, event, register);
-  return register.ownSend === null ? wire : Object.assign(wire, { ownSend: register.ownSend });
+  if (register.ownSend === null) return wire;
+  const { unchangedAfter: _, ...ownSend } = register.ownSend;
+  return Object.assign(wire, { ownSend });
 }
 
 export function toWireRegister(topic: string, event: string, register: Register): WireRegister {
