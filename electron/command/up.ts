@@ -254,12 +254,12 @@ function tellReady({ lab }: OpenedHost, ui: string | null, output: Output): void
   const { state } = lab.store;
   const line: EventLine = { event: 'ready', ...labFacts(state), ui };
   output.event(line);
-  output.text(`\n${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}`);
-  output.text(`${writeText(state)}\n`);
-  if (ui !== null) output.text(`Open ${ui} (once)`);
+  const facts = `${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}\n${writeText(state)}`;
+  const text = ui === null ? facts : `${facts}\n\nOpen ${ui} (once)`;
+  output.text(`\n${text}`);
   // If this process was started in the background, notify the parent command that the lab is ready.
   if (isDetachedChild()) {
-    process.send?.({ line, text: `${membersTable(state)}${ui === null ? '' : `\n\nOpen ${ui} (once)`}` });
+    process.send?.({ line, text });
     process.disconnect();
   }
 }
