@@ -1,9 +1,9 @@
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { clusterHelp, influxHelp, jsonFlag, loginHelp, pauseOption, skipVerifyFlag } from './common-options.ts';
 import { planOptions, readPlanOrder, runPlan } from './deployment.ts';
 import { flag } from './options.ts';
 
-const syntax = syntaxOf({
+export const applyCommand = command({
   name: 'apply',
   words: '[FOLDER] --to CLUSTER',
   text: 'Carry out the plan, one member at a time.',
@@ -24,6 +24,5 @@ const syntax = syntaxOf({
   takesPaths: true,
   invalidCode: 1,
   read: (...line) => readPlanOrder('apply', ...line),
+  run: (order, context) => runPlan({ ...order, isMarkdown: false }, context),
 });
-
-export const applyCommand = command(syntax, (order, context) => runPlan({ ...order, isMarkdown: false }, context));

@@ -90,7 +90,7 @@ const syntax = syntaxOf({
 });
 
 type BacktestCommand = OrderOf<typeof syntax>;
-export const backtestCommand = command(syntax, runBacktest);
+export const backtestCommand = command({ ...syntax, run: runBacktest });
 
 type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'>;
 type Ended = Result<void, string>;

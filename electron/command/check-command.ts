@@ -1,9 +1,9 @@
 import { runInTerminal } from '../lab/processes/run-program.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { forOption, jsonFlag } from './common-options.ts';
 import { clusterFlag, helperWords } from './helper-command.ts';
 
-const syntax = syntaxOf({
+export const checkCommand = command({
   name: 'check',
   words: '[PATH …]',
   text: 'Find errors and common traps in scripts and handlers. The exit status is 0 if there are none.',
@@ -12,8 +12,5 @@ const syntax = syntaxOf({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
+  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'check', ...words]),
 });
-
-export const checkCommand = command(syntax, ({ words }, { programs }) =>
-  runInTerminal([programs.scriptFiles, 'check', ...words]),
-);

@@ -45,12 +45,15 @@ export interface Command extends Omit<Syntax<readonly Option<unknown>[], never>,
   parse(words: readonly string[], ...line: Parameters<Option<unknown>['read']>): Result<Invocation, string>;
 }
 
+/** For a command whose functions need the type of its order. */
 export const syntaxOf = <O extends Options, R = object>(syntax: Syntax<O, R>): Syntax<O, R> => syntax;
 
 export function command<O extends Options, R = object>(
-  { options, read, ...facts }: Syntax<O, R>,
-  run: (order: NoInfer<Order<O, R>>, context: Context) => number | Promise<number>,
+  definition: Syntax<O, R> & {
+    readonly run: (order: NoInfer<Order<O, R>>, context: Context) => number | Promise<number>;
+  },
 ): Command {
+  const { options, read, run, ...facts } = definition;
   const { name, mostWords = read === undefined ? 0 : Infinity, takesPaths } = facts;
   const parse: Command['parse'] = (words, line, variables) => {
     const surplus = words[mostWords];

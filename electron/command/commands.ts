@@ -32,7 +32,7 @@ import { scenarioCommand } from './scenario-command.ts';
 import { statusCommand } from './status-command.ts';
 import { stirCommand } from './stir-command.ts';
 import { testCommand } from './test-command.ts';
-import { upCommand } from './up.ts';
+import { upCommand } from './up-command.ts';
 import { windowCommand } from './window-command.ts';
 
 /** All commands of `kapacitor-lab`. The help, the completion and the reference come from this list. */

@@ -1,13 +1,13 @@
 import { err, ok } from '../../member/base/result.ts';
 import { withTomlChange } from '../../member/base/toml-text.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
 import { parseEach } from './options.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+export const configCommand = command({
   name: 'config',
   words: 'MEMBER [KEY=VALUE …]',
   text: "Print a member's kapacitor.conf, or change settings in it and restart the member.",
@@ -22,11 +22,7 @@ const syntax = syntaxOf({
     const changes = parseEach(words, readSetting);
     return changes.ok ? ok({ name, words, changes: changes.value }) : changes;
   },
-});
-
-export const configCommand = command(
-  syntax,
-  onLab(async (client, { name, words, changes }, { output }) => {
+  run: onLab(async (client, { name, words, changes }, { output }) => {
     const read = await client.bridge.request('config.read', { name });
     if (!read.ok) return refuse(read.error.message, output);
     const { file } = read.value;
@@ -48,4 +44,4 @@ export const configCommand = command(
     );
     return 0;
   }),
-);
+});

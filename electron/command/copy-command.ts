@@ -15,7 +15,7 @@ import { jsonFlag, savedClusterHelp } from './common-options.ts';
 import { tellList, tellSummary } from './import-command.ts';
 import { quoted, repeated } from './options.ts';
 import { refuse } from './output.ts';
-import { startDetached } from './up.ts';
+import { startDetached } from './up-command.ts';
 
 const syntax = syntaxOf({
   name: 'copy',
@@ -40,7 +40,7 @@ const syntax = syntaxOf({
 });
 
 type CopyCommand = OrderOf<typeof syntax>;
-export const copyCommand = command(syntax, runCopy);
+export const copyCommand = command({ ...syntax, run: runCopy });
 
 /** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
 async function runCopy({ cluster, lab }: CopyCommand, surroundings: Context): Promise<number> {

@@ -1,7 +1,7 @@
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { shape } from '../contract/sample-data.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { dbrpArgument, inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { sendFaults, type FaultCall } from './fault-command.ts';
@@ -14,7 +14,7 @@ const options = {
   dbrp: optional('dbrp', 'DB.RP', 'where write puts the points (telegraf.autogen)'),
 };
 
-const syntax = syntaxOf({
+export const dataCommand = command({
   name: 'data',
   words: 'HOST SHAPE | write FILE',
   text: 'Change the sample data of one host or of all, or write series of your own.',
@@ -32,12 +32,8 @@ const syntax = syntaxOf({
     const calls = dataCalls({ ...given, words }, () => ok(''));
     return calls.ok ? ok({ words }) : calls;
   },
+  run: onLab((client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output)),
 });
-
-export const dataCommand = command(
-  syntax,
-  onLab((client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output)),
-);
 
 type DataOrder = Given<typeof options> & { readonly words: readonly string[] };
 type ReadFile = (file: string) => Result<string, string>;

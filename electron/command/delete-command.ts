@@ -1,12 +1,12 @@
 import { err, ok } from '../../member/base/result.ts';
 import { deleteLab, obstacleFor } from '../host/saved-labs.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
 import { flag } from './options.ts';
 import { refuse } from './output.ts';
 import { ask } from './questions.ts';
 
-const syntax = syntaxOf({
+export const deleteCommand = command({
   name: 'delete',
   words: 'LAB',
   text: "Delete a stopped lab with all its data. A project's folder stays.",
@@ -15,16 +15,15 @@ const syntax = syntaxOf({
     name === undefined || surplus !== undefined
       ? err('write it as kapacitor-lab delete LAB; kapacitor-lab list shows the labs')
       : ok({ name }),
-});
-
-export const deleteCommand = command(syntax, async ({ name, isSure }, { home, output }) => {
-  const obstacle = await obstacleFor(home, name);
-  if (obstacle !== null) return refuse(obstacle, output);
-  const question = `Delete ${name}, with its tasks, handlers and history? A project's folder stays. [y/N] `;
-  if (!isSure && !/^y(es)?$/i.test((await ask(question)).trim())) return refuse('nothing was deleted', output);
-  const done = await deleteLab(home, name);
-  if (!done.ok) return refuse(done.error, output);
-  output.event({ event: 'deleted', name });
-  output.text(`Deleted ${name}.`);
-  return 0;
+  run: async ({ name, isSure }, { home, output }) => {
+    const obstacle = await obstacleFor(home, name);
+    if (obstacle !== null) return refuse(obstacle, output);
+    const question = `Delete ${name}, with its tasks, handlers and history? A project's folder stays. [y/N] `;
+    if (!isSure && !/^y(es)?$/i.test((await ask(question)).trim())) return refuse('nothing was deleted', output);
+    const done = await deleteLab(home, name);
+    if (!done.ok) return refuse(done.error, output);
+    output.event({ event: 'deleted', name });
+    output.text(`Deleted ${name}.`);
+    return 0;
+  },
 });

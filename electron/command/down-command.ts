@@ -1,22 +1,21 @@
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { withLab } from './lab-client.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const downCommand = command({
   name: 'down',
   words: '',
   text: 'Stop the lab.',
   options: inLab,
-});
-
-export const downCommand = command(syntax, (order, context) => {
-  const succeed = async (dir: string): Promise<number> => {
-    context.output.trouble(`no lab is running in ${dir}`);
-    return 0;
-  };
-  return withLab(order, context, (client) => down(client, context.output), succeed);
+  run: (order, context) => {
+    const succeed = async (dir: string): Promise<number> => {
+      context.output.trouble(`no lab is running in ${dir}`);
+      return 0;
+    };
+    return withLab(order, context, (client) => down(client, context.output), succeed);
+  },
 });
 
 async function down(client: ControlClient, output: Output): Promise<number> {

@@ -9,13 +9,13 @@ import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf, targetOf } from './cluster-target.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { clusterHelp, forOption, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { orNull, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const exportCommand = command({
   name: 'export',
   words: 'FOLDER',
   text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
@@ -41,27 +41,28 @@ const syntax = syntaxOf({
     if (from !== null && (connection ?? dir) !== null) return err('export reads one cluster or one lab; choose one');
     return ok({ folder: resolve(folder) });
   },
-});
-
-export const exportCommand = command(syntax, async (order, context) => {
-  const { output, home } = context;
-  const { connection, from, folder, skipVerify } = order;
-  const cluster = connection === null ? from : { connection };
-  if (cluster !== null) {
-    const target = await (connection === null
-      ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
-      : ownTargetOf(cluster, false, home));
-    const definitions = target.ok ? await fromAnyMember(target.value.settings, target.value.secrets, readAll) : target;
-    return tellExport(definitions.ok ? await exportProject(definitions.value, folder, null) : definitions, output);
-  }
-  const client = await connectLab(order, context);
-  if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
-  const answer = await client.value.bridge.request('project.export', {
-    dir: folder,
-    withTests: order.original === undefined,
-  });
-  client.value.close();
-  return tellExport(answer.ok ? answer : err(answer.error.message), output);
+  run: async (order, context) => {
+    const { output, home } = context;
+    const { connection, from, folder, skipVerify } = order;
+    const cluster = connection === null ? from : { connection };
+    if (cluster !== null) {
+      const target = await (connection === null
+        ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
+        : ownTargetOf(cluster, false, home));
+      const definitions = target.ok
+        ? await fromAnyMember(target.value.settings, target.value.secrets, readAll)
+        : target;
+      return tellExport(definitions.ok ? await exportProject(definitions.value, folder, null) : definitions, output);
+    }
+    const client = await connectLab(order, context);
+    if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
+    const answer = await client.value.bridge.request('project.export', {
+      dir: folder,
+      withTests: order.original === undefined,
+    });
+    client.value.close();
+    return tellExport(answer.ok ? answer : err(answer.error.message), output);
+  },
 });
 
 const readAll = async (api: KapacitorApi) => withSilences(await withFluxTasks(await readDefinitions(api), api), api);

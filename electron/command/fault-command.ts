@@ -11,7 +11,7 @@ import { incident as incidents } from '../contract/sample-data.ts';
 import { isIncidentRule, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { onLab, snapshot } from './lab-client.ts';
@@ -63,7 +63,7 @@ const options = {
   member: orNull('for', 'MEMBER', 'the inbox fails only for this member'),
 };
 
-const syntax = syntaxOf({
+export const faultCommand = command({
   name: 'fault',
   words: 'KIND …',
   text: 'Crash a member, cut a link, or cause other faults.',
@@ -75,16 +75,12 @@ const syntax = syntaxOf({
     const calls = faultCalls({ ...given, words }, { links: [], members: [], faults: [] });
     return calls.ok ? ok({ words }) : calls;
   },
-});
-
-export const faultCommand = command(
-  syntax,
-  onLab(async (client, order, { output }) => {
+  run: onLab(async (client, order, { output }) => {
     const calls = faultCalls(order, await snapshot(client.bridge));
     if (calls.ok && calls.value.length === 0) output.text(`${order.words[1] ?? ''} has no fault.`);
     return sendFaults(client, calls, output);
   }),
-);
+});
 
 export type FaultCall = {
   readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };

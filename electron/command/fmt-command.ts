@@ -1,9 +1,9 @@
 import { runInTerminal } from '../lab/processes/run-program.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { helperWords } from './helper-command.ts';
 import { flag } from './options.ts';
 
-const syntax = syntaxOf({
+export const fmtCommand = command({
   name: 'fmt',
   words: '[PATH …]',
   text: 'Format scripts, and print the names of those that change.',
@@ -12,8 +12,5 @@ const syntax = syntaxOf({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
+  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'fmt', ...words]),
 });
-
-export const fmtCommand = command(syntax, ({ words }, { programs }) =>
-  runInTerminal([programs.scriptFiles, 'fmt', ...words]),
-);

@@ -60,7 +60,7 @@ const syntax = syntaxOf({
 });
 
 type ImportCommand = OrderOf<typeof syntax>;
-export const importCommand = command(syntax, runImport);
+export const importCommand = command({ ...syntax, run: runImport });
 
 type CopiedItem = CopyResult['items'][number];
 

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { sendCall, type FaultCall } from './fault-command.ts';
@@ -12,7 +12,7 @@ import { onLab } from './lab-client.ts';
 import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const inboxCommand = command({
   name: 'inbox',
   words: 'ACTION [KEY=VALUE …]',
   choices: ['list', 'wait', 'on', 'off', 'empty', 'restore'],
@@ -30,16 +30,12 @@ const syntax = syntaxOf({
     const action = words[0] === 'list' || words[0] === 'wait' ? inboxSearch(words, timeout) : inboxCall(words);
     return action.ok ? ok({ action: action.value }) : action;
   },
-});
-
-export const inboxCommand = command(
-  syntax,
-  onLab((client, { action }, context) =>
+  run: onLab((client, { action }, context) =>
     'isWanted' in action
       ? readInbox(client.bridge, action, context)
       : sendCall(client, 'inbox', action, context.output),
   ),
-);
+});
 
 const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
   ['on', { name: 'inbox.catch', input: { isOn: true } }],

@@ -4,13 +4,13 @@ import { settingsFile } from '../../member/base/project-files.ts';
 import { ok } from '../../member/base/result.ts';
 import { commandLine } from '../contract/shell-word.ts';
 import { ruleFiles } from '../lab/data/rule-files.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
 import { initFiles, initRules, initSettings } from './init-files.ts';
 import { writeNewFiles } from './new-files.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const initCommand = command({
   name: 'init',
   words: '[FOLDER]',
   text: 'Write a small project: three ready-made rules, handlers, tests, two environments and a GitHub workflow.',
@@ -19,11 +19,8 @@ const syntax = syntaxOf({
   mostWords: 1,
   takesPaths: true,
   read: ([folder = '.']) => ok({ folder }),
+  run: ({ folder }, { programs, output }) => runInit(folder, programs.resources, output),
 });
-
-export const initCommand = command(syntax, ({ folder }, { programs, output }) =>
-  runInit(folder, programs.resources, output),
-);
 
 export function runInit(dir: string, resources: string, output: Output): number {
   const settings = { [settingsFile]: initSettings(`rules-${randomBytes(4).toString('hex')}`) };

@@ -1,18 +1,17 @@
 /** `kapacitor-lab list`: lists every lab in the user's labs folder, newest first. */
 import { listClusters } from '../host/cluster-list.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
 import { table } from './human.ts';
 import type { Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const listCommand = command({
   name: 'list',
   words: '',
   text: 'List the labs on this computer.',
   options: { isJson: jsonFlag },
+  run: (_order, { home, output }) => listLabs(home, output),
 });
-
-export const listCommand = command(syntax, (_order, { home, output }) => listLabs(home, output));
 
 /** Returns the exit code. */
 async function listLabs(home: string, output: Output): Promise<number> {

@@ -20,14 +20,16 @@ const syntax = syntaxOf({
 });
 
 type LogsCommand = OrderOf<typeof syntax>;
-export const logsCommand = command(syntax, (order, context) =>
-  withLab(
-    order,
-    context,
-    (client) => logs(client, order, context),
-    (dir) => printLogFiles(dir, order, context.output),
-  ),
-);
+export const logsCommand = command({
+  ...syntax,
+  run: (order, context) =>
+    withLab(
+      order,
+      context,
+      (client) => logs(client, order, context),
+      (dir) => printLogFiles(dir, order, context.output),
+    ),
+});
 
 async function logs(
   client: ControlClient,

@@ -1,10 +1,10 @@
 import { runInTerminal } from '../lab/processes/run-program.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { forOption } from './common-options.ts';
 import { clusterFlag, helperWords } from './helper-command.ts';
 import { flag } from './options.ts';
 
-const syntax = syntaxOf({
+export const lspCommand = command({
   name: 'lsp',
   words: '',
   text: 'Run a language server for TICKscript, for your own editor.',
@@ -17,8 +17,5 @@ const syntax = syntaxOf({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
+  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'lsp', ...words]),
 });
-
-export const lspCommand = command(syntax, ({ words }, { programs }) =>
-  runInTerminal([programs.scriptFiles, 'lsp', ...words]),
-);

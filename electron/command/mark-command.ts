@@ -1,11 +1,11 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { markNameLength } from '../contract/marks.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { sendCall, type FaultCall } from './fault-command.ts';
 import { onLab } from './lab-client.ts';
 
-const syntax = syntaxOf({
+export const markCommand = command({
   name: 'mark',
   words: 'NAME [TIME]',
   text: 'Name a moment on the timeline. Saved films keep their marks.',
@@ -15,12 +15,8 @@ const syntax = syntaxOf({
     const call = markCall(words, Date.now());
     return call.ok ? ok({ call: call.value }) : call;
   },
+  run: onLab((client, { call }, { output }) => sendCall(client, 'mark', call, output)),
 });
-
-export const markCommand = command(
-  syntax,
-  onLab((client, { call }, { output }) => sendCall(client, 'mark', call, output)),
-);
 
 function markCall([name = '', time, surplus]: readonly string[], now: number): Result<FaultCall, string> {
   if (name === '' || name.length > markNameLength || surplus !== undefined)

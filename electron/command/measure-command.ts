@@ -1,12 +1,12 @@
 import { ok } from '../../member/base/result.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
 import { flag, parseEach } from './options.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+export const measureCommand = command({
   name: 'measure',
   words: '[KEY=VALUE …]',
   text: 'Try settings: crash the first owner of a topic three times, and see how long everything takes.',
@@ -16,11 +16,7 @@ const syntax = syntaxOf({
     const settings = parseEach(words, readSetting);
     return settings.ok ? ok({ settings: settings.value }) : settings;
   },
-});
-
-export const measureCommand = command(
-  syntax,
-  onLab(async (client, { settings, keep }, { output }) => {
+  run: onLab(async (client, { settings, keep }, { output }) => {
     const answer = await client.bridge.request('measure.run', { settings, keep });
     if (!answer.ok) return refuse(answer.error.message, output);
     const { crashes, traffic } = answer.value;
@@ -34,4 +30,4 @@ export const measureCommand = command(
     );
     return 0;
   }),
-);
+});

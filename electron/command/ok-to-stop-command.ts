@@ -28,7 +28,7 @@ const syntax = syntaxOf({
 });
 
 type OkToStopCommand = OrderOf<typeof syntax>;
-export const okToStopCommand = command(syntax, runOkToStop);
+export const okToStopCommand = command({ ...syntax, run: runOkToStop });
 
 const exitCodes = { safe: 0, unsafe: 1, unknown: 3 } as const;
 

@@ -3,12 +3,12 @@ import { err, ok } from '../../member/base/result.ts';
 import { ConnectionBook } from '../connections/connection-book.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+export const openCommand = command({
   name: 'open',
   words: 'FILE',
   text: 'Create a new lab from a profile. The lab is named after the file.',
@@ -18,17 +18,16 @@ const syntax = syntaxOf({
     file === undefined || surplus !== undefined
       ? err('open needs one file, as in kapacitor-lab open workshop.kaplab')
       : ok({ file }),
-});
-
-export const openCommand = command(syntax, async ({ file }, { home, output }) => {
-  const text = readGivenFile(file, 'yaml');
-  // A lab and a connection can't have the same name.
-  const connections = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
-  const taken = connections.all.map(({ name }) => name);
-  const opened = text.ok ? await openProfile({ name: file, text: text.value }, home, taken) : text;
-  if (!opened.ok) return refuse(`cannot open ${file}: ${opened.error}`, output);
-  const { name, dir } = opened.value;
-  output.event({ event: 'opened', lab: name, dir });
-  output.text(`Created the lab ${name}. All its alerts go to its inbox. Start it with: kapacitor-lab up ${name}`);
-  return 0;
+  run: async ({ file }, { home, output }) => {
+    const text = readGivenFile(file, 'yaml');
+    // A lab and a connection can't have the same name.
+    const connections = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
+    const taken = connections.all.map(({ name }) => name);
+    const opened = text.ok ? await openProfile({ name: file, text: text.value }, home, taken) : text;
+    if (!opened.ok) return refuse(`cannot open ${file}: ${opened.error}`, output);
+    const { name, dir } = opened.value;
+    output.event({ event: 'opened', lab: name, dir });
+    output.text(`Created the lab ${name}. All its alerts go to its inbox. Start it with: kapacitor-lab up ${name}`);
+    return 0;
+  },
 });

@@ -1,9 +1,9 @@
 import { err } from '../../member/base/result.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { clusterHelp, influxHelp, jsonFlag, loginHelp, markdownFlag, skipVerifyFlag } from './common-options.ts';
 import { planOptions, readPlanOrder, runPlan } from './deployment.ts';
 
-const syntax = syntaxOf({
+export const planCommand = command({
   name: 'plan',
   words: '[FOLDER] --to CLUSTER',
   text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
@@ -20,8 +20,5 @@ const syntax = syntaxOf({
     given.isMarkdown && given.isJson
       ? err('choose --markdown or --json, not both')
       : readPlanOrder('plan', words, given, variables),
+  run: (order, context) => runPlan({ ...order, isConfirmed: false, watchMs: 60_000 }, context),
 });
-
-export const planCommand = command(syntax, (order, context) =>
-  runPlan({ ...order, isConfirmed: false, watchMs: 60_000 }, context),
-);

@@ -33,18 +33,21 @@ const syntax = syntaxOf({
 });
 
 type ProjectCommand = OrderOf<typeof syntax>;
-export const projectCommand = command(syntax, async (order, context) => {
-  const { output } = context;
-  const client = await connectLab(order, context);
-  if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
-  const state = await changed(order, client.value.bridge).finally(() => client.value.close());
-  if (!state.ok) return refuse(state.error, output);
-  output.event({
-    event: 'project',
-    project: state.value && { ...state.value, files: state.value.files.map(fileFacts) },
-  });
-  output.text(state.value === null ? 'The lab has no folder open.' : projectText(state.value));
-  return state.value?.files.some(({ error, refusal }) => (error ?? refusal) !== null) === true ? 1 : 0;
+export const projectCommand = command({
+  ...syntax,
+  run: async (order, context) => {
+    const { output } = context;
+    const client = await connectLab(order, context);
+    if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
+    const state = await changed(order, client.value.bridge).finally(() => client.value.close());
+    if (!state.ok) return refuse(state.error, output);
+    output.event({
+      event: 'project',
+      project: state.value && { ...state.value, files: state.value.files.map(fileFacts) },
+    });
+    output.text(state.value === null ? 'The lab has no folder open.' : projectText(state.value));
+    return state.value?.files.some(({ error, refusal }) => (error ?? refusal) !== null) === true ? 1 : 0;
+  },
 });
 
 function plain<T>(answer: Answer<T>): Result<T, string> {

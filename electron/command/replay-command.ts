@@ -29,7 +29,10 @@ const syntax = syntaxOf({
 });
 
 type ReplayCommand = OrderOf<typeof syntax>;
-export const replayCommand = command(syntax, (order, context) => runReplay(order, context, context.programs.replay));
+export const replayCommand = command({
+  ...syntax,
+  run: (order, context) => runReplay(order, context, context.programs.replay),
+});
 
 /**
  * Returns the exit code. The replay runs in a child process. `program` is the path to the JavaScript file that the

@@ -61,7 +61,7 @@ const syntax = syntaxOf({
 });
 
 type RolloutCommand = OrderOf<typeof syntax>;
-export const rolloutCommand = command(syntax, runRollout);
+export const rolloutCommand = command({ ...syntax, run: runRollout });
 
 /** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
 async function runRollout(command: RolloutCommand, surroundings: Context): Promise<number> {

@@ -57,9 +57,10 @@ const syntax = syntaxOf({
 });
 
 type RulesCommand = OrderOf<typeof syntax>;
-export const rulesCommand = command(syntax, (order, { programs, output }) =>
-  runRules(order, programs.resources, output),
-);
+export const rulesCommand = command({
+  ...syntax,
+  run: (order, { programs, output }) => runRules(order, programs.resources, output),
+});
 
 const needsOurMembers = 'It is not for the original Kapacitor.';
 

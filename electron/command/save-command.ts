@@ -1,12 +1,12 @@
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok } from '../../member/base/result.ts';
 import { writeWhole } from '../system/write-whole.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+export const saveCommand = command({
   name: 'save',
   words: 'FILE',
   text: 'Save the running lab as a profile: members, configuration, tasks, handlers, data and faults.',
@@ -16,11 +16,7 @@ const syntax = syntaxOf({
     file === undefined || surplus !== undefined
       ? err('save needs one file, as in kapacitor-lab save workshop.kaplab')
       : ok({ file }),
-});
-
-export const saveCommand = command(
-  syntax,
-  onLab(async (client, { file }, { output }) => {
+  run: onLab(async (client, { file }, { output }) => {
     const profile = await client.bridge.request('lab.profile', null);
     if (!profile.ok) return refuse(profile.error.message, output);
     const { text, notes } = profile.value;
@@ -30,4 +26,4 @@ export const saveCommand = command(
     output.text([`Saved ${file}.`, ...notes].join('\n'));
     return 0;
   }),
-);
+});

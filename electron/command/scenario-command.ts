@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { err, ok } from '../../member/base/result.ts';
 import type { StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
 import { onLab, snapshot } from './lab-client.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+export const scenarioCommand = command({
   name: 'scenario',
   words: 'NAME|FILE',
   text: 'Play a scenario to its end. The exit status is 0 if every expectation was met.',
@@ -18,11 +18,7 @@ const syntax = syntaxOf({
     word === undefined || surplus !== undefined
       ? err('scenario needs one name or file, as in kapacitor-lab scenario failover')
       : ok({ word }),
-});
-
-export const scenarioCommand = command(
-  syntax,
-  onLab(async (client, { word }, { output }) => {
+  run: onLab(async (client, { word }, { output }) => {
     const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
     const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;
     const known = (await snapshot(client.bridge)).scenarios.map((one) => one.name);
@@ -49,7 +45,7 @@ export const scenarioCommand = command(
     output.text('every expectation was met');
     return 0;
   }),
-);
+});
 
 function scenarioIn(notice: StateNotice): HostState['scenario'] {
   if (notice.kind === 'snapshot') return notice.state.scenario;

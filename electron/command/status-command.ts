@@ -34,7 +34,7 @@ const syntax = syntaxOf({
 });
 
 type StatusCommand = OrderOf<typeof syntax>;
-export const statusCommand = command(syntax, runStatus);
+export const statusCommand = command({ ...syntax, run: runStatus });
 
 /** With `--check`. An invalid command line has 2. */
 const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;

@@ -2,13 +2,13 @@
 import { randomInt } from 'node:crypto';
 import { verdictText, type StirRun } from '../contract/stir.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
 import { valued, wholeNumber } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+export const stirCommand = command({
   name: 'stir',
   words: '',
   text: 'Cause random faults for a minute, heal them, and check that the alerts arrived.',
@@ -26,12 +26,8 @@ const syntax = syntaxOf({
     ),
     ...inLab,
   },
+  run: onLab((client, { seed }, context) => runStir(client, seed, context)),
 });
-
-export const stirCommand = command(
-  syntax,
-  onLab((client, { seed }, context) => runStir(client, seed, context)),
-);
 
 /** Returns the exit code, which is 0 only for a good verdict. */
 async function runStir(

@@ -1,11 +1,11 @@
 import { err } from '../../member/base/result.ts';
 import { runInTerminal } from '../lab/processes/run-program.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { envOption, jsonFlag } from './common-options.ts';
 import { helperWords } from './helper-command.ts';
 import { flag, optional, quoted } from './options.ts';
 
-const syntax = syntaxOf({
+export const testCommand = command({
   name: 'test',
   words: '[FOLDER]',
   text: 'Run the tests of scripts and of whole projects. The exit status is 0 if all alerts are as expected.',
@@ -25,8 +25,5 @@ const syntax = syntaxOf({
     if (words[1] !== undefined) return err(`test takes only one folder; remove ${quoted(words[1])}`);
     return given.update && given.watch ? err('test takes either --update or --watch') : helperWords(words, given);
   },
+  run: ({ words }, { programs }) => runInTerminal([programs.scriptTests, ...words]),
 });
-
-export const testCommand = command(syntax, ({ words }, { programs }) =>
-  runInTerminal([programs.scriptTests, ...words]),
-);

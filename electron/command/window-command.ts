@@ -1,9 +1,9 @@
 import { err, ok } from '../../member/base/result.ts';
 import { openWindow } from '../start/open-window.ts';
-import { command, syntaxOf } from './command.ts';
+import { command } from './command.ts';
 import { flag, quoted } from './options.ts';
 
-const syntax = syntaxOf({
+export const windowCommand = command({
   name: 'window',
   words: '[FILM]',
   text: 'Open the window, or a saved film in it.',
@@ -18,6 +18,5 @@ const syntax = syntaxOf({
     if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quoted(surplus)}`);
     return ok({ words: [...words, ...Object.entries(given).flatMap(([name, isOn]) => (isOn ? `--${name}` : []))] });
   },
+  run: ({ words }, { programs }) => openWindow(programs.lab, words),
 });
-
-export const windowCommand = command(syntax, ({ words }, { programs }) => openWindow(programs.lab, words));

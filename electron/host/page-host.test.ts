@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
-import { up } from '../command/up.ts';
+import { up } from '../command/up-command.ts';
 import { rememberLab } from '../lab/storage/lab-files.ts';
 import type { Programs } from '../system/programs.ts';
 import { parseCommand } from '../testing/parse-command.ts';

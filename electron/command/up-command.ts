@@ -83,7 +83,7 @@ const syntax = syntaxOf({
 });
 
 type UpCommand = OrderOf<typeof syntax>;
-export const upCommand = command(syntax, up);
+export const upCommand = command({ ...syntax, run: up });
 
 /** Returns the exit code. */
 export async function up(command: UpCommand, surroundings: Context): Promise<number> {
