@@ -1,8 +1,7 @@
-import { err, ok } from '../../member/base/result.ts';
 import { deleteLab, obstacleFor } from '../host/saved-labs.ts';
 import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
-import { flag } from './options.ts';
+import { exactWords, flag } from './options.ts';
 import { refuse } from './output.ts';
 import { ask } from './questions.ts';
 
@@ -11,10 +10,7 @@ export const deleteCommand = command({
   words: 'LAB',
   text: "Delete a stopped lab with all its data. A project's folder stays.",
   options: { isSure: flag('yes', 'do not ask first'), isJson: jsonFlag },
-  read: ([name, surplus]) =>
-    name === undefined || surplus !== undefined
-      ? err('write it as kapacitor-lab delete LAB; kapacitor-lab list shows the labs')
-      : ok({ name }),
+  read: exactWords(['name'], 'write it as kapacitor-lab delete LAB; kapacitor-lab list shows the labs'),
   run: async ({ name, isSure }, { home, output }) => {
     const obstacle = await obstacleFor(home, name);
     if (obstacle !== null) return refuse(obstacle, output);

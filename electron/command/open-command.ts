@@ -1,11 +1,9 @@
-import { join } from 'node:path';
-import { err, ok } from '../../member/base/result.ts';
-import { ConnectionBook } from '../connections/connection-book.ts';
-import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
+import { connectionNames } from '../host/saved-labs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
+import { exactWords } from './options.ts';
 import { refuse } from './output.ts';
 
 export const openCommand = command({
@@ -14,15 +12,10 @@ export const openCommand = command({
   text: 'Create a new lab from a profile. The lab is named after the file.',
   more: ['The lab sends all its alerts to its own inbox, whatever their handlers say.'],
   options: { isJson: jsonFlag },
-  read: ([file, surplus]) =>
-    file === undefined || surplus !== undefined
-      ? err('open needs one file, as in kapacitor-lab open workshop.kaplab')
-      : ok({ file }),
+  read: exactWords(['file'], 'open needs one file, as in kapacitor-lab open workshop.kaplab'),
   run: async ({ file }, { home, output }) => {
     const text = readGivenFile(file, 'yaml');
-    // A lab and a connection can't have the same name.
-    const connections = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
-    const taken = connections.all.map(({ name }) => name);
+    const taken = await connectionNames(home);
     const opened = text.ok ? await openProfile({ name: file, text: text.value }, home, taken) : text;
     if (!opened.ok) return refuse(`cannot open ${file}: ${opened.error}`, output);
     const { name, dir } = opened.value;

@@ -66,3 +66,11 @@ export function wholeNumber(min: number, max: number): Parser<number> {
     return err(`${name} must be a whole number from ${min} to ${max}, not ${quoted(text)}`);
   };
 }
+
+/** The `read` of a command that needs exactly these words. */
+export function exactWords<const K extends string>(keys: readonly K[], otherwise: string) {
+  return (words: readonly string[]): Result<Record<K, string>, string> =>
+    words.length === keys.length
+      ? ok(Object.fromEntries(keys.map((key, at) => [key, words[at]])) as Record<K, string>)
+      : err(otherwise);
+}

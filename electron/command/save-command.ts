@@ -1,9 +1,9 @@
 import { errorText } from '../../member/base/error-text.ts';
-import { err, ok } from '../../member/base/result.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
+import { exactWords } from './options.ts';
 import { refuse } from './output.ts';
 
 export const saveCommand = command({
@@ -12,10 +12,7 @@ export const saveCommand = command({
   text: 'Save the running lab as a profile: members, configuration, tasks, handlers, data and faults.',
   more: ['The file has no secrets. Give it a name that ends in .kaplab, so that the window offers to open it.'],
   options: inLab,
-  read: ([file, surplus]) =>
-    file === undefined || surplus !== undefined
-      ? err('save needs one file, as in kapacitor-lab save workshop.kaplab')
-      : ok({ file }),
+  read: exactWords(['file'], 'save needs one file, as in kapacitor-lab save workshop.kaplab'),
   run: onLab(async (client, { file }, { output }) => {
     const profile = await client.bridge.request('lab.profile', null);
     if (!profile.ok) return refuse(profile.error.message, output);

@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
 import { existsSync } from 'node:fs';
-import { err, ok } from '../../member/base/result.ts';
 import type { StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
 import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
 import { onLab, snapshot } from './lab-client.ts';
+import { exactWords } from './options.ts';
 import { refuse } from './output.ts';
 
 export const scenarioCommand = command({
@@ -14,10 +14,7 @@ export const scenarioCommand = command({
   words: 'NAME|FILE',
   text: 'Play a scenario to its end. The exit status is 0 if every expectation was met.',
   options: inLab,
-  read: ([word, surplus]) =>
-    word === undefined || surplus !== undefined
-      ? err('scenario needs one name or file, as in kapacitor-lab scenario failover')
-      : ok({ word }),
+  read: exactWords(['word'], 'scenario needs one name or file, as in kapacitor-lab scenario failover'),
   run: onLab(async (client, { word }, { output }) => {
     const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
     const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;

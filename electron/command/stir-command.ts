@@ -2,11 +2,11 @@
 import { randomInt } from 'node:crypto';
 import { verdictText, type StirRun } from '../contract/stir.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command } from './command.ts';
+import { command, type Context } from './command.ts';
 import { inLab } from './common-options.ts';
 import { onLab } from './lab-client.ts';
 import { valued, wholeNumber } from './options.ts';
-import { refuse, type Output } from './output.ts';
+import { refuse } from './output.ts';
 
 export const stirCommand = command({
   name: 'stir',
@@ -26,14 +26,14 @@ export const stirCommand = command({
     ),
     ...inLab,
   },
-  run: onLab((client, { seed }, context) => runStir(client, seed, context)),
+  run: onLab(runStir),
 });
 
 /** Returns the exit code, which is 0 only for a good verdict. */
 async function runStir(
   client: ControlClient,
-  wanted: number | null,
-  { output, interrupted }: { readonly output: Output; readonly interrupted: Promise<void> },
+  { seed: wanted }: { readonly seed: number | null; readonly dir: string | null },
+  { output, interrupted }: Context,
 ): Promise<number> {
   const seed = wanted ?? randomInt(1, 100_000);
   let told = 0;

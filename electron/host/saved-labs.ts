@@ -5,6 +5,8 @@ import { join, resolve, sep } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { ConnectionBook } from '../connections/connection-book.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { readProjectRecord } from '../lab/project/project-record.ts';
 import { foreignFolder, labFiles, lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
@@ -100,4 +102,10 @@ async function movePaths(file: string, from: string, to: string): Promise<void> 
     file,
     (await readFile(file, 'utf8')).replaceAll(inToml(from), () => inToml(to)),
   );
+}
+
+/** A lab can't have one of these names. */
+export async function connectionNames(home: string): Promise<readonly string[]> {
+  const book = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
+  return book.all.map(({ name }) => name);
 }
