@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder: `script-tests.js FOLDER [--json] [--watch] [--junit FILE] [--env NAME]
- * [--strict] [--coverage] [--update] [--current]`. With `--current`,
+ * Runs the tests in a folder. `test-command.ts` declares its options, and passes them as `--name=value`. With `--current`,
  * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
@@ -30,62 +29,55 @@ import { updateTest } from '../shell/script-tests/update-file.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    json: { type: 'boolean' },
-    watch: { type: 'boolean' },
-    junit: { type: 'string' },
-    current: { type: 'boolean' },
-    data: { type: 'boolean' },
-    env: { type: 'string' },
-    strict: { type: 'boolean' },
-    coverage: { type: 'boolean' },
-    update: { type: 'boolean' },
-  },
-});
+const { values, positionals } = parseArgs({ strict: false, allowPositionals: true });
+const [environment, junit] = [values['env'], values['junit']].map((value) =>
+  typeof value === 'string' ? value : undefined,
+);
 const [folder = '.'] = positionals;
 const watchEveryMs = 300;
 
 async function main(): Promise<number> {
-  if (values.data === true) return printData(folder);
-  if (values.watch !== true)
-    return runAll(values.current === true ? (JSON.parse(await text(process.stdin)) as CurrentScripts) : {});
+  if (values['data'] === true) return printData(folder);
+  if (values['watch'] !== true)
+    return runAll(values['current'] === true ? (JSON.parse(await text(process.stdin)) as CurrentScripts) : {});
   for (let seen = ''; ; await pause(watchEveryMs)) {
     const stamp = await folderStamp(folder);
     if (stamp === seen) continue;
     seen = stamp;
     await runAll({}).catch(complain);
-    if (values.json !== true) print(process.stdout, 'Waiting for changes. Ctrl C stops.\n\n');
+    if (values['json'] !== true) print(process.stdout, 'Waiting for changes. Ctrl C stops.\n\n');
   }
 }
 
 async function runAll(current: CurrentScripts): Promise<number> {
   const tests: FinishedTest[] = [];
-  const options = { ...current, environment: values.env, isStrict: values.strict, runProjectTest };
+  const options = { ...current, environment, isStrict: values['strict'] === true, runProjectTest };
   let updated = 0;
   for await (const ran of runTestsIn(folder, warnSkipped, options)) {
-    const test = values.update === true ? await update(ran, options) : ran;
+    const test = values['update'] === true ? await update(ran, options) : ran;
     tests.push(test);
     if (test !== ran) updated++;
-    print(process.stdout, values.json === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
+    print(
+      process.stdout,
+      values['json'] === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test),
+    );
   }
-  if (tests.length === 0 && values.current !== true)
+  if (tests.length === 0 && values['current'] !== true)
     throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
-  if (values.junit !== undefined) await replaceNamedFile(values.junit, junitReport(tests, textOf));
-  if (values.json !== true)
+  if (junit !== undefined) await replaceNamedFile(junit, junitReport(tests, textOf));
+  if (values['json'] !== true)
     print(
       process.stdout,
       `\n${amount(tests.length, 'test')}, ${updated === 0 ? '' : `${updated} updated, `}${failed === 0 ? 'all passed' : `${failed} failed`}\n`,
     );
   const differs = tests.some(({ result, isMuted }) => result.ok && !hasPassed(result) && isMuted !== true);
-  if (differs && values.env !== undefined && values.update !== true && values.json !== true)
+  if (differs && environment !== undefined && values['update'] !== true && values['json'] !== true)
     print(
       process.stdout,
-      `If these results are right for ${values.env}, add --update. Other environments keep what they expect.\n`,
+      `If these results are right for ${environment}, add --update. Other environments keep what they expect.\n`,
     );
-  const isCovered = values.coverage !== true || printCoverage(tests);
+  const isCovered = values['coverage'] !== true || printCoverage(tests);
   return failed === 0 && isCovered ? 0 : 1;
 }
 
@@ -94,13 +86,16 @@ async function update(test: FinishedTest, options: TestOptions): Promise<Finishe
   const again = await updateTest(folder, test, options);
   if (again === test) return test;
   const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
-  print(process.stdout, values.json === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${test.name}`));
+  print(
+    process.stdout,
+    values['json'] === true ? `${told}\n` : textOf(test).replace(/^.*/, () => `updated ${test.name}`),
+  );
   return again;
 }
 
 /** Returns true if the tests leave nothing out. */
 function printCoverage(tests: readonly FinishedTest[]): boolean {
-  const project = runnableProject(projectAround(folder, folder), { environment: values.env });
+  const project = runnableProject(projectAround(folder, folder), { environment });
   if (!project.ok) throw new Error(project.error);
   const found = untested(
     project.value,
@@ -116,7 +111,7 @@ function printCoverage(tests: readonly FinishedTest[]): boolean {
     gaps.join('\n') || 'Every rule fires and recovers in a test, and every handler sends in one.',
   ];
   const event = { event: 'coverage', time: new Date().toISOString(), ...found };
-  print(process.stdout, `${values.json === true ? JSON.stringify(event) : words.join('\n')}\n`);
+  print(process.stdout, `${values['json'] === true ? JSON.stringify(event) : words.join('\n')}\n`);
   return gaps.length === 0;
 }
 
