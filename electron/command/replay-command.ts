@@ -4,12 +4,12 @@
  */
 import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { connectControl, type ControlClient } from '../host/control/control-client.ts';
+import type { ControlClient } from '../host/control/control-client.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
-import { labDir, snapshot } from './lab-client.ts';
+import { connectLab, snapshot } from './lab-client.ts';
 import { optional, orNull } from './options.ts';
 import { refuse } from './output.ts';
 
@@ -29,24 +29,17 @@ const syntax = syntaxOf({
 });
 
 type ReplayCommand = OrderOf<typeof syntax>;
-export const replayCommand = command({
-  ...syntax,
-  run: (order, context) => runReplay(order, context, context.programs.replay),
-});
+export const replayCommand = command({ ...syntax, run: runReplay });
 
-/**
- * Returns the exit code. The replay runs in a child process. `program` is the path to the JavaScript file that the
- * child runs, which contains the task engine.
- */
-async function runReplay(command: ReplayCommand, surroundings: Context, program: string): Promise<number> {
-  const { output } = surroundings;
-  const dir = await labDir(command, surroundings);
-  const client = dir === null ? null : await connectControl(dir);
-  if (client === null) return refuse('no lab is running; start it with kapacitor-lab up', output);
-  const job = await jobOf(client, command).finally(() => client.close());
+/** The replay runs in a child process, which has the task engine. */
+async function runReplay(order: ReplayCommand, context: Context): Promise<number> {
+  const { output, programs } = context;
+  const client = await connectLab(order, context);
+  if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
+  const job = await jobOf(client.value, order).finally(() => client.value.close());
   if (!job.ok) return refuse(job.error, output);
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [program], {
+    const child = spawn(process.execPath, [programs.replay], {
       stdio: ['pipe', 'inherit', 'inherit'],
       env: childEnvironment(),
     });
