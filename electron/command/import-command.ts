@@ -18,7 +18,7 @@ import { ownTargetOf } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { table } from './human.ts';
-import { carriedText, carryAlerts } from './import-alerts.ts';
+import { carriedText, carryAlerts } from '../deploy/write/import-alerts.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
 import { labDir } from './lab-client.ts';
 import { flag, orNull, valued } from './options.ts';

@@ -1,9 +1,9 @@
 /** The part of `kapacitor-lab import --to` that carries the open alerts across, so that they don't page again. */
 import { z } from 'zod';
-import type { CarriedAlert } from '../../member/api/carried-alerts.ts';
-import { carriedAlertsPath, firingPath, topicPath } from '../../member/api/paths.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import type { KapacitorApi, Query } from '../deploy/server/kapacitor-api.ts';
+import type { CarriedAlert } from '../../../member/api/carried-alerts.ts';
+import { carriedAlertsPath, firingPath, topicPath } from '../../../member/api/paths.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type { KapacitorApi, Query } from '../server/kapacitor-api.ts';
 
 export interface Carried {
   /** An alert counts once for each of its topics. */
