@@ -4,7 +4,7 @@
 //                    [--member BUILT-KAPACITORD.JS] [--node-flags FLAGS] [--doc resources/docs/internals/performance.md]
 //   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/internals/performance.md
 //
-// With --anchor, the run ends with a table of all performance targets. --doc writes this table into a document, between
+// With --anchor, the run ends with a table of all performance targets. --doc writes its figures into a document, between
 // two markers. --all runs every workload five times. The two servers take turns on the same two cores, each
 // time in a fresh process with an empty folder. Only ratios from the same run are comparable.
 import { spawn } from 'node:child_process';
@@ -114,9 +114,10 @@ child.on('exit', (code) => {
 function conclude(text) {
   if (jsonFile !== null) writeFileSync(jsonFile, text);
   if (anchor === null) return;
-  const table = reportOf(JSON.parse(text));
-  console.log(`\n${table}`);
+  const report = JSON.parse(text);
+  console.log(`\n${reportOf(report)}`);
   if (document === null) return;
+  const table = reportOf(report, { hasTargets: false });
   const page = readFileSync(document, 'utf8');
   const [from, to] = [page.indexOf(begin), page.indexOf(end)];
   writeFileSync(document, `${page.slice(0, from + begin.length)}\n${table}\n${page.slice(to)}`);

@@ -106,8 +106,8 @@ function nodeMajor() {
   return Number(process.versions.node.split('.')[0]);
 }
 
-/** `report` is the benchmark's `--json` output, which lists Kapacitor 1.5.4 first and our member second. */
-export function reportOf(report) {
+/** `report` is the benchmark's `--json` output, which lists Kapacitor 1.5.4 first and our member second. The manual shows no targets. */
+export function reportOf(report, { hasTargets = true } = {}) {
   const measured = tables
     .map((table) => ({ ...table, rows: table.rows.flatMap((wanted) => measure(wanted, report) ?? []) }))
     .filter(({ rows }) => rows.length > 0);
@@ -117,11 +117,13 @@ export function reportOf(report) {
   const failed = Object.entries(report.workloads).flatMap(([name, { errors }]) =>
     errors.flatMap((texts, side) => texts.map((text) => `- ${workloadNames[name]}, ${report.servers[side]}: ${text}`)),
   );
+  const verdict =
+    missed.length === 0 ? ['Every figure is as good as required.'] : ['Worse than required:', '', ...missed];
+  const line = (cells) => `| ${cells.slice(0, hasTargets ? 7 : 4).join(' | ')} |`;
   const { cpus, node, load } = report.machine;
   return [
     `Measured on ${cpus} cores with Node ${node}. The load average was ${load[0].toFixed(1)} at the start. Runs of each program: ${report.runs}.`,
-    '',
-    ...(missed.length === 0 ? ['Every figure is as good as required.'] : ['Worse than required:', '', ...missed]),
+    ...(hasTargets ? ['', ...verdict] : []),
     ...(failed.length === 0 ? [] : ['', 'Runs that failed:', '', ...failed]),
     '',
     ...measured.flatMap(({ title, about, rows }) => [
@@ -129,9 +131,9 @@ export function reportOf(report) {
       '',
       about,
       '',
-      '| case | original | ours | ours ÷ original | required | goal | reached |',
-      '| --- | --: | --: | --: | --: | --: | --- |',
-      ...rows.map(line),
+      line(['case', 'original', 'ours', 'ours ÷ original', 'required', 'goal', 'reached']),
+      line(['---', '--:', '--:', '--:', '--:', '--:', '---']),
+      ...rows.map(cellsOf).map(line),
       '',
     ]),
   ].join('\n');
@@ -161,12 +163,12 @@ function verdictOf({ gate, goal, isAbove }, value) {
   return goal === null || reaches(goal) ? 'goal' : 'required';
 }
 
-function line({ label, gate, goal, ratio, pairs, original, member, isAbove, unit, verdict }) {
+function cellsOf({ label, gate, goal, ratio, pairs, original, member, isAbove, unit, verdict }) {
   const bound = (value) => (value === null ? '–' : `${isAbove ? '≥' : '≤'} ${value}${unit === null ? '' : ` ${unit}`}`);
   const shownRatio = Number.isFinite(ratio)
     ? `${short(ratio)} (${short(Math.min(...pairs))} to ${short(Math.max(...pairs))})`
     : '–';
-  return `| ${label} | ${short(original)} | ${short(member)} | ${shownRatio} | ${bound(gate)} | ${bound(goal)} | ${verdict} |`;
+  return [label, short(original), short(member), shownRatio, bound(gate), bound(goal), verdict];
 }
 
 function median(values) {
