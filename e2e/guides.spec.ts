@@ -40,8 +40,8 @@ const test = base.extend<{
 });
 
 /** Returns the members' addresses. */
-async function startLab(shell: GuideShell, name: string): Promise<readonly string[]> {
-  await shell.prepare(`kapacitor-lab up ${name} --detach --ui none`);
+async function startLab(shell: GuideShell, name: string, data = 'generator'): Promise<readonly string[]> {
+  await shell.prepare(`kapacitor-lab up ${name} --data ${data} --detach --ui none`);
   return (await membersOf(shell.home, name)).map(({ api }) => api);
 }
 
@@ -95,7 +95,8 @@ test('the guide about integration tests prints what it shows', async ({ shell })
 });
 
 test('the guides about changing a cluster print what they show', async ({ shell }) => {
-  const [first = '', second = ''] = await startLab(shell, 'prod');
+  test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
+  const [first = '', second = ''] = await startLab(shell, 'prod', 'spawn');
   const connection = aConnection({ name: 'prod-eu', urls: [first], isReadOnly: false, isProduction: false });
   writeFileSync(join(shell.home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
   const editCopy = async (): Promise<void> => {

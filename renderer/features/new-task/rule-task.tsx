@@ -2,7 +2,6 @@ import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
 import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
-import { SendToInbox } from '../../shared/alerts/send-to-inbox.tsx';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
@@ -93,7 +92,6 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
           <RuleForm rule={rule} onChange={draft.setRule} known={draft.known} step={step} example={events.message} />
         </div>
         <div className="flex min-w-0 flex-1 flex-col">
-          {isForm && <SendToInbox topic={rule.topic} />}
           <RuleScript draft={draft} name={name} problem={problem} isFixed={task.changes !== null} editor={editor} />
           <RuleFiring draft={draft} events={events} outcome={outcome} step={step} />
         </div>

@@ -7,22 +7,14 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { shippedScript } from '../../shared/rules/shipped-scripts.ts';
 import { Button } from '../../ui/button.tsx';
 
-interface RuleIncidentProps {
-  readonly id: string;
-  readonly script: string;
-  /** What is shown for any other task. */
-  readonly otherwise: ReactElement;
-}
-
-export function RuleIncident({ id, script, otherwise }: RuleIncidentProps): ReactElement | null {
+export function RuleIncident({ id, script }: { readonly id: string; readonly script: string }): ReactElement | null {
   const [actions, canBreak, isLost] = [useActions(), useCanBreak(), useIsLost()];
   const hosts = useHost(({ data }) => data.hosts);
   const rule = incidentRule.options.find((one) => isMadeFrom(one, shippedScript(one), { id, script }));
   const calm = hosts.filter(({ incident }) => incident === null);
   const hit = hosts.find(({ incident }) => incident === rule);
   const host = (hit ?? calm.find((one) => one.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;
-  if (rule === undefined) return otherwise;
-  if (host === undefined || !canBreak) return null;
+  if (rule === undefined || host === undefined || !canBreak) return null;
   return (
     <div
       role="group"

@@ -1,11 +1,9 @@
 import { PanelRightOpen } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
-import { SendToInbox } from '../../shared/alerts/send-to-inbox.tsx';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { InfluxOutNotice } from '../../shared/tasks/influx-out-notice.tsx';
 import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
-import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
 import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { TryPanel } from '../../shared/try/try-panel.tsx';
@@ -26,7 +24,6 @@ import { useStable } from '../../ui/use-stable.ts';
 /** One task: its script, and its pipeline with live statistics. */
 export function TaskView({ row, notice }: { readonly row: TaskRow; readonly notice?: ReactNode }): ReactElement {
   const { id, model, holders } = row;
-  const facts = factsOf(model);
   const { isNarrow, isLow } = useFrame();
   const isPipelineOpen = useInspectorOpen();
   // A low window has no room for a chart below the script, but has some beside it.
@@ -72,11 +69,7 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
           <>
             {notice}
             {templateId === '' && <InfluxOutNotice script={script} vars={vars} onChange={draft.edit} />}
-            <RuleIncident
-              id={id}
-              script={model.script}
-              otherwise={<SendToInbox topic={facts.hasHandlers ? '' : (facts.topics[0] ?? '')} />}
-            />
+            <RuleIncident id={id} script={model.script} />
           </>
         }
         isBeside={isBeside}

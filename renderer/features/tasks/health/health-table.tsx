@@ -26,6 +26,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Spoken } from '../../../ui/spoken.tsx';
 import { isProblem, isSevere, problems, rankOf, type Diagnosis } from './diagnosis.ts';
+import { SendToInbox } from './send-to-inbox.tsx';
 import type { HealthRow } from './use-health.ts';
 
 interface Column {
@@ -131,9 +132,12 @@ function AddHandler({ diagnoses }: Pick<HealthRow, 'diagnoses'>): ReactElement |
   const topic = diagnoses.find((one) => one.topic !== undefined)?.topic;
   if (!useCanChange() || topic === undefined) return null;
   return (
-    <Button needs="change" icon={Plus} onClick={() => openNewHandler(topic)}>
-      Add a handler
-    </Button>
+    <>
+      <SendToInbox topic={topic} />
+      <Button needs="change" icon={Plus} onClick={() => openNewHandler(topic)}>
+        Add a handler
+      </Button>
+    </>
   );
 }
 
