@@ -1,12 +1,11 @@
 import { err, ok } from '../../member/base/result.ts';
 import { itemName } from '../contract/alignment.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { orNull, repeated } from './options.ts';
 import { refuse } from './output.ts';
 
-export const alignCommand = command({
+export const alignCommand = labCommand({
   name: 'align',
   words: 'MEMBER --like MEMBER',
   text: 'Give a member the tasks, templates and configuration of another one.',
@@ -23,7 +22,7 @@ export const alignCommand = command({
     member === undefined || surplus !== undefined || like === null
       ? err('align needs two members, as in kapacitor-lab align kapacitor-3 --like kapacitor-1')
       : ok({ member, like }),
-  run: onLab(async (client, { member, like, only }, { output }) => {
+  run: async (client, { member, like, only }, { output }) => {
     const answer = await client.bridge.request('align.run', { member, like, only });
     if (!answer.ok) return refuse(answer.error.message, output);
     const { items } = answer.value;
@@ -35,5 +34,5 @@ export const alignCommand = command({
     }
     if (items.length === 0) output.text(`${member} already matches ${like}`);
     return items.some(({ error }) => error !== null) ? 1 : 0;
-  }),
+  },
 });

@@ -14,7 +14,7 @@ export interface Context {
   readonly interrupted: Promise<void>;
 }
 
-type Options = Readonly<Record<string, Option<unknown>>>;
+export type Options = Readonly<Record<string, Option<unknown>>>;
 
 export interface Syntax<O, R> extends Omit<CommandHelp, 'options'> {
   readonly name: string;
@@ -32,7 +32,7 @@ export interface Syntax<O, R> extends Omit<CommandHelp, 'options'> {
   readonly read?: (words: readonly string[], given: Given<O>, variables: Variables) => Result<R, string>;
 }
 
-type Order<O, R> = Omit<Given<O>, keyof R> & Readonly<R>;
+export type Order<O, R> = NoInfer<Omit<Given<O>, keyof R> & Readonly<R>>;
 export type OrderOf<S> = S extends Syntax<infer O, infer R> ? Order<O, R> : never;
 
 export interface Invocation {
@@ -50,7 +50,7 @@ export const syntaxOf = <O extends Options, R = object>(syntax: Syntax<O, R>): S
 
 export function command<O extends Options, R = object>(
   definition: Syntax<O, R> & {
-    readonly run: (order: NoInfer<Order<O, R>>, context: Context) => number | Promise<number>;
+    readonly run: (order: Order<O, R>, context: Context) => number | Promise<number>;
   },
 ): Command {
   const { options, read, run, ...facts } = definition;

@@ -1,13 +1,12 @@
 import { err, ok } from '../../member/base/result.ts';
 import { withTomlChange } from '../../member/base/toml-text.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { parseEach } from './options.ts';
 import { refuse } from './output.ts';
 
-export const configCommand = command({
+export const configCommand = labCommand({
   name: 'config',
   words: 'MEMBER [KEY=VALUE …]',
   text: "Print a member's kapacitor.conf, or change settings in it and restart the member.",
@@ -22,7 +21,7 @@ export const configCommand = command({
     const changes = parseEach(words, readSetting);
     return changes.ok ? ok({ name, words, changes: changes.value }) : changes;
   },
-  run: onLab(async (client, { name, words, changes }, { output }) => {
+  run: async (client, { name, words, changes }, { output }) => {
     const read = await client.bridge.request('config.read', { name });
     if (!read.ok) return refuse(read.error.message, output);
     const { file } = read.value;
@@ -43,5 +42,5 @@ export const configCommand = command({
         : `${name} is not running; it will start with the new settings`,
     );
     return 0;
-  }),
+  },
 });

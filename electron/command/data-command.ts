@@ -1,12 +1,11 @@
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { shape } from '../contract/sample-data.ts';
-import { command } from './command.ts';
 import { dbrpArgument, inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { sendFaults, type FaultCall } from './fault-command.ts';
 import { readGivenFile } from './given-file.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { optional, quoted, valued, type Given } from './options.ts';
 
 const options = {
@@ -14,7 +13,7 @@ const options = {
   dbrp: optional('dbrp', 'DB.RP', 'where write puts the points (telegraf.autogen)'),
 };
 
-export const dataCommand = command({
+export const dataCommand = labCommand({
   name: 'data',
   words: 'HOST SHAPE | write FILE',
   text: 'Change the sample data of one host or of all, or write series of your own.',
@@ -32,7 +31,7 @@ export const dataCommand = command({
     const calls = dataCalls({ ...given, words }, () => ok(''));
     return calls.ok ? ok({ words }) : calls;
   },
-  run: onLab((client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output)),
+  run: (client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output),
 });
 
 type DataOrder = Given<typeof options> & { readonly words: readonly string[] };

@@ -10,7 +10,8 @@ export const deleteCommand = command({
   words: 'LAB',
   text: "Delete a stopped lab with all its data. A project's folder stays.",
   options: { isSure: flag('yes', 'do not ask first'), isJson: jsonFlag },
-  read: exactWords(['name'], 'write it as kapacitor-lab delete LAB; kapacitor-lab list shows the labs'),
+  read: (words) =>
+    exactWords(words, ['name'], 'write it as kapacitor-lab delete LAB; kapacitor-lab list shows the labs'),
   run: async ({ name, isSure }, { home, output }) => {
     const obstacle = await obstacleFor(home, name);
     if (obstacle !== null) return refuse(obstacle, output);

@@ -11,10 +11,9 @@ import { incident as incidents } from '../contract/sample-data.ts';
 import { isIncidentRule, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { onLab, snapshot } from './lab-client.ts';
+import { labCommand, snapshot } from './lab-client.ts';
 import { flag, orNull, valued, type Given } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -63,7 +62,7 @@ const options = {
   member: orNull('for', 'MEMBER', 'the inbox fails only for this member'),
 };
 
-export const faultCommand = command({
+export const faultCommand = labCommand({
   name: 'fault',
   words: 'KIND …',
   text: 'Crash a member, cut a link, or cause other faults.',
@@ -75,11 +74,11 @@ export const faultCommand = command({
     const calls = faultCalls({ ...given, words }, { links: [], members: [], faults: [] });
     return calls.ok ? ok({ words }) : calls;
   },
-  run: onLab(async (client, order, { output }) => {
+  run: async (client, order, { output }) => {
     const calls = faultCalls(order, await snapshot(client.bridge));
     if (calls.ok && calls.value.length === 0) output.text(`${order.words[1] ?? ''} has no fault.`);
     return sendFaults(client, calls, output);
-  }),
+  },
 });
 
 export type FaultCall = {

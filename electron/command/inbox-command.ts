@@ -3,16 +3,15 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { sendCall, type FaultCall } from './fault-command.ts';
 import { table } from './human.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
-export const inboxCommand = command({
+export const inboxCommand = labCommand({
   name: 'inbox',
   words: 'ACTION [KEY=VALUE …]',
   choices: ['list', 'wait', 'on', 'off', 'empty', 'restore'],
@@ -30,11 +29,10 @@ export const inboxCommand = command({
     const action = words[0] === 'list' || words[0] === 'wait' ? inboxSearch(words, timeout) : inboxCall(words);
     return action.ok ? ok({ action: action.value }) : action;
   },
-  run: onLab((client, { action }, context) =>
+  run: (client, { action }, context) =>
     'isWanted' in action
       ? readInbox(client.bridge, action, context)
       : sendCall(client, 'inbox', action, context.output),
-  ),
 });
 
 const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([

@@ -5,7 +5,9 @@ import type { LabBridge } from '../contract/bridge.ts';
 import type { HostState } from '../contract/state.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { lastLab } from '../lab/storage/lab-files.ts';
-import type { Context } from './command.ts';
+import { command, type Command, type Context, type Options, type Order, type Syntax } from './command.ts';
+import type { inLab } from './common-options.ts';
+import type { Given } from './options.ts';
 
 const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
 const notRunning = (dir: string): string => `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${dir}`;
@@ -50,9 +52,14 @@ export function snapshot(bridge: LabBridge): Promise<HostState> {
   });
 }
 
-/** The `run` of a command that needs a running lab. */
-export function onLab<O extends { readonly dir: string | null }>(
-  work: (client: ControlClient, order: O, context: Context) => Promise<number>,
-) {
-  return (order: O, context: Context) => withLab(order, context, (client) => work(client, order, context));
+/** Defines a command that needs a running lab. */
+export function labCommand<O extends Options & typeof inLab, R = object>(
+  definition: Syntax<O, R> & { run(client: ControlClient, order: Order<O, R>, context: Context): Promise<number> },
+): Command {
+  return command<O, R>({
+    ...definition,
+    // The cast is safe, because the options include those of `inLab`.
+    run: (order, context) =>
+      withLab(order as Given<typeof inLab>, context, (lab) => definition.run(lab, order, context)),
+  });
 }

@@ -1,11 +1,10 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { markNameLength } from '../contract/marks.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { sendCall, type FaultCall } from './fault-command.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 
-export const markCommand = command({
+export const markCommand = labCommand({
   name: 'mark',
   words: 'NAME [TIME]',
   text: 'Name a moment on the timeline. Saved films keep their marks.',
@@ -15,7 +14,7 @@ export const markCommand = command({
     const call = markCall(words, Date.now());
     return call.ok ? ok({ call: call.value }) : call;
   },
-  run: onLab((client, { call }, { output }) => sendCall(client, 'mark', call, output)),
+  run: (client, { call }, { output }) => sendCall(client, 'mark', call, output),
 });
 
 function markCall([name = '', time, surplus]: readonly string[], now: number): Result<FaultCall, string> {

@@ -1,12 +1,11 @@
 import { ok } from '../../member/base/result.ts';
 import { readSetting } from '../contract/config-command.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { flag, parseEach } from './options.ts';
 import { refuse } from './output.ts';
 
-export const measureCommand = command({
+export const measureCommand = labCommand({
   name: 'measure',
   words: '[KEY=VALUE …]',
   text: 'Try settings: crash the first owner of a topic three times, and see how long everything takes.',
@@ -16,7 +15,7 @@ export const measureCommand = command({
     const settings = parseEach(words, readSetting);
     return settings.ok ? ok({ settings: settings.value }) : settings;
   },
-  run: onLab(async (client, { settings, keep }, { output }) => {
+  run: async (client, { settings, keep }, { output }) => {
     const answer = await client.bridge.request('measure.run', { settings, keep });
     if (!answer.ok) return refuse(answer.error.message, output);
     const { crashes, traffic } = answer.value;
@@ -29,5 +28,5 @@ export const measureCommand = command({
       `gossip at rest: ${traffic.packetsPerSecond.toFixed(1)} packets/s and ${traffic.packetBytesPerSecond.toFixed(0)} bytes/s per member`,
     );
     return 0;
-  }),
+  },
 });

@@ -12,7 +12,7 @@ export const openCommand = command({
   text: 'Create a new lab from a profile. The lab is named after the file.',
   more: ['The lab sends all its alerts to its own inbox, whatever their handlers say.'],
   options: { isJson: jsonFlag },
-  read: exactWords(['file'], 'open needs one file, as in kapacitor-lab open workshop.kaplab'),
+  read: (words) => exactWords(words, ['file'], 'open needs one file, as in kapacitor-lab open workshop.kaplab'),
   run: async ({ file }, { home, output }) => {
     const text = readGivenFile(file, 'yaml');
     const taken = await connectionNames(home);

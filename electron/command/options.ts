@@ -68,9 +68,7 @@ export function wholeNumber(min: number, max: number): Parser<number> {
 }
 
 /** The `read` of a command that needs exactly these words. */
-export function exactWords<const K extends string>(keys: readonly K[], otherwise: string) {
-  return (words: readonly string[]): Result<Record<K, string>, string> =>
-    words.length === keys.length
-      ? ok(Object.fromEntries(keys.map((key, at) => [key, words[at]])) as Record<K, string>)
-      : err(otherwise);
+export function exactWords<const K extends string>(words: readonly string[], keys: readonly K[], otherwise: string) {
+  if (words.length !== keys.length) return err(otherwise);
+  return ok(Object.fromEntries(keys.map((key, at) => [key, words[at]])) as Record<K, string>);
 }

@@ -10,7 +10,8 @@ export const renameCommand = command({
   words: 'LAB NAME',
   text: 'Give a stopped lab another name.',
   options: { isJson: jsonFlag },
-  read: exactWords(['name', 'to'], 'write it as kapacitor-lab rename LAB NAME; kapacitor-lab list shows the labs'),
+  read: (words) =>
+    exactWords(words, ['name', 'to'], 'write it as kapacitor-lab rename LAB NAME; kapacitor-lab list shows the labs'),
   run: async ({ name, to }, { home, output }) => {
     const done = await renameLab(home, name, to, await connectionNames(home));
     if (!done.ok) return refuse(done.error, output);

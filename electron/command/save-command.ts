@@ -1,19 +1,18 @@
 import { errorText } from '../../member/base/error-text.ts';
 import { writeWhole } from '../system/write-whole.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { exactWords } from './options.ts';
 import { refuse } from './output.ts';
 
-export const saveCommand = command({
+export const saveCommand = labCommand({
   name: 'save',
   words: 'FILE',
   text: 'Save the running lab as a profile: members, configuration, tasks, handlers, data and faults.',
   more: ['The file has no secrets. Give it a name that ends in .kaplab, so that the window offers to open it.'],
   options: inLab,
-  read: exactWords(['file'], 'save needs one file, as in kapacitor-lab save workshop.kaplab'),
-  run: onLab(async (client, { file }, { output }) => {
+  read: (words) => exactWords(words, ['file'], 'save needs one file, as in kapacitor-lab save workshop.kaplab'),
+  run: async (client, { file }, { output }) => {
     const profile = await client.bridge.request('lab.profile', null);
     if (!profile.ok) return refuse(profile.error.message, output);
     const { text, notes } = profile.value;
@@ -22,5 +21,5 @@ export const saveCommand = command({
     output.event({ event: 'saved', file, notes });
     output.text([`Saved ${file}.`, ...notes].join('\n'));
     return 0;
-  }),
+  },
 });

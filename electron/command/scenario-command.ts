@@ -2,20 +2,20 @@ import { basename } from 'node:path';
 import { existsSync } from 'node:fs';
 import type { StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
-import { command } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
-import { onLab, snapshot } from './lab-client.ts';
+import { labCommand, snapshot } from './lab-client.ts';
 import { exactWords } from './options.ts';
 import { refuse } from './output.ts';
 
-export const scenarioCommand = command({
+export const scenarioCommand = labCommand({
   name: 'scenario',
   words: 'NAME|FILE',
   text: 'Play a scenario to its end. The exit status is 0 if every expectation was met.',
   options: inLab,
-  read: exactWords(['word'], 'scenario needs one name or file, as in kapacitor-lab scenario failover'),
-  run: onLab(async (client, { word }, { output }) => {
+  read: (words) =>
+    exactWords(words, ['word'], 'scenario needs one name or file, as in kapacitor-lab scenario failover'),
+  run: async (client, { word }, { output }) => {
     const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
     const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;
     const known = (await snapshot(client.bridge)).scenarios.map((one) => one.name);
@@ -41,7 +41,7 @@ export const scenarioCommand = command({
     if (!played.ok) return refuse(played.error.message, output);
     output.text('every expectation was met');
     return 0;
-  }),
+  },
 });
 
 function scenarioIn(notice: StateNotice): HostState['scenario'] {

@@ -2,13 +2,13 @@
 import { randomInt } from 'node:crypto';
 import { verdictText, type StirRun } from '../contract/stir.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
-import { command, type Context } from './command.ts';
+import type { Context } from './command.ts';
 import { inLab } from './common-options.ts';
-import { onLab } from './lab-client.ts';
+import { labCommand } from './lab-client.ts';
 import { valued, wholeNumber } from './options.ts';
 import { refuse } from './output.ts';
 
-export const stirCommand = command({
+export const stirCommand = labCommand({
   name: 'stir',
   words: '',
   text: 'Cause random faults for a minute, heal them, and check that the alerts arrived.',
@@ -26,7 +26,7 @@ export const stirCommand = command({
     ),
     ...inLab,
   },
-  run: onLab(runStir),
+  run: runStir,
 });
 
 /** Returns the exit code, which is 0 only for a good verdict. */
