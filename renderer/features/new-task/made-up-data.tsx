@@ -5,7 +5,7 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import type { Rule } from '../../shared/rules/rule.ts';
 import { Button } from '../../ui/button.tsx';
 import { madeUpSeries } from '../../shared/rules/made-up-series.ts';
-import { measurementOf, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import { measurementOf, type KnownMeasurement } from './measurements.ts';
 
 export function MadeUpData({
   rule,

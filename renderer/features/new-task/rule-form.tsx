@@ -6,7 +6,7 @@ import { counted } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, SelectField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import type { KnownMeasurement } from '../../shared/rules/measurements.ts';
+import type { KnownMeasurement } from './measurements.ts';
 import { MessageField } from './message-field.tsx';
 import { RuleKinds } from './rule-kinds.tsx';
 import { comparisonWords, directionWords, takeName, unitOf } from '../../shared/rules/rule-words.ts';

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import type { KnownMeasurement } from '../../shared/rules/measurements.ts';
+import type { KnownMeasurement } from './measurements.ts';
 import { filledScript, shippedRows } from './shipped-draft.ts';
 import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 import { Variables } from './template-task.tsx';

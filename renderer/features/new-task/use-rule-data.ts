@@ -4,7 +4,7 @@ import { useArrivals } from '../../shared/api/arrivals.ts';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { useTryData, type TryDataState } from '../../shared/try/try-data.ts';
 import { useStoredMeasurements } from '../../shared/try/use-stored-measurements.ts';
-import { measurementsIn, withStored, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
 import { useStable } from '../../ui/use-stable.ts';
 
 const noData = { writes: [] };

@@ -10,7 +10,7 @@ import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { topicFor, type Rule } from '../../shared/rules/rule.ts';
 import { ruleOf, scriptOf } from '../../shared/rules/rule-script.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import { measurementOf, withMeasurement, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import { measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
 import { useRuleData } from './use-rule-data.ts';
 
 /**

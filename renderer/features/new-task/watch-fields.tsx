@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { calculations, isFromSums, topicFor, withField, type Rule } from '../../shared/rules/rule.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { NameField, SelectField } from '../../ui/fields.tsx';
-import { measurementOf, withMeasurement, type KnownMeasurement } from '../../shared/rules/measurements.ts';
+import { measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
 import { takeName } from '../../shared/rules/rule-words.ts';
 import { DurationField, halfOf, NamesField } from './typed-field.tsx';
 

@@ -36,7 +36,7 @@ export function TaskDatabases({ row, templateId, shown }: TaskDatabasesProps): R
         disabled={!canChange || isDeclared}
         title={isDeclared ? 'The script’s dbrp lines set the databases' : 'Change the databases'}
         onClick={() => setOpen(true)}
-        className="mono h-6 truncate rounded-sm px-1.5 text-2xs text-ink-2 decoration-dotted underline-offset-2 shadow-line enabled:underline enabled:hover:text-ink-1"
+        className="mono h-6 truncate rounded-sm px-1.5 text-2xs text-ink-2 decoration-dotted shadow-line enabled:underline enabled:hover:text-ink-1"
       >
         {textOf(shown)}
       </button>

@@ -35,7 +35,10 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
       return actions.incident(usualHost, 'hot');
     const catalogs = await Promise.all(
       members.map((name) =>
-        readCatalog({ get: (path, schema) => api.read(name, path, schema), onProgress: () => undefined }, null),
+        readCatalog(
+          { get: (path, schema) => api.read(name, path, schema), now: Date.now(), onProgress: () => undefined },
+          null,
+        ),
       ),
     );
     const tasks = catalogs.flatMap((catalog) => (catalog.ok ? catalog.value.tasks : []));

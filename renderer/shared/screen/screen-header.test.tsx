@@ -5,7 +5,6 @@ import { renderLab } from '../../testing/render-lab.tsx';
 import '../../features/data/generator-view.tsx';
 import '../../features/data/influx-view.tsx';
 import '../../features/data/lines-view.tsx';
-import '../../features/data/series-view.tsx';
 
 test('the arrow keys move through all views of a screen without losing the focus', async () => {
   const lab = await renderLab('topology', { screen: 'data', views: { data: 'generator' } });
