@@ -192,5 +192,6 @@ function fieldText(key: string, value: number): string {
 }
 
 function escape(text: string): string {
-  return onOneLine(text).replace(/[,= \\]/g, '\\$&');
+  // Nearly all names are plain, and an idle member with many tasks spends much of its time here.
+  return /[\s,=\\]/.test(text) ? onOneLine(text).replace(/[,= \\]/g, '\\$&') : text;
 }
