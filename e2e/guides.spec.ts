@@ -12,7 +12,7 @@ import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';
 import { readGuide, saveFiles } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
-import { root } from './fixtures/lab-process.ts';
+import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
 import { membersOf } from './fixtures/running-lab.ts';
 
@@ -89,7 +89,8 @@ test('the guide about integration tests prints what it shows', async ({ shell })
   saveFiles(readGuide('integration-tests.md'), shell.home);
   for (const [line] of readGuide('integration-tests.md').matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
     await shell.prepare(line);
-  shell.variables['KAPACITOR_URL'] = (await membersOf(shell.home, 'ci'))[0]?.api ?? '';
+  const { stdout } = await run('lab/kapacitor-lab.js', ['status', '--json', '--dir', join(shell.home, 'ci')]);
+  shell.variables['WRITE_URL'] = JSON.parse(stdout).write;
   await shell.play('integration-tests.md');
   await shell.prepare('kapacitor-lab inbox wait level=OK --timeout 0s --lab ci; test $? = 1');
 });

@@ -45,7 +45,7 @@ test('a test alert is sent to its topic and delivered once', async ({ lab }) => 
   await expect(lab.note('Test alert sent.')).toBeVisible();
   await expect(await lab.alerts.choose('INFO', 'test')).toContainText('delivered once');
   await withHugeText(lab.page);
-  await lab.page.getByRole('button', { name: 'From This window' }).click();
+  await lab.page.getByRole('button', { name: 'From This app' }).click();
   await menu.getByRole('menuitem', { name: 'Members' }).click();
 });
 

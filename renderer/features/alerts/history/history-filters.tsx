@@ -38,7 +38,7 @@ const forms = [
 
 const sources = [
   { value: 'members', name: 'Members' },
-  { value: 'window', name: 'This window' },
+  { value: 'window', name: 'This app' },
 ];
 
 interface FiltersProps {
