@@ -11,7 +11,7 @@ const statistics = z.object({
     z.object({
       name: z.string(),
       tags: z.record(z.string(), z.string()),
-      values: z.object({ points_received: count, collected: count }),
+      values: z.object({ points_received: count, collected: count }).prefault({}),
     }),
   ),
 });
