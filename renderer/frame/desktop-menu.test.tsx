@@ -81,7 +81,7 @@ test('the keys that the menu shows do the same as its entries', async () => {
     return {
       asked: asked()
         .slice(before)
-        .filter((name) => name !== 'api.read'),
+        .filter((name) => name !== 'api.read' && name !== 'connections.account'),
       shown,
       panes,
       isPresenting,
