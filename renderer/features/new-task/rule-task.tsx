@@ -1,12 +1,12 @@
 import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
-import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import type { NewTask } from '../../shared/rules/new-task.ts';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
+import { recentLimits } from '../../shared/try/try-data.ts';
 import { useTry } from '../../shared/try/use-try.ts';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { listed } from '../../state/selectors/words.ts';
@@ -23,8 +23,7 @@ import { scriptOf } from '../../shared/rules/rule-script.ts';
 
 /** The preview limits are high, because the chart needs every value that the rule compares. */
 const limits = {
-  inputRows: 200_000,
-  inputLength: mostRecentLength,
+  ...recentLimits,
   work: 5_000_000,
   timeMs: 4_000,
   pointsPerNode: 10_000,

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { z } from 'zod';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSeries } from '../../../member/base/series/read-series.ts';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
@@ -163,3 +164,6 @@ export function useTryData(source: TrySource | null): TryDataState {
   }, [bridge, key, isLab]);
   return state.key === key ? state.read : nothingYet;
 }
+
+/** Room for all of the lab's latest data. An application may write far more than the sample hosts. */
+export const recentLimits = { inputRows: 200_000, inputLength: mostRecentLength };

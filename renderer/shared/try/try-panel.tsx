@@ -22,7 +22,7 @@ import { OutcomeLine } from './outcome-line.tsx';
 import type { Tried } from './run-try.ts';
 import { tryChart } from './try-chart.ts';
 import { TrySources, useTryChoice, type TryChoice, type View } from './try-choice.tsx';
-import { cutNotice, useTryData, type TryData, type TryDataState, type TrySource } from './try-data.ts';
+import { cutNotice, recentLimits, useTryData, type TryData, type TryDataState, type TrySource } from './try-data.ts';
 import { TryEvents } from './try-events.tsx';
 import { TryPoints } from './try-points.tsx';
 import { PastedLines, RecordingChoice } from './try-sources.tsx';
@@ -108,7 +108,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
           dbrps,
           vars: vars ?? {},
           ending: 'open',
-          limits: { alerts: 500 },
+          limits: { alerts: 500, ...(choice.kind === 'recent' && recentLimits) },
           ...read.data,
           ...read.data.settings,
         },
@@ -124,7 +124,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
       aria-label="Try before define"
       className={classes(
         '@container relative flex shrink-0 flex-col border-line-2',
-        isBeside ? 'w-[46%] border-l' : 'max-h-[70%] border-t',
+        isBeside ? 'w-[46%] border-l' : 'max-h-[min(70%,100%-9rem)] min-h-10 border-t',
       )}
     >
       {!isBeside && (
