@@ -3,8 +3,10 @@ import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
 import type { EditorView } from '@codemirror/view';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
+import { useHost } from '../../shared/app/lab-context.tsx';
 import type { NewTask } from '../../shared/rules/new-task.ts';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
+import { SendToInbox } from '../../shared/tasks/send-to-inbox.tsx';
 import { Sentence } from '../../shared/text/sentence.tsx';
 import { recentLimits } from '../../shared/try/try-data.ts';
 import { useTry } from '../../shared/try/use-try.ts';
@@ -116,6 +118,7 @@ function nameFor({ kind, measurement, field, limits }: Rule): string {
  */
 function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
   const { rule, isForm, returnToForm, restore } = draft;
+  const isHandled = useHost(({ topics }) => topics.some(({ topic, handlers }) => topic === rule.topic && handlers > 0));
   return (
     <div className="flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 py-1.5 pr-3.5 pl-5">
       <Icon of={isForm ? Bell : TriangleAlert} size={16} className={isForm ? 'text-ink-2' : 'text-suspect'} />
@@ -135,6 +138,12 @@ function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
         <Button look="ghost" icon={Undo2} className="ml-auto" onClick={restore}>
           Restore my script
         </Button>
+      )}
+      {/* The handler must come before the task, or it misses an alert that fires at once. */}
+      {isForm && rule.topic !== '' && !isHandled && (
+        <span className="ml-auto flex shrink-0 items-center gap-2 text-xs text-suspect">
+          No handler yet <SendToInbox topic={rule.topic} />
+        </span>
       )}
     </div>
   );
