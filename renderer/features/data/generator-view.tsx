@@ -220,7 +220,7 @@ function TimeAxis({ second }: { readonly second: number }): ReactElement {
           </span>
         ))}
         <span className="absolute pl-1 whitespace-nowrap text-ink-2" style={{ left: `${(pastSeconds / all) * 100}%` }}>
-          next<span className="@max-[340px]:hidden"> minute</span>
+          next<span className="@max-[400px]:hidden"> minute</span>
         </span>
       </span>
       <span role="columnheader" className="text-right">

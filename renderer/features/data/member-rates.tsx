@@ -33,7 +33,7 @@ export function MemberRates({ second, taken }: { readonly second: number; readon
   const behind = rates.filter(({ rate }) => rate < most - 0.01);
   return (
     <SideSection
-      title="Points per second"
+      title="Sample points per second"
       note={
         isLost ? undefined : written === 0 ? (
           <span className="text-ink-2">paused</span>
@@ -50,9 +50,9 @@ export function MemberRates({ second, taken }: { readonly second: number; readon
         {rates.map(({ name, process, seconds, rate }) => (
           <li key={name} className="flex items-center gap-2">
             <StatusGlyph of={isLost ? 'unknown' : process === 'running' ? 'alive' : process} size={9} />
-            <span className="font-[550]">{name}</span>
+            <span className="font-[550] whitespace-nowrap">{name}</span>
             <Sparkline name={name} taken={seconds} second={second} />
-            <span className="num w-14 text-right">
+            <span className="num w-14 shrink-0 text-right">
               <b className={rate < most - 0.01 ? 'font-semibold text-suspect' : 'font-semibold'}>{rate.toFixed(1)}</b>{' '}
               <span className="text-ink-3">/s</span>
             </span>
@@ -82,9 +82,11 @@ function Sparkline({
     <svg
       role="img"
       aria-label={`Points per second on ${name}`}
+      viewBox="0 0 116 22"
+      preserveAspectRatio="none"
       width="116"
       height="22"
-      className="ml-auto bg-[linear-gradient(var(--kl-hover),var(--kl-hover))] bg-[position:0_6px] bg-no-repeat"
+      className="ml-auto min-w-0 bg-[linear-gradient(var(--kl-hover),var(--kl-hover))] bg-[position:0_6px] bg-no-repeat"
     >
       <polyline points={points.join(' ')} fill="none" stroke="var(--kl-ink-2)" strokeWidth="1.3" />
     </svg>
