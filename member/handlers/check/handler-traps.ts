@@ -192,7 +192,7 @@ function recoveryTraps(
   if (endless === undefined) return [];
   const effect = isIncident
     ? `${handlerKind(spec.kind)?.form.title ?? spec.kind} never gets an OK, so its incidents stay open`
-    : 'This handler never gets an OK, so nobody is told when the problem is over';
+    : 'This handler never gets an OK, so nobody is notified when the problem is over';
   const trap = warning(
     'no-recovery',
     spec.match === '' ? 'kind' : 'match',

@@ -72,7 +72,7 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
     yield warning(
       'unhandled-topic',
       text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
-      `Nobody is told, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
+      `Nobody is notified, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
     );
 }
 

@@ -172,7 +172,7 @@ export function withUnhandledTargets(file: CheckedFile, handledTopics: readonly 
   const unhandled = [targets].flat().filter((topic) => typeof topic === 'string' && !handledTopics.includes(topic));
   const findings = unhandled.map((topic) => {
     const from = Math.max(0, file.text.lastIndexOf(String(topic)));
-    const message = `Nobody is told, because the topic ${String(topic)} has no handlers. Add one, or use another topic.`;
+    const message = `Nobody is notified, because the topic ${String(topic)} has no handlers. Add one, or use another topic.`;
     return { severity: 'warning', rule: 'unhandled-topic', from, to: from + 1, message } as const;
   });
   return { ...file, findings: [...file.findings, ...findings] };

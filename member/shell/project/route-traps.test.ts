@@ -196,7 +196,7 @@ describe('a rule that only warns', () => {
     matching('level() == CRITICAL OR level() == OK'),
   ])('reaches nobody through %j', (files) => {
     expect(found({ ...warns(), ...files })).toEqual([
-      'tasks/b.tick warning never-matches: Nobody is told of alert2. It can only be WARNING, but the handlers that the topic hosts leads to match only CRITICAL.',
+      'tasks/b.tick warning never-matches: Nobody is notified of alert2. It can only be WARNING, but the handlers that the topic hosts leads to match only CRITICAL.',
     ]);
   });
 

@@ -104,7 +104,7 @@ export class RouteTraps {
       const wanted = anyAlert.levels.filter((level) => mayBeSent(this.#specs, topic, { ...alert, levels: [level] }));
       if (open.length === 0 || wanted.length === 0 || this.#hasIdleHandler(topic)) return [];
       const cause = `the handlers that the topic ${topic} leads to match only ${wanted.join(' or ')}`;
-      const message = `Nobody is told of ${node}. It can only be ${open.join(' or ')}, but ${cause}.`;
+      const message = `Nobody is notified of ${node}. It can only be ${open.join(' or ')}, but ${cause}.`;
       return [{ severity: 'warning', rule: 'never-matches', key: 'topic', message }];
     });
   }

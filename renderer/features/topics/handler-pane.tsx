@@ -197,8 +197,8 @@ function Note({
       <span className="min-w-0 flex-1 text-ink-2">
         {note.kind === 'no-ok' && (
           <>
-            <b className="font-[550] text-ink-1">This handler skips OK events</b>, so nobody is told when the problem is
-            over.
+            <b className="font-[550] text-ink-1">This handler skips OK events</b>, so nobody is notified when the
+            problem is over.
           </>
         )}
         {note.kind === 'mistake' && note.text}

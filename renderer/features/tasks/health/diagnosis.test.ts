@@ -72,6 +72,6 @@ test('a task with handlers in its script pages several times, or depends on one 
   const facts = { name: 'cpu', topics: [], measurements: ['cpu'], everyMs: null, hasHandlers: true };
   const row = { id: 'cpu', model: aTask('cpu'), holders: ['a'], differing: [], enabledOn: ['a'] };
   expect(said([well, well], {}, { facts })).toEqual([expect.stringContaining('inline: each alert is sent 2 times')]);
-  expect(said([well], {}, { facts, row })).toEqual(['inline: nobody is told while a is down. Use a topic.']);
+  expect(said([well], {}, { facts, row })).toEqual(['inline: nobody is notified while a is down. Use a topic.']);
   expect(said([well], {}, { facts, row, members: ['a'] })).toEqual(['well: No problem found.']);
 });

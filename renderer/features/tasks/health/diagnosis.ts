@@ -148,7 +148,7 @@ function* ofDelivery({ failingHandler, deafTopics, facts, members, row }: Eviden
       kind: 'inline',
       text:
         enabledOn.length === 1
-          ? `nobody is told while ${listed(enabledOn)} is down. Use a topic.`
+          ? `nobody is notified while ${listed(enabledOn)} is down. Use a topic.`
           : `each alert is sent ${enabledOn.length} times, once by each member that runs it. Use a topic.`,
     };
   if (failingHandler !== null)
