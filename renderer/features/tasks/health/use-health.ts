@@ -58,7 +58,14 @@ export function useOldestReading(members: readonly string[]): number {
 /** `rows` is null until a member's tasks have been read. `deliveryReadAt` adds to `useOldestReading`. */
 export function useHealth(members: readonly string[]): { rows: readonly HealthRow[] | null; deliveryReadAt: number } {
   const { delivery, readAt } = useDelivery(members);
-  return { rows: useRows(members, delivery), deliveryReadAt: readAt };
+  const rows = useRows(members, delivery);
+  const isExercise = useHost(({ exercise }) => exercise !== undefined);
+  const shown = useMemo(() => (isExercise ? rows && rows.map(withoutDiagnoses) : rows), [isExercise, rows]);
+  return { rows: shown, deliveryReadAt: readAt };
+}
+
+function withoutDiagnoses(row: HealthRow): HealthRow {
+  return { ...row, diagnoses: [{ kind: 'unknown', text: 'A task’s problems are hidden in an exercise.' }] };
 }
 
 function useRows(
