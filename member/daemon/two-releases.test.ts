@@ -14,6 +14,7 @@ const members = useMembers();
 const releases = [
   { commit: '91995241', release: '0.3.0' },
   { commit: 'fefd653a', release: '0.4.0' },
+  { commit: 'a60940b5', release: '0.5.0' },
 ];
 /** A handler may wait for 30 s before it tries again. */
 const patienceMs = 120_000;
