@@ -110,7 +110,7 @@ test('a lab, for the manual', async ({ fresh }) => {
 });
 
 test('a connection, for the manual', async ({ fresh }) => {
-  const remote = await startLab();
+  const remote = await startLab(['--data', 'spawn']);
   try {
     const page = await smallDarkWindow(fresh);
     for (const host of ['web-02', 'web-03', 'web-05']) await fault(remote, 'incident', host, 'hot');
