@@ -36,13 +36,13 @@ export function lineFigures(
   return notes;
 }
 
-function noteOf({ title, stats }: PipelineNode): LineNote {
-  const { errors = 0, collected = 0, emitted = 0, alerts_triggered: alerts } = stats;
+function noteOf({ title, stats, passed }: PipelineNode): LineNote {
+  const { errors = 0, collected = 0, alerts_triggered: alerts } = stats;
   if (errors > 0) return { figure: figure(errors), text: errors === 1 ? 'error' : 'errors', tone: 'bad' };
   if (alerts !== undefined) return { figure: figure(alerts), text: alerts === 1 ? 'event' : 'events' };
-  if (title === 'stream') return { figure: figure(emitted), text: 'in' };
-  if (title === 'window' || title === 'query') return { figure: figure(emitted), text: 'batches' };
+  if (title === 'stream') return { figure: figure(passed), text: 'in' };
+  if (title === 'window' || title === 'query') return { figure: figure(passed), text: 'batches' };
   if ((title === 'from' || title === 'where') && collected > 0)
-    return { figure: figure(emitted), text: `out, ${percent(emitted / collected)}` };
-  return { figure: figure(emitted > 0 ? emitted : collected), text: 'points' };
+    return { figure: figure(passed), text: `out, ${percent(passed / collected)}` };
+  return { figure: figure(passed > 0 ? passed : collected), text: 'points' };
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
+import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import { lineFigures } from './line-figures.ts';
 import { pipelineOf, rateOf, shortTime, summaryOf, withSample, type Sample } from './pipeline-figures.ts';
 import { layoutOf, nodeHeight } from './pipeline-layout.ts';
 
@@ -48,6 +50,12 @@ test('shows the figures of one member as they are', () => {
     ['from1', 'http_out3', 10],
     ['from1', 'alert2', 10],
   ]);
+});
+
+test('a line of the script counts each point once, even if its node has two children', () => {
+  const script = "var data = stream\n|from()\ndata|alert().crit(lambda: TRUE)\ndata|httpOut('a')";
+  const notes = lineFigures(pipelineOf([detail(10, 1_000, 3)]), new ScriptNodes(script, new Map()), script);
+  expect(notes.get(2)).toEqual({ figure: '10', text: expect.stringMatching(/^out, 100\s%$/) });
 });
 
 test('adds up the counts of several members, and averages their times', () => {
