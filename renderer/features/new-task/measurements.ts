@@ -64,6 +64,10 @@ export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): K
   return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
 }
 
+/** What people usually alert on, and for each of which, with the most likely first. */
+const usualFields = [/latency|duration|elapsed|response_?time|(^|_)(ms|millis|seconds)$/i, /error|fail/i];
+const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^path$/];
+
 /**
  * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
  * measurement doesn't have.
@@ -78,17 +82,36 @@ export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
   // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
   const telling = others.filter(([, values]) => values.length !== 1);
   const choice = telling.length > 0 ? telling : others;
-  const group = choice.find(([tag]) => tag === 'host') ?? choice[0];
+  const [group] = [...usualTags.flatMap((usual) => choice.filter(([tag]) => usual.test(tag))), ...choice];
+  const [field = ''] = [
+    ...usualFields.flatMap((usual) => known.fields.filter((one) => usual.test(one))),
+    ...known.fields,
+  ];
   return {
-    ...withField(rule, known.fields[0] ?? ''),
+    ...withField(rule, field),
     whole: '',
-    isCounter: known.counters.includes(known.fields[0] ?? ''),
+    isCounter: known.counters.includes(field),
     db: known.db,
     rp: known.rp,
     measurement: known.name,
     only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
     each: group === undefined ? [] : [group[0]],
   };
+}
+
+/** The sets of tags to offer for one alert each: none, each tag, each two that tell series apart, and all of those. */
+export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly string[])[] {
+  const names = [...tags.keys()];
+  const others = names.filter((tag) => tag !== 'host');
+  const telling = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
+  // A host has several disks or interfaces, so each tag is offered together with it.
+  const host = names.filter((tag) => tag === 'host');
+  const pairs = [
+    ...host.flatMap((first) => others.map((second) => [first, second])),
+    ...telling.flatMap((first, at) => telling.slice(at + 1).map((second) => [first, second])),
+  ];
+  const all = [...host, ...telling];
+  return [[], ...names.map((tag) => [tag]), ...pairs, ...(all.length > 2 ? [all] : [])];
 }
 
 interface FoundField {

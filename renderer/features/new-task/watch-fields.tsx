@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { calculations, isFromSums, topicFor, withField, type Rule } from '../../shared/rules/rule.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { NameField, SelectField } from '../../ui/fields.tsx';
-import { measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
+import { groupingsOf, measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
 import { takeName } from '../../shared/rules/rule-words.ts';
 import { DurationField, halfOf, NamesField } from './typed-field.tsx';
 
@@ -94,7 +94,7 @@ function ValueFields({ rule, set, known }: WatchProps): ReactElement {
       <DurationField label="Over the last" value={rule.over} onChange={(over) => set({ over, every: halfOf(over) })} />
       {rule.take === 'ratio' && (
         <NameField
-          label="As a share of"
+          label={`Divide ${rule.field || 'it'} by`}
           value={rule.whole}
           known={others}
           onChange={(whole) => choose('ratio', whole)}
@@ -105,7 +105,7 @@ function ValueFields({ rule, set, known }: WatchProps): ReactElement {
           label="Each point has"
           value={rule.isCounter ? 'total' : 'amount'}
           options={[
-            { value: 'amount', name: 'its own amount' },
+            { value: 'amount', name: 'only what is new' },
             { value: 'total', name: 'a running total' },
           ]}
           onChange={(has) => set({ isCounter: has === 'total' })}
@@ -121,14 +121,6 @@ function TagFields({ rule, set, known }: WatchProps): ReactElement {
   const filters = tags.flatMap(([tag, values]) =>
     values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
   );
-  const groups = tags.map(([tag]) => [tag]);
-  // A host has several disks or interfaces, so each of those tags is also offered together with the host.
-  const pairs =
-    at?.tags.has('host') === true
-      ? groups.filter(([tag]) => tag !== 'host').map((tag) => ['host', ...tag])
-      : groups.length === 2
-        ? [groups.flat()]
-        : [];
   return (
     <>
       <SelectField
@@ -144,14 +136,14 @@ function TagFields({ rule, set, known }: WatchProps): ReactElement {
         )}
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
-      {tags.length === 0 ? (
+      {at === undefined || tags.length === 0 ? (
         <NamesField label="One alert for each" value={rule.each} onChange={(each) => set({ each })} />
       ) : (
         <SelectField
           label="One alert for each"
           value={JSON.stringify(rule.each)}
           options={withValue(
-            [[], ...groups, ...pairs].map((each) => ({
+            groupingsOf(at).map((each) => ({
               value: JSON.stringify(each),
               name: each.length === 0 ? 'measurement' : listed(each),
             })),

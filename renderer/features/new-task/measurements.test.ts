@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { freshRule } from '../../shared/rules/rule.ts';
+import { groupingsOf, measurementsIn, withMeasurement } from './measurements.ts';
+
+const known = (...lines) => measurementsIn([{ place: { db: 'app', rp: 'autogen' }, points: lines.join('\n') }])[0];
+
+test.for([
+  ['m,method=GET,route=/a bytes=1,duration_ms=2', 'm,method=PUT,route=/b bytes=1', 'duration_ms', 'route'],
+  ['m,host=a,queue=a done=1,failed=2', 'm,host=a,queue=b done=1,failed=2', 'failed', 'queue'],
+  ['m,host=a,path=/ free=1,used=2', 'm,host=b,path=/var free=1,used=2', 'free', 'host'],
+])('a rule for %s begins with the likely field and tag', ([first, second, field, tag]) => {
+  expect(withMeasurement(freshRule, known(first, second))).toMatchObject({ field, each: [tag] });
+});
+
+test('tags are offered together if they tell series apart', () => {
+  const offered = groupingsOf(known('m,a=1,b=1,c=1,env=x v=1', 'm,a=2,b=2,c=2,env=x v=1'));
+  expect(offered.map(String)).toEqual(['', 'a', 'b', 'c', 'env', 'a,b', 'a,c', 'b,c', 'a,b,c']);
+});
