@@ -1,7 +1,7 @@
 /** The message that recipients see when the rule fires. A menu explains the variables and inserts them. */
 import { Braces } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
-import { usualMessages, type Rule } from '../../shared/rules/rule.ts';
+import { plainMessage, type Rule } from '../../shared/rules/rule.ts';
 import { Button } from '../../ui/button.tsx';
 import { LongTextField } from '../../ui/fields.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
@@ -28,7 +28,7 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
       <LongTextField
         label="Message"
         value={message}
-        placeholder={usualMessages.threshold}
+        placeholder={plainMessage}
         hint={example === null ? 'Placeholders in braces are filled in for each alert.' : `For example: ${example}`}
         onChange={onChange}
         onSelect={(event) => (cursor.current = event.currentTarget.selectionEnd)}

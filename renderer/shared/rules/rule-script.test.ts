@@ -42,7 +42,7 @@ stream
         .as('value')
     |alert()
         .id('{{ .TaskName }}:{{ index .Tags "host" }}')
-        .message('{{ .ID }} is {{ .Level }}')
+        .message('{{ .ID }} is {{ .Level }}: {{ index .Fields "value" }}')
         .warn(lambda: "value" < warn)
         .crit(lambda: "value" < crit)
         .stateChangesOnly()

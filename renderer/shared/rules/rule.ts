@@ -89,9 +89,12 @@ export interface Rule {
 }
 
 /** The default message for a new rule. */
-export const usualMessages: Readonly<Record<RuleKind, string>> = {
-  threshold: '{{ .ID }} is {{ .Level }}',
-  relative: '{{ .ID }} is {{ .Level }}',
+/** What a member sends if the rule has no message. */
+export const plainMessage = '{{ .ID }} is {{ .Level }}';
+
+const usualMessages: Readonly<Record<RuleKind, string>> = {
+  threshold: '{{ .ID }} is {{ .Level }}: {{ index .Fields "value" }}',
+  relative: '{{ .ID }} is {{ .Level }}: {{ index .Fields "now.value" }}, was {{ index .Fields "before.value" }}',
   deadman: '{{ .ID }} is {{ if eq .Level "OK" }}sending again{{ else }}silent{{ end }}',
 };
 
@@ -136,7 +139,7 @@ export function withAmount(rule: Rule, level: RuleLevel, value: number | null): 
  * Changes the rule's kind. Also switches to that kind's default message, unless the user has customised the message.
  */
 export function withKind(rule: Rule, kind: RuleKind): Rule {
-  const isUsual = rule.message === usualMessages[rule.kind];
+  const isUsual = [usualMessages[rule.kind], plainMessage].includes(rule.message);
   return { ...rule, kind, message: isUsual ? usualMessages[kind] : rule.message };
 }
 
