@@ -26,8 +26,8 @@ test('a percentile for each endpoint reaches the inbox', async ({ lab }) => {
   await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('ms');
   await page.getByRole('combobox', { name: 'Take the' }).selectOption('99th percentile');
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
-  await page.getByRole('button', { name: 'Send to the inbox' }).click();
-  await expect(page.getByRole('button', { name: 'Send to the inbox' })).toBeHidden();
+  await page.getByRole('button', { name: 'Route to the inbox' }).click();
+  await expect(page.getByRole('button', { name: 'Route to the inbox' })).toBeHidden();
   await page.getByRole('button', { name: 'Define on 3 members' }).click();
   await expect(lab.tasks.task('latency_ms_high')).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);

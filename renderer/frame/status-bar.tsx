@@ -155,7 +155,7 @@ function LabFacts(): ReactElement {
       ) : (
         <>
           <span title="The lab’s sample data. Points that you write yourself are not counted.">
-            {rate === null ? 'data rate unknown' : `${figure(rate)} points/s`}
+            {rate === null ? 'data rate unknown' : `${figure(rate)} sample points/s`}
           </span>
           <Sep />
           <button type="button" onClick={() => openDock('inbox')} className="hover:text-ink-1">

@@ -27,6 +27,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { checkLines, type CheckedLine } from './check-lines.ts';
 import { lineProtocol } from './line-protocol.ts';
+import { OwnApplication } from './own-application.tsx';
 import { dbrpOf, ownLinesOf, sendLines, stopSending, type Pace } from './own-lines.ts';
 import {
   seriesMistakes,
@@ -142,6 +143,7 @@ export default function LinesView(): ReactElement {
         <SideColumn label="About these lines">
           <WrittenSeries />
           {isDescribed ? <SeriesSteps /> : <LinesSide lines={lines} running={running} tasks={tasks} />}
+          <OwnApplication />
         </SideColumn>
       </div>
     </>
