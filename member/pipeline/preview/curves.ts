@@ -34,7 +34,7 @@ export class Curves {
   rows(of: MachineContext, rows: Rows, selected: Int32Array, count: number): void {
     if (of.isStopped) return;
     for (const curve of this.byNode.get(of.name) ?? [])
-      for (let i = 0; i < count; i++) this.add(curve, rows, selected[i] ?? 0);
+      for (let i = 0; i < count; i++) this.add(curve, of, rows, selected[i] ?? 0);
   }
 
   batch(of: MachineContext, batch: Batch): void {
@@ -51,10 +51,10 @@ export class Curves {
     }));
   }
 
-  private add({ of, lines }: Curve, rows: Rows, row: number): void {
+  private add({ of, lines }: Curve, { groups }: MachineContext, rows: Rows, row: number): void {
     const value = valueAt(rows, row, of.field);
     if ((typeof value !== 'number' && typeof value !== 'bigint') || this.left <= 0) return;
-    const tags = rows.tagTable.at(rows.tagIds[row] ?? 0);
+    const tags = of.isPicked ? groups.at(rows.groups[row] ?? 0).tags : rows.tagTable.at(rows.tagIds[row] ?? 0);
     const key = `${tags.keys.join('\n')}\n\n${tags.values.join('\n')}`;
     let line = lines.get(key);
     if (line === undefined) {

@@ -147,6 +147,13 @@ describe('the content of a preview', () => {
     ]);
   });
 
+  test('behind a selector, a curve has one line for each group, whichever series was picked', () => {
+    const script = `stream|from().groupBy('route')|window().periodCount(3).everyCount(3)|max('v')
+      |alert().crit(lambda: "max" > 9).topic('t')`;
+    const { curves } = show(script, { writes: [{ points: lines(6, (i) => `m,route=/a,method=m${i % 2} v=${i}`) }] });
+    expect(curves[0].lines.map(({ tags, values }) => [tags, values])).toEqual([[{ route: '/a' }, [2, 5]]]);
+  });
+
   test('a batch script is played with the batches of a recording', () => {
     const script = `batch|query('SELECT mean(v) FROM "db"."rp"."m"').period(10s).every(10s)
       |alert().crit(lambda: "mean" > 1.0).topic('t')`;

@@ -53,7 +53,7 @@ function seriesOf(
     field,
   );
   const belongs = ({ tags }: PreviewCurve['lines'][number], event: PreviewAlert): boolean =>
-    Object.entries(event.tags).every(([key, value]) => tags[key] === value);
+    Object.entries(event.tags).every(([key, value]) => (tags[key] ?? value) === value);
   const fires = (line: PreviewCurve['lines'][number]): boolean => events.some((event) => belongs(line, event));
   return lines
     .map((line, index) => ({ line, name: names[index] ?? field, fires: fires(line) }))

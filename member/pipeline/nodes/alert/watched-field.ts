@@ -4,6 +4,7 @@
  */
 import type { Level } from '../../../alerts/model/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';
+import { ancestorsOf } from '../../graph/walk.ts';
 import type { AlertNode } from './alert.ts';
 
 export interface AlertLimit {
@@ -18,9 +19,13 @@ export interface WatchedField {
   /** The node that passes its points to the alert node. */
   readonly from: string;
   readonly field: string;
+  /** True behind a selector such as `max`, whose result has the tags of whichever point it has picked. */
+  readonly isPicked: boolean;
   /** The thresholds, most severe level first. */
   readonly limits: readonly AlertLimit[];
 }
+
+const selectors = new Set(['first', 'last', 'max', 'min', 'percentile']);
 
 const conditions = [
   ['crit', 'CRITICAL'],
@@ -38,7 +43,8 @@ export function watchedField(node: AlertNode): WatchedField | undefined {
   const [parent] = node.parents;
   if (field === undefined || parent === undefined) return undefined;
   const limits = found.flatMap(({ field: of, ...limit }) => (of === field ? [limit] : []));
-  return { alert: node.name, from: parent.name, field, limits };
+  const isPicked = [...ancestorsOf([node])].some(({ kind }) => selectors.has(kind));
+  return { alert: node.name, from: parent.name, field, isPicked, limits };
 }
 
 interface Comparison {
