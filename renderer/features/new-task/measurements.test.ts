@@ -12,6 +12,15 @@ test.for([
   expect(withMeasurement(freshRule, known(first, second))).toMatchObject({ field, each: [tag] });
 });
 
+test('a latency begins with its 99th percentile, for each value of the finest tag that is no ID', () => {
+  const lines = Array.from({ length: 60 }, (_, i) => `m,code=${i % 2},id=${i},rpc=${i % 5} bytes=1i,handling_us=9i`);
+  expect(withMeasurement(freshRule, known(...lines))).toMatchObject({
+    field: 'handling_us',
+    take: 'p99',
+    each: ['rpc'],
+  });
+});
+
 test('tags are offered together if they tell series apart', () => {
   const offered = groupingsOf(known('m,a=1,b=1,c=1,env=x v=1', 'm,a=2,b=2,c=2,env=x v=1'));
   expect(offered.map(String)).toEqual(['', 'a', 'b', 'c', 'env', 'a,b', 'a,c', 'b,c', 'a,b,c']);

@@ -64,8 +64,11 @@ export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): K
   return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
 }
 
+const latency = /latency|duration|elapsed|response_?time|(^|_)([mun]s|millis|micros|nanos|secs?|seconds|took|rtt)$/i;
+/** A tag with more values names users or requests, which nobody wants one alert each for. */
+const mostGroups = 50;
 /** What people usually alert on, and for each of which, with the most likely first. */
-const usualFields = [/latency|duration|elapsed|response_?time|(^|_)(ms|millis|seconds)$/i, /error|fail/i];
+const usualFields = [latency, /error|fail/i];
 const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^path$/];
 
 /**
@@ -81,7 +84,8 @@ export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
   const others = tags.filter(([tag]) => tag !== total?.[0]);
   // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
   const telling = others.filter(([, values]) => values.length !== 1);
-  const choice = telling.length > 0 ? telling : others;
+  const detail = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
+  const choice = (telling.length > 0 ? telling : others).toSorted(([, a], [, b]) => detail(b) - detail(a));
   const [group] = [...usualTags.flatMap((usual) => choice.filter(([tag]) => usual.test(tag))), ...choice];
   const [field = ''] = [
     ...usualFields.flatMap((usual) => known.fields.filter((one) => usual.test(one))),
@@ -89,6 +93,8 @@ export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
   ];
   return {
     ...withField(rule, field),
+    // A mean hides the slow requests.
+    take: rule.take === 'mean' && latency.test(field) ? 'p99' : rule.take,
     whole: '',
     isCounter: known.counters.includes(field),
     db: known.db,
