@@ -161,6 +161,7 @@ function Cells({ row: { delivery, repeat } }: { readonly row: InboxRow }): React
       <Cell title={titleOf(delivery)} className="text-xs @max-[600px]:col-start-2">
         <Icon of={handlerIcon(kind)} size={13} className="mr-2 inline align-[-2px] text-ink-2" />
         {titleOf(delivery)}{' '}
+        {kind === 'post' && <span className="ml-1.5 text-ink-2">{delivery.message.replace(`${event} is `, '')} </span>}
       </Cell>
       <Cell className="num text-xs text-ink-2 @max-[600px]:col-start-2 @max-[600px]:pb-1 @max-[600px]:pl-[21px]">
         {from}
