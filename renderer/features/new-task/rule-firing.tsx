@@ -33,7 +33,9 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
   const { isNarrow } = useFrame();
   const [range, setRange] = useState<RangeName>('15 min');
   const to = useNow(1000);
-  const from = to - ranges[range];
+  // Data that has only just begun would be a sliver of the whole range.
+  const starts = [events.events, ...events.series.map(({ points }) => points)].flatMap(([first]) => first?.at ?? []);
+  const from = Math.max(to - ranges[range], starts.length > 0 ? Math.min(to - 60_000, ...starts) : 0);
   const fired = firedBetween(events, from, to);
   const { rule, isForm } = draft;
   const dbrps = useStable([{ db: rule.db, rp: rule.rp }]);
