@@ -126,7 +126,7 @@ function Generator(): ReactElement {
                 'waiting for the first point'
               ) : (
                 <>
-                  <b className="num">{data.pointsPerSecond}</b> points/s to{' '}
+                  <b className="num">{data.pointsPerSecond}</b> sample points/s to{' '}
                   {data.url === null ? 'each member' : 'InfluxDB'}
                 </>
               )}

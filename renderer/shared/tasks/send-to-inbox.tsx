@@ -21,7 +21,7 @@ export function SendToInbox({ topic }: { readonly topic: string }): ReactElement
       json: { id: 'inbox', kind: 'post', options: { url: `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}` } },
       command: kapacitorCommand(address, 'define-topic-handler', 'inbox.yaml'),
     });
-    const text = 'Alerts that have fired before are not sent again.';
+    const text = 'It gets each change of level from now on.';
     if (added.ok) showNote({ title: `${topic} now sends to the inbox.`, text, icon: Inbox });
     else showNote({ title: `Could not add a handler to ${topic}.`, original: added.error.message, tone: 'bad' });
   };
