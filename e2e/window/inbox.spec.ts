@@ -36,7 +36,7 @@ test('the inbox shows what each handler would send, while programs and files on 
 
   await lab.openDock('Inbox');
   const list = page.getByRole('grid', { name: 'Deliveries' }).getByRole('rowgroup');
-  const from = (title: string) => list.getByRole('row').filter({ hasText: `${title} kapacitor-` });
+  const from = (title: string) => list.getByRole('row').filter({ hasText: `${title} ` });
   for (const title of [
     'Slack, #sandbox',
     'Mail to lead@example.com',
