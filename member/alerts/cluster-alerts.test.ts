@@ -121,6 +121,17 @@ describe('the first owner', () => {
     expect(observed(publish(1_999))).toContain('handled first-owner');
   });
 
+  test('D15 sends a forwarded twin that the first topic has sent again after another level', () => {
+    const bench = joined(mine);
+    const fault = publication({ topic: mine, kind: 'forwarded', level: 'WARNING', timeNs: at(2) });
+    const recovery = { ...fault, level: 'OK', timeNs: at(1) } as const;
+    for (const [index, given] of [fault, recovery, fault].entries()) {
+      bench.step(copyOf(bench, { ...given, placeNs: at(10 + index) }, [A, B]));
+      bench.endAttempts();
+    }
+    expect(eventState(bench.state, mine, fault.event)?.level).toBe('WARNING');
+  });
+
   test('D15 drops a second copy of the same event; an equal publication from the same member is a new event', () => {
     const bench = joined(mine);
     const given = publication({ topic: mine });

@@ -33,12 +33,13 @@ export function twinKey(publication: Publication, ordinal: string): string {
 
 /**
  * The key that identifies an event. Twins that the owners may judge differently get different keys, so that a dropped
- * one never blocks a better one.
+ * one never blocks a better one. So do forwarded twins: the first topic may have sent both, with another level between.
  */
 export function eventKey(publication: Publication, ordinal: string): string {
   const { kind, timeNs, placeNs, afterNs } = publication;
   const twin = twinKey(publication, ordinal);
-  return !isNodeKind(kind) || (placeNs === timeNs && kind !== 'repeat')
+  const hasNodePlace = isNodeKind(kind) || kind === 'forwarded';
+  return !hasNodePlace || (placeNs === timeNs && kind !== 'repeat')
     ? twin
     : `${twin}@${textHash(`${placeNs} ${afterNs}`)}`;
 }
