@@ -41,6 +41,16 @@ test('points that only one member gets swapped end no alert', async () => {
   expect(bench.told()).toEqual(['a=CRITICAL']);
 });
 
+test('a member that lags ends no alert with a late recovery that the others have skipped', async () => {
+  const bench = await TaskBench.open(3, { t: threshold });
+  await bench.write(10, { a: 9 }, undefined, 3_000);
+  await bench.write(9, { a: 1 }, [0, 1]);
+  await bench.write(11, { a: 9 }, [0, 1], 5_000);
+  await bench.write(9, { a: 1 }, [2]);
+  for (let second = 12; second < 22; second++) await bench.write(second, { a: 9 }, [0, 1], 1_000);
+  expect(bench.toldAt()).toEqual(['a=CRITICAL@10']);
+});
+
 describe('while a member is down, the last point of a host', () => {
   test('pages one delay later, if it is dated before an edit', async () => {
     const bench = await TaskBench.open(3, { t: threshold });
