@@ -29,6 +29,14 @@ export function isBehind(state: SyncState): boolean {
   return isSyncing || possibleHolders(state).length > 0;
 }
 
+/**
+ * How long a group must be clear before its OK. One write may end an alert and open another, and the two reach this
+ * member in different calls. This outlasts the waits of those calls (see `peers/batching.ts`).
+ */
+export function settleMs({ peers, view }: PeersState): Millis {
+  return peers.size === 0 ? 0 : view.delayPerMemberMs / 10;
+}
+
 /** How long a member that is behind waits to catch up. Then it sends what it has, except for an OK. */
 export function patienceMs({ view }: StepState): Millis {
   return Math.max(5_000, view.delayPerMemberMs);
