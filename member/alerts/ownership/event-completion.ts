@@ -12,7 +12,7 @@ import { joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
 import { tell } from '../peers/queues.ts';
-import { forgetPublished } from '../publishing/outbox.ts';
+import { forgetPublished, keepLastUnchanged } from '../publishing/outbox.ts';
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import type { TopicsState } from '../topics/state.ts';
@@ -130,7 +130,12 @@ function arrivalOf(state: TopicsState, { publication, source, updatedWallMs }: P
 
 function remember(context: StepContext<OwnershipState>, completion: Completion): void {
   rememberCompletion(context, completion);
-  if (isFinal(completion)) forgetPublished(context.state, context.out, completion.key);
+  trimOutbox(context, completion);
+}
+
+function trimOutbox({ state, out }: StepContext<OwnershipState>, completion: Completion): void {
+  if (isFinal(completion)) forgetPublished(state, out, completion.key);
+  else keepLastUnchanged(state, out, completion.key);
 }
 
 /**
@@ -158,7 +163,7 @@ export function receiveCompletion(
   }
   const self = state.options.self;
   if (pending === undefined && !completion.owners.includes(self) && !currentOwners(state, topic).includes(self))
-    return isFinal(completion) ? forgetPublished(state, out, key) : undefined;
+    return trimOutbox(context, completion);
   const ref = pending?.ref ?? eventRef(key, { ...completion, timeNs: BigInt(completion.timeNs) });
   out.observe({ kind: 'completion-received', ...ref, by: completion.by });
   if (pending === undefined) return remember(context, completion);

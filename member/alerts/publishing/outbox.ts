@@ -5,7 +5,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy, Trail } from '../model/copy.ts';
-import { eventFacts, eventKey, eventRef, sequenceRowKey, twinKey } from '../model/event-key.ts';
+import { alertKey, eventFacts, eventKey, eventRef, sequenceRowKey, sourceOf, twinKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
 import { countEvent } from '../peers/batching.ts';
@@ -93,6 +93,23 @@ export function forgetPublished(state: OutboxState, out: Outgoing, key: string):
   if (entry !== undefined) dropEntry(state, out, entry);
 }
 
+/**
+ * Called when an event was dropped as no change. For an owner that lacks it, it may still become one. But only the last
+ * such change of a source can be the current level, and the earlier ones would replay an incident that is over.
+ */
+export function keepLastUnchanged(state: OutboxState, out: Outgoing, key: string): void {
+  const entry = state.outboxKeys.get(key);
+  if (entry?.publication.kind !== 'change') return;
+  const kept = state.outboxUnchanged.get(sourceKeyOf(entry)) ?? entry;
+  const [earlier, last] = kept.publication.placeNs > entry.publication.placeNs ? [entry, kept] : [kept, entry];
+  state.outboxUnchanged.set(sourceKeyOf(entry), last);
+  if (earlier !== last) dropEntry(state, out, earlier);
+}
+
+function sourceKeyOf({ publication }: OutboxEntry): string {
+  return `${alertKey(publication)}\n${sourceOf(publication)}`;
+}
+
 function queueFor(state: OutboxState, owner: MemberId, entry: OutboxEntry): void {
   const peer = state.peers.get(owner);
   if (owner === state.options.self) state.ownPublications.push(entry.sequence);
@@ -156,6 +173,8 @@ export function holdEntry(state: OutboxState, entry: OutboxEntry): void {
 function dropEntry(state: OutboxState, out: Outgoing, entry: OutboxEntry): void {
   if (state.outbox.delete(entry.sequence)) state.outboxBytes -= entry.bytes;
   if (state.outboxKeys.get(entry.key) === entry) state.outboxKeys.delete(entry.key);
+  if (state.outboxUnchanged.size > 0 && state.outboxUnchanged.get(sourceKeyOf(entry)) === entry)
+    state.outboxUnchanged.delete(sourceKeyOf(entry));
   if (entry.isStored) out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
 }
 
@@ -242,6 +261,7 @@ export function emptyOutbox(state: OutboxState, out: Outgoing): void {
   for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
   state.outbox.clear();
   state.outboxKeys.clear();
+  state.outboxUnchanged.clear();
   state.outboxBytes = 0;
   state.ownPublications.length = 0;
 }

@@ -9,6 +9,8 @@ export interface OutboxState extends PeersState, TopicsState {
   readonly outbox: Map<number, OutboxEntry>;
   /** The outbox entries by their event's key. */
   readonly outboxKeys: Map<string, OutboxEntry>;
+  /** For each alert and source, the newest of these entries whose change an owner has dropped as no change. */
+  readonly outboxUnchanged: Map<string, OutboxEntry>;
   outboxBytes: number;
   /**
    * Outbox entries whose recipient is this member itself, because it owns their topic. They wait here until there is
@@ -36,6 +38,7 @@ export function noOutbox(): Omit<OutboxState, keyof (PeersState & TopicsState)> 
   return {
     outbox: new Map(),
     outboxKeys: new Map(),
+    outboxUnchanged: new Map(),
     outboxBytes: 0,
     ownPublications: [],
     nextSequence: 1,
