@@ -9,7 +9,7 @@ import type { Outcome } from './play.ts';
 /** A request may have arrived although its sender went down before it could write a note. */
 const unnotedMs = 1_500;
 
-export function checkHistory(plan: Plan, { history, deliveries, memberNames }: Outcome): readonly string[] {
+export function checkHistory(plan: Plan, { history, deliveries, memberNames, retiredMs }: Outcome): readonly string[] {
   const changes = history.filter((entry) => entry.kind === 'change');
   // Whether an entry may be on two pages is judged below.
   const counted = new Set<string>();
@@ -39,7 +39,7 @@ export function checkHistory(plan: Plan, { history, deliveries, memberNames }: O
       level !== previousLevel &&
       delivery.handler !== 'alerts/again' &&
       !noted.has(send) &&
-      !isBeforeItsEnd(plan, delivery)
+      !isBeforeItsEnd(plan, retiredMs, delivery)
     )
       problems.push(`lacks ${send}`);
   }
@@ -53,9 +53,9 @@ function sendOf({ id, level }: Pick<HistoryChange, 'id' | 'level'>, handler: str
   return `${id}=${level} to ${handler} by ${member}`;
 }
 
-function isBeforeItsEnd({ faults }: Plan, { member, atMs }: Delivery): boolean {
-  return faults.some(
-    ({ kind, member: index, from }) =>
-      kind === 'crash' && member === `m${index}` && atMs <= 1000 * from + 1 && atMs > 1000 * from - unnotedMs,
-  );
+function isBeforeItsEnd({ faults }: Plan, retiredMs: Outcome['retiredMs'], { member, atMs }: Delivery): boolean {
+  return faults.some((fault) => {
+    const endMs = retiredMs.get(fault) ?? 1000 * fault.from;
+    return fault.kind === 'crash' && member === `m${fault.member}` && atMs <= endMs + 1 && atMs > endMs - unnotedMs;
+  });
 }

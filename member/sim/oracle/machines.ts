@@ -6,6 +6,8 @@ import { handlersOf } from './handlers.ts';
 import type { Fault, Plan } from './plan.ts';
 
 export class Machines {
+  /** When each removed machine was switched off. It runs until its removal has ended. */
+  readonly retiredMs = new Map<Fault, number>();
   readonly #cluster: TaskCluster;
   /** The member on which people act. */
   readonly #good: number;
@@ -59,6 +61,7 @@ export class Machines {
     const cluster = this.#cluster;
     const { member } = fault;
     cluster.beginRemoving(cluster.member(member).memberId, this.#good, () => {
+      this.retiredMs.set(fault, cluster.world.nowMs);
       cluster.crash(member);
       cluster.install(member);
       cluster.runAlone(member);

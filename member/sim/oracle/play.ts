@@ -24,6 +24,8 @@ export interface Outcome {
   /** The alerts that a member has agreed to send again. */
   readonly resent: readonly { readonly id: string; readonly atMs: number }[];
   readonly history: readonly HistoryEntry[];
+  /** See `Machines`. */
+  readonly retiredMs: ReadonlyMap<Fault, number>;
   /** By member ID. */
   readonly memberNames: ReadonlyMap<string, string>;
 }
@@ -119,7 +121,8 @@ class Player {
     const history = (await historyPages(cluster, 0)).flatMap(({ entries }) => entries);
     const memberNames = new Map(Array.from(world.members.values(), ({ id, name }) => [id, nameOf(name)]));
     const [{ computed }, firstSeconds, resent] = [cluster, this.#firstSeconds, this.#resent];
-    return { deliveries, computed, topics, firing, resent, history, memberNames, firstSeconds };
+    const retiredMs = new Map(Array.from(this.#machines.retiredMs, ([fault, atMs]) => [fault, sinceStart(atMs)]));
+    return { deliveries, computed, topics, firing, resent, history, retiredMs, memberNames, firstSeconds };
   }
 
   async #pause(): Promise<void> {
