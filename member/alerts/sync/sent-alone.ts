@@ -12,6 +12,7 @@ import { allKnowPlaces } from '../older-members.ts';
 import { correct } from '../ownership/corrections.ts';
 import { publishShared } from '../ownership/event-intake.ts';
 import { restatement } from '../publishing/restatement.ts';
+import { silenceOf } from '../silences/book.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { findHead } from '../topics/topics.ts';
 import { withoutPlace } from '../unplaced.ts';
@@ -70,12 +71,14 @@ function reconcile(context: StepContext<SyncState>, { topic, event, register }: 
   if (head !== undefined && (head.level !== 'OK' || head.placeNs > register.placeNs))
     return correct(context, { topic, event }, own, head);
   // The cluster has no evidence of a recovery. It takes the alert over, even if it is silenced, so that it sends the OK.
-  // What was forwarded is forwarded again.
-  if (register.level === 'OK' || origin.via !== null) return;
+  if (register.level === 'OK') return;
   const { name, group, tags, task, recoverable } = own;
   const from = { topic, event, task, node: origin.node, name, group, tags, recoverable, roster: origin.roster ?? null };
   const change = restatement('change', register, from);
-  const trail = { ordinal: '0', via: [], cause: 'membership-change' } as const;
+  // What was forwarded is forwarded again, but would not get past a silence.
+  if (origin.via !== null && silenceOf(state, change, state.wallMs) === undefined) return;
+  const via = origin.via === null ? [] : [origin.via];
+  const trail = { ordinal: ['0', ...via].join('<'), via, cause: 'membership-change' } as const;
   publishShared(context, allKnowPlaces(state.view) ? change : withoutPlace(change, undefined), trail);
 }
 
