@@ -38,6 +38,8 @@ export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict 
   // A summary has no order, so it counts what the other handlers have got, even if a newer event is complete by now.
   const isCounted = isAggregate(queue) && pending.deliveries.some(({ outcome }) => outcome === 'accepted');
   if (verdict !== 'send' && !isCounted) return { kind: verdict };
+  // An `aggregate` judges again until its summary is due. It must not make a head of an OK that the others have dropped.
+  if (isAggregate(queue) && !isCounted && isDroppedRecovery(pending)) return { kind: 'no-change' };
   if (delivery.tries > 0) {
     // A new owner may have got the event before this one only after its first attempt.
     const isLikeRepeat = delivery.previousLevel === publication.level && trail.only === undefined;
@@ -56,6 +58,12 @@ export function judgeShared(state: OwnershipState, delivery: Delivery): Verdict 
   const previousLevel = trail.corrects ?? overtaker?.level ?? previousLevelOf(state, pending);
   const isOwed = previousLevel !== publication.level && isOwedChange(state, pending, queue);
   return judgeMatch(queue, publication, previousLevel, isOwed);
+}
+
+function isDroppedRecovery({ publication, confirmedMs, deliveries }: Pending): boolean {
+  return (
+    publication.level === 'OK' && confirmedMs === null && deliveries.some(({ outcome }) => outcome === 'no-change')
+  );
 }
 
 /** The handler is about to get the event. */
