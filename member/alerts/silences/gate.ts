@@ -216,6 +216,14 @@ export function checkHeld({ state, out }: StepContext<SilencesState>): void {
   else if (active.endMs !== never) state.timers.set('silenced', nextSilenceCheckMs(state), { kind: 'silenced' });
 }
 
+/** Whether a later event with another level is on its way. That one ends the held event, unless the owners drop it. */
+function isOvertaken(state: OwnershipState, held: Held): boolean {
+  const { publication } = held;
+  const topic = isShared(state, held) ? state.topics.get(publication.topic) : undefined;
+  const head = topic && seenHead(state, topic, publication.event, sourceOf(publication));
+  return head !== undefined && head.placeNs > publication.placeNs && head.level !== publication.level;
+}
+
 /** Returns the event to publish, if there is one. */
 export function releaseHeld(
   context: StepContext<SilencesState>,
@@ -226,7 +234,11 @@ export function releaseHeld(
   const { state } = context;
   const { publication, origin } = held;
   const told = toldOf(state, publication);
-  if (findHeld(state, publication) !== held || holderOf(state, publication, told) !== undefined) {
+  if (
+    findHeld(state, publication) !== held ||
+    holderOf(state, publication, told) !== undefined ||
+    isOvertaken(state, held)
+  ) {
     recheckHeld(state);
     return null;
   }
