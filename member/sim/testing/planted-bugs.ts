@@ -437,7 +437,7 @@ export const fleetBugs: readonly PlantedBug[] = [
     file: 'alerts/publishing/decision.ts',
     right: "? 'confirmed' : 'early'",
     wrong: "? 'confirmed' : 'confirmed'",
-    seed: 5,
+    seed: 49,
   },
   {
     name: 'a group knows only the last source of an ID',
@@ -497,7 +497,7 @@ export const groupBugs: readonly PlantedBug[] = [
     file: 'alerts/groups/grouping.ts',
     right: 'hasRisen({ level: last.level, alerts: listed }, alerts)',
     wrong: 'isAbove(worstLevel(alerts), last.level)',
-    seed: 17,
+    seed: 2,
   },
   {
     name: 'an alert that joins leaves the group acknowledged',
