@@ -12,7 +12,7 @@ import {
   noteOwnersChanged,
   setSynced,
 } from '../peers/contact.ts';
-import { queueNote } from '../peers/queues.ts';
+import { queueNote, tell } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
 import { recheckHeld } from '../silences/book.ts';
 import type { MembersView } from '../step/alerts-io.ts';
@@ -59,6 +59,8 @@ function followMembers(context: StepContext<SyncState>, view: MembersView): void
     const peer = state.peers.get(id) ?? addPeer(state, id, unacknowledgedBy(state, id));
     // Without these, it could not say what became of the alerts that are open already.
     if (isNew) for (const change of state.history.open.changes()) queueNote(state, peer, change);
+    if (isNew)
+      for (const { key, isAnnounced } of state.pending.values()) if (isAnnounced) tell(state, peer, key, false);
     const news = followStatus(state, peer, status, before);
     hasNewDead ||= news === 'gone';
     if (news === 'back' || (status === 'alive' && haveOwnersChanged)) startSync(context, peer);

@@ -11,6 +11,7 @@ import { noSends, type OwnSend } from '../model/sends.ts';
 import { allKnowPlaces } from '../older-members.ts';
 import { correct } from '../ownership/corrections.ts';
 import { publishShared } from '../ownership/event-intake.ts';
+import { seenHead } from '../ownership/seen.ts';
 import { restatement } from '../publishing/restatement.ts';
 import { silenceOf } from '../silences/book.ts';
 import type { StepContext, StepState } from '../step/state.ts';
@@ -53,7 +54,7 @@ export function reconcileSentAlone(context: StepContext<SyncState>): void {
   const isQueued = ({ topic, event }: SentAlone): boolean =>
     (state.handlers.get(topic) ?? []).some(({ lines }) => lines.has(event));
   for (const one of state.syncedWallMs === null ? [] : state.sentAlone.splice(0)) {
-    if (isQueued(one)) {
+    if (isQueued(one) || isHeadChanging(state, one)) {
       state.sentAlone.push(one);
       continue;
     }
@@ -61,6 +62,13 @@ export function reconcileSentAlone(context: StepContext<SyncState>): void {
     out.write('alert-sent-alone', rowKey(one), null);
   }
   if (state.sentAlone.length > 0) armSentAlone(state);
+}
+
+/** Whether another level is pending on the owners. A receiver may have had it before this member's last send. */
+function isHeadChanging(state: SyncState, { topic, event, register: { source } }: SentAlone): boolean {
+  const known = state.topics.get(topic);
+  const seen = known && seenHead(state, known, event, source ?? '');
+  return seen !== undefined && seen.level !== findHead(state, topic, event, source)?.level;
 }
 
 function reconcile(context: StepContext<SyncState>, { topic, event, register }: SentAlone): void {
