@@ -9,7 +9,7 @@ import type { Register } from '../model/register.ts';
 import { coversSends, joinSends, noSends, type OwnSend } from '../model/sends.ts';
 import { restatement } from '../publishing/restatement.ts';
 import type { StepContext, StepState } from '../step/state.ts';
-import { addOwnSend, isUnknownTo, mergeHead } from '../topics/head-merging.ts';
+import { addOwnSend, isUnknownTo, markUnchanged, mergeHead } from '../topics/head-merging.ts';
 import { findHead } from '../topics/topics.ts';
 import { hasEarlier, isDropped, laneOf, laterThan, nextOfSource } from './pending.ts';
 import { hasSent, sendOf } from './sends.ts';
@@ -33,8 +33,7 @@ export function noteUnchanged(state: OwnershipState, pending: Pending): void {
   const { publication, trail, source, unanswered } = pending;
   if (publication.kind !== 'change' || unanswered === null || unanswered.length === 0) return;
   const head = findHead(state, publication.topic, publication.event, source);
-  if (head?.ownSend?.level === publication.level)
-    head.ownSend = { ...head.ownSend, unchangedAfter: { publication, trail } };
+  if (head !== undefined) markUnchanged(head, { publication, trail });
 }
 
 /** A change that comes after the new head has the current level, even if it was dropped. Returns true if there is one. */

@@ -8,6 +8,7 @@ import { hasSendAfter } from '../model/sends.ts';
 import { canAnswer, formerOwners } from '../peers/reachability.ts';
 import type { PeersState } from '../peers/state.ts';
 import { hasOutlivedRecoveries } from '../topics/expiry.ts';
+import { markOutdated } from '../topics/head-merging.ts';
 import type { TopicsState } from '../topics/state.ts';
 import { findHead, newerOf } from '../topics/topics.ts';
 import { isUnplaced, verdictOnUnplaced } from '../unplaced.ts';
@@ -90,7 +91,7 @@ function mayHaveChanged(state: PeersState, pending: Pending, { confirmedMs }: He
 /** Call this when an event is complete as late. */
 export function noteOutdatedHead(state: OwnershipState, pending: Pending): void {
   const head = lastComplete(state, pending);
-  if (head !== undefined && contradicts(pending, head)) head.isOutdated = true;
+  if (head !== undefined && contradicts(pending, head)) markOutdated(head);
 }
 
 function isOutdated(state: OwnershipState, pending: Pending, head: Head): boolean {

@@ -70,3 +70,12 @@ function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | n
   // A further send of the same level doesn't undo `unchangedAfter`.
   return { ...(older.level === newer.level && older), ...newer, sends: joinSends(older.sends, newer.sends) };
 }
+
+export function markOutdated(head: Pick<Register, 'isOutdated'>): void {
+  head.isOutdated = true;
+}
+
+/** Does nothing unless this member has sent the level of the dropped change. */
+export function markUnchanged(head: Register, unchangedAfter: NonNullable<OwnSend['unchangedAfter']>): void {
+  if (head.ownSend?.level === unchangedAfter.publication.level) head.ownSend = { ...head.ownSend, unchangedAfter };
+}
