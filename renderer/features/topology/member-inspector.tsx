@@ -124,7 +124,7 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
       <ol
         tabIndex={0}
         aria-label={title}
-        className="grid max-h-40 grid-cols-[66px_1fr] gap-y-1 overflow-y-auto text-xs"
+        className="grid max-h-40 grid-cols-[auto_1fr] gap-x-2 gap-y-1 overflow-y-auto text-xs"
       >
         {lines.slice(-12).map((line, index) => (
           <li key={`${line.at}-${index}`} className="contents">

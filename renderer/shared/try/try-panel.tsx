@@ -256,7 +256,7 @@ function Remark({
   const unheard = useUnheardTopic(outcome);
   const usual =
     unheard === null
-      ? 'This preview sends nothing, and affects no running task.'
+      ? 'Try sends nothing, and changes no task.'
       : `The topic ${unheard} has no handlers. Add one in Topics and handlers.`;
   return (
     <span
