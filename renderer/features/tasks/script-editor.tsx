@@ -46,6 +46,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const order = { content, status, base, onDefined: () => onSaved(script) };
   const run = (): Promise<void> => define.run(order, holders);
   const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
+  const look = script === saved ? 'plain' : 'primary';
   return (
     <section
       aria-label={`Script of ${id}`}
@@ -95,7 +96,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
             <span className="flex gap-px">
               <Button
                 needs="change"
-                look="primary"
+                look={look}
                 spokenName={`Define on ${where}`}
                 onClick={run}
                 className="rounded-r-none"
@@ -107,7 +108,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
               </Button>
               <Button
                 needs="change"
-                look="primary"
+                look={look}
                 bare
                 icon={ChevronDown}
                 aria-label="Choose members"
