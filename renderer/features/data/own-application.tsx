@@ -23,7 +23,7 @@ export function OwnApplication(): ReactElement {
   const own = arrivals.filter((one) => !samples.includes(one));
   return (
     <SideSection title="Your application">
-      <p className="text-xs text-ink-2">Write here as to InfluxDB 1, 2 or 3, with any database, bucket and token.</p>
+      <p className="font-[550]">Write here as to InfluxDB 1, 2 or 3, with any database, bucket and token.</p>
       {Object.entries({ 'the URL': url, 'the curl line': command, 'the block for Telegraf': telegraf }).map(
         ([name, text]) => (
           <div key={name} className="mt-1.5 flex items-start gap-1 rounded-sm bg-sunken pl-2">

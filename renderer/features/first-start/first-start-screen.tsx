@@ -116,7 +116,8 @@ function Plan(): ReactElement {
           <p className="mt-3.5 mb-[26px] max-w-[500px] text-md text-ink-2">
             A lab runs {inWords(count)} real kapacitord processes,{' '}
             {lab.plan.isUnjoined === true ? 'leaves them for you to join' : 'joins them into a cluster'}
-            {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts.
+            {feeds[lab.plan.data]}. Break links, crash members and watch what happens to your alerts. Your own
+            application can write to the address under Data.
           </p>
         </>
       )}

@@ -24,7 +24,7 @@ const script = (): string | null => screen.getByRole('region', { name: 'TICKscri
 
 test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
   const lab = await newTask();
-  expect(words()).toBe('Warn when the mean usage_idle of a host over 10 s is below ….');
+  expect(words()).toBe('Warn when the mean usage_idle of a host over 10 s is below …');
   expect(screen.getByRole('button', { name: 'Define on 3 members' }).getAttribute('aria-disabled')).toBe('true');
   type('spinbutton', 'critical threshold', '10');
   expect(words()).toBe('Critical when the mean usage_idle of a host over 10 s is below 10 %.');

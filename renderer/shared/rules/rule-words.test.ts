@@ -12,7 +12,7 @@ test('a rule reads as one or two sentences, with gaps for what is missing', () =
   expect(say({ limits })).toBe(
     'Warn when the mean usage_idle of a host over 10 s is below 20 %. Critical when it is at most 10 %.',
   );
-  expect(say({ field: '' })).toBe('Warn when the mean … of a host over 10 s is below ….');
+  expect(say({ field: '' })).toBe('Warn when the mean … of a host over 10 s is below …');
   expect(say({ kind: 'relative', changes: { warn: null, crit: 50 }, direction: 'down', take: 'max' })).toBe(
     'Critical when the highest usage_idle of a host over 10 s falls by more than 50 % within 5 min.',
   );

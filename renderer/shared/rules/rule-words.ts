@@ -58,7 +58,7 @@ export function ruleSentence(rule: Rule): readonly StoryPart[] {
   const hasCrit = (rule.kind === 'relative' ? rule.changes.crit : rule.limits.crit.value) !== null;
   if (hasCrit && !hasWarn) return ['Critical when ', ...value, ...amount('crit'), `${since}.`];
   const critical = hasCrit ? [' Critical when it ', ...amount('crit'), '.'] : [];
-  return ['Warn when ', ...value, ...amount('warn'), `${since}.`, ...critical];
+  return ['Warn when ', ...value, ...amount('warn'), hasWarn ? `${since}.` : since, ...critical];
 }
 
 const takeWords: Readonly<Record<Rule['take'], string>> = {
