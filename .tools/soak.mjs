@@ -4,8 +4,9 @@
 //
 // Beside the tasks, the ready-made rules watch a fleet of full Telegraf hosts. With `--tasks 0`, only the fleet runs.
 //
-// Passes if, after the warm-up, resident memory grows by less than 1 MB per 10 minutes, no task or node reports
+// Passes if, after the warm-up, the member's own memory grows by less than 1 MB per 10 minutes, no task or node reports
 // an error, and every task has counted every written point. Linux only, because it reads /proc.
+// The store's mapped pages don't count: they grow with the history, up to its limit, and the kernel can take them back.
 //
 // If memory swings, look for objects that survive minor collections and are dropped soon afterwards, because only full
 // collections free them. The inspector's `HeapProfiler.startSampling` with `includeObjectsCollectedByMajorGC` finds them.
@@ -169,13 +170,13 @@ function sampleAt(seconds, lateMs) {
   const stat = readFileSync(`/proc/${member.process.pid}/stat`, 'utf8').split(') ')[1].split(' ');
   const sample = {
     seconds,
-    rssMb: Number(/VmRSS:\s+(\d+)/.exec(status)[1]) / 1024,
+    anonMb: Number(/RssAnon:\s+(\d+)/.exec(status)[1]) / 1024,
     cpuSeconds: (Number(stat[11]) + Number(stat[12])) / 100,
     mainThreadSeconds: Number.parseInt(readFileSync(`/proc/${member.process.pid}/schedstat`, 'utf8'), 10) / 1e9,
     lateMs: Math.round(lateMs),
     delivered,
   };
-  if (seconds % 60 === 0) console.log(`${seconds / 60} min: ${sample.rssMb.toFixed(1)} MB, late ${sample.lateMs} ms`);
+  if (seconds % 60 === 0) console.log(`${seconds / 60} min: ${sample.anonMb.toFixed(1)} MB, late ${sample.lateMs} ms`);
   return sample;
 }
 
@@ -201,8 +202,8 @@ async function judge(written, reports, samples) {
   const errors = member.log().match(/^.*lvl=error.*$/gm) ?? [];
   complain(errors.length > 0, `the log has ${errors.length} errors, first: ${errors[0]}`);
   const warm = samples.filter(({ seconds }) => seconds >= warmUp * 60);
-  const slope = slopeOf(warm.map(({ seconds, rssMb }) => [seconds / 600, rssMb]));
-  complain(!(slope < limitMbPer10Minutes), `the resident set grew by ${slope.toFixed(2)} MB per 10 minutes`);
+  const slope = slopeOf(warm.map(({ seconds, anonMb }) => [seconds / 600, anonMb]));
+  complain(!(slope < limitMbPer10Minutes), `the member's memory grew by ${slope.toFixed(2)} MB per 10 minutes`);
   const last = samples.at(-1);
   const [first = last] = warm;
   const perSecond = (figure) => (last[figure] - first[figure]) / (last.seconds - first.seconds);
@@ -215,7 +216,11 @@ async function judge(written, reports, samples) {
     reports,
     written,
     delivered,
-    rssMb: { afterWarmUp: warm[0]?.rssMb, last: last.rssMb, highest: Math.max(...samples.map(({ rssMb }) => rssMb)) },
+    anonMb: {
+      afterWarmUp: warm[0]?.anonMb,
+      last: last.anonMb,
+      highest: Math.max(...samples.map(({ anonMb }) => anonMb)),
+    },
     slopeMbPer10Minutes: slope,
     cores: perSecond('cpuSeconds'),
     mainThread: perSecond('mainThreadSeconds'),
