@@ -4,16 +4,9 @@ import { awaitSilences } from '../silences/book.ts';
 import type { StepContext } from '../step/state.ts';
 import { keepSentAlone } from '../sync/sent-alone.ts';
 import type { SyncState } from '../sync/state.ts';
-import type { TopicsState } from '../topics/state.ts';
 import type { SetAsideRow } from '../topics/topic-deletion.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 import { toWireRegister } from '../wire/registers.ts';
-
-/** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
-export function isNewcomer({ view, options, expiry }: TopicsState): boolean {
-  const mayOwn = view.members.find(({ id }) => id === options.self)?.mayOwn;
-  return mayOwn === false && Object.keys(expiry.syncedMs).length === 0;
-}
 
 /** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
 export function setOwnStatesAside(context: StepContext<SyncState>): void {

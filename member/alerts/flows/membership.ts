@@ -20,8 +20,9 @@ import { setView, type StepContext } from '../step/state.ts';
 import type { SyncState } from '../sync/state.ts';
 import { armFullSync, startSync } from '../sync/sync.ts';
 import { saveExpiry } from '../topics/expiry.ts';
+import { isNewcomer } from '../topics/state.ts';
 import { forgetDeletions, takeSharedTopics } from '../topics/topic-deletion.ts';
-import { isNewcomer, setOwnStatesAside } from './joining.ts';
+import { setOwnStatesAside } from './joining.ts';
 
 export function takeMembers(context: StepContext<SyncState>, view: MembersView): void {
   const { state } = context;

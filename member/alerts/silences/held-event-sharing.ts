@@ -9,7 +9,7 @@ import { queueHeld, unqueueHeld } from '../peers/queues.ts';
 import type { PeersState } from '../peers/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { endsHeld, findHeld, heldIn, placeHeld, storeHeld } from '../topics/held.ts';
-import type { TopicsState } from '../topics/state.ts';
+import { isNewcomer, type TopicsState } from '../topics/state.ts';
 import { deletedWallMs, headsOf } from '../topics/topics.ts';
 import { checkSoon } from './book.ts';
 import type { SilencesState } from './state.ts';
@@ -40,7 +40,7 @@ export function hold(context: StepContext<TopicsState & PeersState>, unsent: Uns
   if (isForAll && (isOver(state, one) || (known !== undefined && compare(one, known) < 0))) return;
   if (known?.publication.level !== publication.level || known.isSilenced !== isSilenced) {
     storeHeld(context, one);
-    if (isForAll) for (const peer of state.peers.values()) queueHeld(state, peer, one);
+    if (isForAll && !isNewcomer(state)) for (const peer of state.peers.values()) queueHeld(state, peer, one);
   } else if (isForAll && (origin !== null || publication.kind === 'summary'))
     // Only this member sees such a repeat. It keeps the shared place, so that all members release it in one place.
     placeHeld(state, { ...one, publication: { ...publication, placeNs: known.publication.placeNs } });
@@ -73,8 +73,9 @@ function isOver({ topics }: TopicsState, one: Held): boolean {
   return topic !== undefined && headsOf(topic, one.publication.event).some((head) => endsHeld(head, one));
 }
 
+/** A newcomer shares nothing before its first sync, which may end what it holds (see `endHeld`). */
 export function sharedIn(state: TopicsState, topic: string): readonly Held[] {
-  return heldIn(state, topic).filter((one) => isShared(state, one));
+  return isNewcomer(state) ? [] : heldIn(state, topic).filter((one) => isShared(state, one));
 }
 
 /** Places are left out, because each member has its own last repeat. */

@@ -6,20 +6,24 @@
  */
 import { heldRowKey, isSameSource, type Held } from '../model/copy.ts';
 import { sourceOf } from '../model/event-key.ts';
+import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import type { StepContext } from '../step/state.ts';
 import { toStoredHeld } from '../wire/events.ts';
-import type { TopicsState } from './state.ts';
+import { isNewcomer, type TopicsState } from './state.ts';
 import { ensureTopic } from './topics.ts';
 
 type Source = Pick<Publication, 'task' | 'name' | 'group'>;
 type Alert = Pick<Publication, 'topic' | 'event'>;
 
 /** Whether this complete event has made the held one out of date. */
-export function endsHeld({ origin, source, placeNs }: Register, { publication }: Held): boolean {
-  const isOfSource = origin === null ? source === sourceOf(publication) : isSameSource(origin, publication);
-  return isOfSource && placeNs >= publication.placeNs;
+export function endsHeld(complete: Register, { publication }: Held): boolean {
+  return isOfSource(complete, publication) && complete.placeNs >= publication.placeNs;
+}
+
+function isOfSource({ origin, source }: Register, publication: Publication): boolean {
+  return origin === null ? source === sourceOf(publication) : isSameSource(origin, publication);
 }
 
 const none: readonly Held[] = [];
@@ -70,7 +74,14 @@ export function dropAllHeld(context: StepContext<TopicsState>, all: readonly Hel
   for (const one of all) dropHeld(context, one);
 }
 
-/** Call this when an event is complete. */
+/**
+ * Call this when an event is complete. A newcomer has computed its levels without the cluster's past, perhaps from
+ * half-filled windows, so a higher level ends them in any place (rule D9).
+ */
 export function endHeld(context: StepContext<TopicsState>, alert: Alert, complete: Register): void {
-  for (const one of heldOf(context.state, alert)) if (endsHeld(complete, one)) dropHeld(context, one);
+  for (const one of heldOf(context.state, alert)) {
+    const isLower =
+      isOfSource(complete, one.publication) && levelRank(one.publication.level) < levelRank(complete.level);
+    if (endsHeld(complete, one) || (isLower && isNewcomer(context.state))) dropHeld(context, one);
+  }
 }

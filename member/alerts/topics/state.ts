@@ -51,3 +51,9 @@ export function noTopics(options: StepState['options'], readRow: ReadRow): Omit<
     held: new Map(),
   };
 }
+
+/** True from the join until the first sync, also across a restart. The member that adds another one is never new. */
+export function isNewcomer({ view, options, expiry }: TopicsState): boolean {
+  const mayOwn = view.members.find(({ id }) => id === options.self)?.mayOwn;
+  return mayOwn === false && Object.keys(expiry.syncedMs).length === 0;
+}
