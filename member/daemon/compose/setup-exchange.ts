@@ -61,17 +61,22 @@ export class SetupExchange {
 
   /**
    * Call this regularly. `own` must be the same object until the setup changes, and its digests are not keyed yet.
-   * `peers` are the members that can be asked. Returns `own` with keyed digests.
+   * `peers` are the members that can be asked. `compare` gets `own` with keyed digests once they have answered, because
+   * they may have made the same change. A slow member is waited for only until the next update.
    */
-  update(own: Setup, peers: readonly SetupPeer[]): Setup {
+  update(own: Setup, peers: readonly SetupPeer[], compare: (keyed: Setup) => void): void {
     const { version, keyed } = this.#renewed(own);
     for (const id of this.#peers.keys()) if (!peers.some((peer) => peer.id === id)) this.#peers.delete(id);
+    const isCalling = (): boolean => [...this.#peers.values()].some((peer) => peer.isCalling);
+    const isOverdue = isCalling();
+    const answered = (): void => {
+      if (!isCalling() && this.#own?.keyed === keyed) compare(keyed);
+    };
     for (const { id, isAlive } of peers) {
       const peer = this.#peerOf(id);
-      const isDue = peer.told !== version || !this.isCurrent(id);
-      if (isAlive && isDue && !peer.isCalling) this.#call(id, peer, version);
+      if (isAlive && !this.isCurrent(id) && !peer.isCalling) this.#call(id, peer, version, answered);
     }
-    return keyed;
+    if (isOverdue || !isCalling()) compare(keyed);
   }
 
   /** Calls the peer even if nothing is due. `done` gets true if it has answered with its logins. */
@@ -103,16 +108,17 @@ export class SetupExchange {
     return this.#peers.get(id)?.held?.version.replace(/\.\d+$/, '') ?? null;
   }
 
-  /** False if the member has not reported its setup, or has announced a newer one. */
+  /** False if the member has not reported its setup since this one's has changed, or has announced a newer one. */
   isCurrent(id: MemberId): boolean {
     const peer = this.#peers.get(id);
-    return peer !== undefined && peer.held?.version === peer.announced;
+    return peer !== undefined && peer.told === this.#own?.version && peer.held?.version === peer.announced;
   }
 
-  answer(from: MemberId, { version, key, wantsHashes }: SetupRequest): SetupAnswer {
+  /** Without `plain`, it answers with the last setup that it was given. */
+  answer(from: MemberId, { version, key, wantsHashes }: SetupRequest, plain?: Setup): SetupAnswer {
     this.#peerOf(from).announced = version;
     if (this.#own === null) return { kind: 'setup', version: '', tasks: [], options: [] };
-    const own = this.#renewed(this.#own.plain);
+    const own = this.#renewed(plain ?? this.#own.plain);
     // This member has fetched that report itself, so a caller can't simply claim to have no users.
     const theirs = this.setupOf(from)?.logins;
     const isNewcomer = wantsHashes === true && theirs?.source === 'file' && theirs.users.length === 0;

@@ -6,14 +6,16 @@ import { SetupWatch } from './setup-watch.ts';
 const graceMs = 900_000;
 const setupOf = (...ids) => ({ tasks: ids.map((id) => ({ id, digest: 'plain', members: [] })), options: [] });
 
-/** Members with a common clock. A call takes one step of two seconds each way. */
-function cluster(setups) {
+/** Members with a common clock. A call takes one step of two seconds each way, unless it `isQuick`. */
+function cluster(setups, { isQuick = false } = {}) {
   const members = Object.keys(setups).map((id) => ({
     record: { id, api: id, versions: { rpc: { max: setups[id] === null ? 3 : 4 } } },
     seen: { status: 'alive' },
   }));
   const world = { setups, members, watches: {}, calls: [], answers: [], observed: [], nowMs: 0, due: new Set() };
   const later = (run) => (world.due.add(run), { cancel: () => world.due.delete(run) });
+  const underway = [];
+  const travel = isQuick ? (run) => underway.push(run) : later;
   let runs = 0;
   const create = (self) => {
     world.watches[self]?.stop();
@@ -27,10 +29,10 @@ function cluster(setups) {
       observe: ({ kind }) => world.observed.push(`${self} ${kind}`),
       call(to, request, done) {
         world.calls.push(to);
-        later(() => {
+        travel(() => {
           const answer = world.watches[to].answer(self, request);
           world.answers.push(answer);
-          later(() => done(answer));
+          travel(() => done(answer));
         });
       },
     }));
@@ -40,7 +42,10 @@ function cluster(setups) {
   const pass = (ms) => {
     for (const end = world.nowMs + ms; world.nowMs < end;) {
       world.nowMs += 2_000;
-      for (const run of Array.from(world.due)) if (world.due.delete(run)) run();
+      for (const run of Array.from(world.due)) {
+        if (world.due.delete(run)) run();
+        while (underway.length > 0) underway.shift()();
+      }
     }
   };
   for (const id of Object.keys(setups).filter((one) => setups[one] !== null)) {
@@ -89,6 +94,26 @@ test('ends on the last setup when changes cross the calls, and is then quiet', (
   calls.length = 0;
   pass(30_000);
   expect([watches.a.comparison().result, watches.b.comparison().result, calls]).toEqual(['same', 'same', []]);
+});
+
+test('a task that all members get at once is never a difference, and one that only one gets is', () => {
+  const { setups, watches, pass } = cluster({ a: setupOf(), b: setupOf(), c: setupOf() }, { isQuick: true });
+  const results = () => Object.values(watches).map((watch) => watch.comparison().result);
+  for (const id of ['a', 'b', 'c']) setups[id] = setupOf('t');
+  pass(2_000);
+  expect(results()).toEqual(['same', 'same', 'same']);
+  setups.a = setupOf('t', 'u');
+  pass(2_000);
+  expect(results()).toEqual(['different', 'different', 'different']);
+});
+
+test('says unknown while it waits for an answer, and warns without it after one step', () => {
+  const { setups, watches, pass } = cluster({ a: setupOf(), b: setupOf() });
+  setups.a = setupOf('t');
+  pass(2_000);
+  expect(watches.a.comparison().result).toBe('unknown');
+  pass(2_000);
+  expect(watches.a.comparison().result).toBe('different');
 });
 
 test('says unknown about an older release, and never calls it', () => {

@@ -68,7 +68,7 @@ export class SetupWatch {
     this.#running = { source, exchange };
     const check = (): void => {
       this.#timer = this.#options.clock.startTimer(intervalMs, check);
-      this.#compare(source, exchange);
+      this.#update(source, exchange);
       this.#noteLasting(source.graceMs);
     };
     check();
@@ -138,7 +138,8 @@ export class SetupWatch {
   }
 
   answer(from: MemberId, request: SetupRequest): SetupAnswer {
-    return this.#running?.exchange.answer(from, request) ?? { kind: 'setup', version: '', tasks: [], options: [] };
+    const own = this.#timer === undefined ? undefined : this.#running?.source.own();
+    return this.#running?.exchange.answer(from, request, own) ?? { kind: 'setup', version: '', tasks: [], options: [] };
   }
 
   differences(): readonly Warning[] {
@@ -187,8 +188,7 @@ export class SetupWatch {
     return this.#options.cluster.members().filter(({ record }) => record.id !== this.#options.self);
   }
 
-  #compare(source: SetupSource, exchange: SetupExchange): void {
-    const { cluster, self, ownersOf } = this.#options;
+  #update(source: SetupSource, exchange: SetupExchange): void {
     const others = this.#others();
     if (others.length === 0) {
       exchange.clear();
@@ -199,7 +199,11 @@ export class SetupWatch {
     const peers = others
       .filter(({ record }) => record.versions.rpc.max >= since.setups)
       .map(({ record, seen }) => ({ id: record.id, isAlive: seen.status === 'alive' }));
-    const own = exchange.update(source.own(), peers);
+    exchange.update(source.own(), peers, (own) => this.#compare(source, exchange, own));
+  }
+
+  #compare(source: SetupSource, exchange: SetupExchange, own: Setup): void {
+    const { cluster, self, ownersOf } = this.#options;
     const members = cluster.members().map(({ record: { id, api, versions } }) => ({
       id,
       api,
