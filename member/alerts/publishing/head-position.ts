@@ -33,12 +33,13 @@ export function isBehindHead(node: NodeState, computed: Ranked, head: Ranked | n
 /** `disputed` is a head that is apart with another level. If that lasts for a delay, it is `stuck`. */
 export function compareWithHead(
   node: NodeState,
-  computed: Ranked & { readonly isSwapped: boolean },
+  computed: Ranked & { readonly isSwapped: boolean; readonly isAgain?: boolean },
   head: Ranked,
 ): 'reached' | 'apart' | 'disputed' {
-  // If two members judge the same evaluation differently, the higher level stands.
-  const isBefore =
-    head.placeNs < computed.placeNs || (head.placeNs === computed.placeNs && head.level <= computed.level);
+  // If two members judge the same evaluation differently, the higher level stands. One that is judged again takes the
+  // next place, which the others may have given to newer data.
+  const isSameEvaluation = head.placeNs === computed.placeNs && computed.isAgain !== true;
+  const isBefore = head.placeNs < computed.placeNs || (isSameEvaluation && head.level <= computed.level);
   if (head.placeNs >= node.sentNs && isBefore && !computed.isSwapped) return 'reached';
   const mayOvertake = head.placeNs !== node.passedNs && !node.isFlapping;
   return mayOvertake && head.level !== computed.level ? 'disputed' : 'apart';
