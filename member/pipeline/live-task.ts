@@ -85,8 +85,8 @@ export interface AttachedAlert {
   borrowInhibitors(): void;
   /** The member has joined a cluster, whose handlers have not been told what the node has sent. */
   noteJoined(): void;
-  /** Forgets the groups whose open alert has this ID. `clearNs` is the place of the clear. */
-  forget(event: string, clearNs: bigint): void;
+  /** Forgets the groups whose open alert has this ID. `clearNs` is the place of the clear in `topic`. */
+  forget(topic: string, event: string, clearNs: bigint): void;
 }
 
 /** A `stats` node that feeds an alert, and reports its groups even when they have no more data. */

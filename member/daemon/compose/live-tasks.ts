@@ -315,7 +315,7 @@ export class LiveTasks implements TasksApi {
       const published = publishedState(this.#options.alerts.state, topic, event);
       if (published?.origin?.isCleared !== true) continue;
       const alert = this.#alertOf({ ...origin, topic });
-      this.#runs.get(origin.task)?.act(() => alert?.forget(event, published.placeNs));
+      this.#runs.get(origin.task)?.act(() => alert?.forget(topic, event, published.placeNs));
       this.groups.noteActivity();
     }
   }
