@@ -4,9 +4,8 @@
 //
 // Beside the tasks, the ready-made rules watch a fleet of full Telegraf hosts. With `--tasks 0`, only the fleet runs.
 //
-// Passes if, after the warm-up, the member's own memory grows by less than 1 MB per 10 minutes, no task or node reports
+// Passes if, after the warm-up, resident memory grows by less than 1 MB per 10 minutes, no task or node reports
 // an error, and every task has counted every written point. Linux only, because it reads /proc.
-// The store's mapped pages don't count: they grow with the history, up to its limit, and the kernel can take them back.
 //
 // If memory swings, look for objects that survive minor collections and are dropped soon afterwards, because only full
 // collections free them. The inspector's `HeapProfiler.startSampling` with `includeObjectsCollectedByMajorGC` finds them.
@@ -40,6 +39,8 @@ const rules = fleetHosts === 0 ? [] : fleet.rules(join(root, 'resources/rules/ta
 const hosts = 100;
 const ticksPerSecond = 20;
 const limitMbPer10Minutes = 1;
+// The history takes more memory until it is full. One of this size fills during the warm-up.
+const historyMb = 20;
 
 // One script per common use case. They are assigned to tasks round-robin.
 const cpu = `var cpu = stream|from().measurement('cpu').groupBy('host')`;
@@ -67,7 +68,9 @@ let delivered = 0;
 await new Promise((ready) => sink.listen(0, '127.0.0.1', ready));
 const post = `http://127.0.0.1:${sink.address().port}/`;
 
-const member = await startMember(folder, [join(root, 'dist/member/kapacitord.js')]);
+const member = await startMember(folder, [join(root, 'dist/member/kapacitord.js')], {
+  KAPACITOR_ALERT_HISTORY_SIZE_MB: String(historyMb),
+});
 const failures = [];
 try {
   const scriptsNow = scripts(post);
@@ -170,13 +173,13 @@ function sampleAt(seconds, lateMs) {
   const stat = readFileSync(`/proc/${member.process.pid}/stat`, 'utf8').split(') ')[1].split(' ');
   const sample = {
     seconds,
-    anonMb: Number(/RssAnon:\s+(\d+)/.exec(status)[1]) / 1024,
+    rssMb: Number(/VmRSS:\s+(\d+)/.exec(status)[1]) / 1024,
     cpuSeconds: (Number(stat[11]) + Number(stat[12])) / 100,
     mainThreadSeconds: Number.parseInt(readFileSync(`/proc/${member.process.pid}/schedstat`, 'utf8'), 10) / 1e9,
     lateMs: Math.round(lateMs),
     delivered,
   };
-  if (seconds % 60 === 0) console.log(`${seconds / 60} min: ${sample.anonMb.toFixed(1)} MB, late ${sample.lateMs} ms`);
+  if (seconds % 60 === 0) console.log(`${seconds / 60} min: ${sample.rssMb.toFixed(1)} MB, late ${sample.lateMs} ms`);
   return sample;
 }
 
@@ -202,8 +205,8 @@ async function judge(written, reports, samples) {
   const errors = member.log().match(/^.*lvl=error.*$/gm) ?? [];
   complain(errors.length > 0, `the log has ${errors.length} errors, first: ${errors[0]}`);
   const warm = samples.filter(({ seconds }) => seconds >= warmUp * 60);
-  const slope = slopeOf(warm.map(({ seconds, anonMb }) => [seconds / 600, anonMb]));
-  complain(!(slope < limitMbPer10Minutes), `the member's memory grew by ${slope.toFixed(2)} MB per 10 minutes`);
+  const slope = slopeOf(warm.map(({ seconds, rssMb }) => [seconds / 600, rssMb]));
+  complain(!(slope < limitMbPer10Minutes), `the resident set grew by ${slope.toFixed(2)} MB per 10 minutes`);
   const last = samples.at(-1);
   const [first = last] = warm;
   const perSecond = (figure) => (last[figure] - first[figure]) / (last.seconds - first.seconds);
@@ -216,11 +219,7 @@ async function judge(written, reports, samples) {
     reports,
     written,
     delivered,
-    anonMb: {
-      afterWarmUp: warm[0]?.anonMb,
-      last: last.anonMb,
-      highest: Math.max(...samples.map(({ anonMb }) => anonMb)),
-    },
+    rssMb: { afterWarmUp: warm[0]?.rssMb, last: last.rssMb, highest: Math.max(...samples.map(({ rssMb }) => rssMb)) },
     slopeMbPer10Minutes: slope,
     cores: perSecond('cpuSeconds'),
     mainThread: perSecond('mainThreadSeconds'),
