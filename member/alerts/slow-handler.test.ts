@@ -19,12 +19,12 @@ function twoHandlers() {
       else answer(one);
   };
   return {
-    change(event, level, second) {
+    change: (event, level, second) => {
       const timeNs = (1_700_000_000n + BigInt(second)) * 1_000_000_000n;
       take(bench.step({ kind: 'publish', publication: publication({ topic, event, level, timeNs, kind: 'change' }) }));
     },
     slowDown: () => (unanswered = []),
-    catchUp() {
+    catchUp: () => {
       const waiting = unanswered;
       unanswered = null;
       for (const one of waiting) answer(one);
