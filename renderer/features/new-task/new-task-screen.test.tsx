@@ -89,7 +89,7 @@ test('the draft survives leaving the screen, until it is discarded', async () =>
   fireEvent.click(screen.getByRole('button', { name: 'Discard' }));
   act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
-  expect(words()).toMatch(/is below …\.$/);
+  expect(words()).toMatch(/is below …$/);
 });
 
 test('the form stays usable while a line of the script is half typed, and what it replaces can be restored', async () => {
