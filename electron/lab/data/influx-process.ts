@@ -7,6 +7,7 @@ import { accessSync, constants } from 'node:fs';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { httpCall } from '../../watch/http-call.ts';
+import { askInflux } from '../../watch/subscriptions.ts';
 import type { ProcessSpec } from '../processes/supervisor.ts';
 
 export interface InfluxPorts {
@@ -57,12 +58,8 @@ export function influxSpec(dir: string, ports: InfluxPorts, program: string): Pr
 
 /** Creates the database for the sample data. Members subscribe only to databases that already exist. */
 export async function createDatabase(ports: InfluxPorts): Promise<Result<void, string>> {
-  const url = `http://127.0.0.1:${ports.http}/query?q=${encodeURIComponent('CREATE DATABASE telegraf')}`;
-  const answer = await httpCall(url, { method: 'POST' });
-  if (!answer.ok) return err(`influxd did not create the database: ${answer.error}`);
-  return answer.value.status === 200
-    ? ok(undefined)
-    : err(`influxd did not create the database: ${answer.value.body.trim()}`);
+  const answer = await askInflux(`http://127.0.0.1:${ports.http}`, 'CREATE DATABASE telegraf');
+  return answer.ok ? ok(undefined) : answer;
 }
 
 /** Homebrew keeps InfluxDB 1.x off the PATH. The `influxd` that it puts there is a later version. */
