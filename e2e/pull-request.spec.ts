@@ -14,18 +14,16 @@ let influxd: InfluxdProcess;
 test.skip(!hasInfluxd, 'needs influxd');
 
 test.beforeAll(async () => {
-  influxd = await startInfluxd('auth-enabled = true');
-  await influxd.query(`CREATE USER admin WITH PASSWORD '${password}' WITH ALL PRIVILEGES`);
-  const asAdmin = (path: string, body: string | URLSearchParams) =>
-    fetch(`${influxd.url}/${path}&u=admin&p=${password}`, { method: 'POST', body });
-  const q = `CREATE DATABASE telegraf; CREATE USER ci WITH PASSWORD '${password}'; GRANT READ ON telegraf TO ci`;
-  await asAdmin('query?', new URLSearchParams({ q }));
+  influxd = await startInfluxd({ name: 'admin', password });
+  await influxd.query(
+    `CREATE DATABASE telegraf; CREATE USER ci WITH PASSWORD '${password}'; GRANT READ ON telegraf TO ci`,
+  );
   // The disk was full for half an hour, three hours ago.
   const lines = Array.from({ length: 300 }, (_, ago) => {
     const used = ago >= 150 && ago < 180 ? 97 : 50;
-    return `disk,host=db-01,path=/var used_percent=${used} ${Math.floor(Date.now() / 1_000) - ago * 60}`;
+    return `disk,host=db-01,path=/var used_percent=${used} ${Math.floor(Date.now() / 1_000) - ago * 60}000000000`;
   });
-  expect((await asAdmin('write?db=telegraf&precision=s', lines.join('\n'))).status).toBe(204);
+  expect(await influxd.write('telegraf', lines.join('\n'))).toBe(204);
 });
 
 test.afterAll(() => influxd.dispose());

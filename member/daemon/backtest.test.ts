@@ -68,12 +68,10 @@ describe.skipIf(!hasInfluxd)('a backtest', () => {
   }
 
   beforeAll(async () => {
-    influxd = await startInfluxd('auth-enabled = true');
-    await influxd.query(`CREATE USER ada WITH PASSWORD 'p@ss' WITH ALL PRIVILEGES`);
+    influxd = await startInfluxd({ name: 'ada', password: 'p@ss' });
     address = influxd.url.replace('//', '//ada:p%40ss@');
-    const post = (path, body) => fetch(`${influxd.url}${path}&u=ada&p=p%40ss`, { method: 'POST', body });
-    await post('/query?q=CREATE+DATABASE+d', '');
-    expect((await post('/write?db=d', steps.flat().join('\n'))).status).toBe(204);
+    await influxd.query('CREATE DATABASE d');
+    expect(await influxd.write('d', steps.flat().join('\n'))).toBe(204);
   }, 60_000);
 
   afterAll(async () => {

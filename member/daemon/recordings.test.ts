@@ -93,24 +93,18 @@ test('if a task ends by itself, only its replay fails', async () => {
 
 describe.skipIf(!hasInfluxd)('with a real influxd that requires credentials (skipped when none is on PATH)', () => {
   let influxd: InfluxdProcess;
-  const root = { u: 'root', p: 'secret' };
-  const influx = async (path: string, parameters: Record<string, string>, body = ''): Promise<string> => {
-    const query = new URLSearchParams({ ...root, ...parameters }).toString();
-    const response = await fetch(`${influxd.url}${path}?${query}`, { method: 'POST', body });
-    return `${response.status} ${await response.text()}`;
-  };
+  const root = { name: 'root', password: 'secret' };
 
   beforeAll(async () => {
-    influxd = await startInfluxd('auth-enabled = true');
-    await influxd.query("CREATE USER root WITH PASSWORD 'secret' WITH ALL PRIVILEGES");
-    await influx('/query', { q: 'CREATE DATABASE d WITH DURATION INF NAME r' });
+    influxd = await startInfluxd(root);
+    await influxd.query('CREATE DATABASE d WITH DURATION INF NAME r');
   });
   afterAll(() => influxd.dispose());
 
   const section = (password: string): string =>
     influxSection(['http://127.0.0.1:1', influxd.url], {
       name: 'main',
-      username: root.u,
+      username: root.name,
       password,
       'disable-subscriptions': true,
     });
@@ -123,8 +117,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd that requires credentials (ski
       { length: 25_000 },
       (_, index) => `m v=${index} ${now - 2000}${String(index).padStart(9, '0')}\n`,
     );
-    expect(await influx('/write', { db: 'd', rp: 'r' }, lines.join(''))).toMatch(/^204/);
-    const { api } = await members.startNew(section(root.p));
+    expect(await influxd.write('d', lines.join(''))).toBe(204);
+    const { api } = await members.startNew(section(root.password));
     await api.define({ id: 'b', script: batch('SELECT v FROM d.r.m') });
     const out = await api.shows('/tasks/b/out', /count/);
     expect(JSON.stringify(JSON.parse(out))).toContain(',25000]');

@@ -10,7 +10,10 @@ export const hasInfluxd = spawnSync('influxd', ['version'], { encoding: 'utf8' }
 
 export interface InfluxdProcess {
   readonly url: string;
-  /** Runs an InfluxQL statement and returns the JSON response. */
+  /**
+   * Runs InfluxQL statements and returns the JSON response. InfluxDB sends its status before it runs them, so only the
+   * end of the response shows that they are done.
+   */
   query(statement: string): Promise<string>;
   write(db: string, lines: string): Promise<number>;
   /** Stops InfluxDB with SIGTERM or SIGKILL, then restarts it with the same ports and data. */
@@ -18,8 +21,11 @@ export interface InfluxdProcess {
   dispose(): Promise<void>;
 }
 
-/** `httpOptions` is TOML that is added to InfluxDB's `[http]` section. */
-export async function startInfluxd(httpOptions = ''): Promise<InfluxdProcess> {
+/** With an `admin`, InfluxDB requires a login, and `query` and `write` use that one. */
+export async function startInfluxd(admin?: {
+  readonly name: string;
+  readonly password: string;
+}): Promise<InfluxdProcess> {
   const dir = mkdtempSync(join(tmpdir(), 'influxd-'));
   const [http = 0, rpc = 0] = await freePorts(2);
   const config = join(dir, 'influxdb.conf');
@@ -28,7 +34,7 @@ export async function startInfluxd(httpOptions = ''): Promise<InfluxdProcess> {
     `bind-address = "127.0.0.1:${rpc}"`,
     `[meta]\ndir = "${dir}/meta"`,
     `[data]\ndir = "${dir}/data"\nwal-dir = "${dir}/wal"`,
-    `[http]\nbind-address = "127.0.0.1:${http}"\nlog-enabled = false\n${httpOptions}`,
+    `[http]\nbind-address = "127.0.0.1:${http}"\nlog-enabled = false\nauth-enabled = ${admin !== undefined}`,
     '[monitor]\nstore-enabled = false',
     '[subscriber]\nenabled = true',
   ];
@@ -41,14 +47,18 @@ export async function startInfluxd(httpOptions = ''): Promise<InfluxdProcess> {
     child.kill(signal);
     await exited;
   };
+  const headers = admin === undefined ? {} : { Authorization: `Basic ${btoa(`${admin.name}:${admin.password}`)}` };
+  const query = async (q: string): Promise<string> => {
+    const response = await fetch(`${url}/query`, { method: 'POST', headers, body: new URLSearchParams({ q }) });
+    return response.text();
+  };
+  if (admin !== undefined)
+    await query(`CREATE USER ${admin.name} WITH PASSWORD '${admin.password}' WITH ALL PRIVILEGES`);
   return {
     url,
-    async query(statement) {
-      const response = await fetch(`${url}/query`, { method: 'POST', body: new URLSearchParams({ q: statement }) });
-      return response.text();
-    },
+    query,
     async write(db, text) {
-      const response = await fetch(`${url}/write?db=${db}`, { method: 'POST', body: text });
+      const response = await fetch(`${url}/write?db=${db}`, { method: 'POST', headers, body: text });
       await response.arrayBuffer();
       return response.status;
     },
