@@ -28,8 +28,9 @@ export const casePlayer: Player<CaseRecording> = {
   isRealTime: ({ wallClock = false }) => wallClock,
 
   async check(recording, servers) {
-    const { expected = {}, unordered = false } = recording;
-    const differs = (outcome: Outcome) => compare(expected, outcome, unordered);
+    const { expected = {}, unordered = false, wallClock = false } = recording;
+    const wanted = wallClock ? withoutRealTime(expected) : expected;
+    const differs = (outcome: Outcome) => compare(wanted, outcome, unordered);
     return differs(await play(recording, servers, (outcome) => differs(outcome) === null));
   },
 
@@ -412,7 +413,12 @@ function comparable(outcome: Outcome, isWallClock: boolean): Outcome {
     .replaceAll(anyUuid, '@UUID@')
     // Mask the host name. The quotes around it may be plain, escaped for JSON, or escaped for HTML.
     .replaceAll(/(Hostname(?:&#34;|\\?")\s*:\s*(?:&#34;|\\?"))[^&"\\]*/g, '$1@HOSTNAME@');
-  if (!isWallClock) return JSON.parse(text);
+  return isWallClock ? withoutRealTime(JSON.parse(text)) : JSON.parse(text);
+}
+
+/** Removes what depends on the moment when the player wrote or looked. An alert's details repeat its duration. */
+function withoutRealTime(outcome: Outcome): Outcome {
+  const text = JSON.stringify(outcome).replaceAll(/(&#34;Duration&#34;:)[1-9]\d*/g, '$1@DUR@');
   const present = /20[2-9]\d-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| (\+|&#43;)0000 UTC)/g;
   const { dot: _countsOn, ...rest }: Outcome = JSON.parse(text.replaceAll(present, '@NOW@'), (key, value) =>
     key === 'duration' ? '@DUR@' : value,
