@@ -135,7 +135,7 @@ function remember(context: StepContext<OwnershipState>, completion: Completion):
 
 function trimOutbox({ state, out }: StepContext<OwnershipState>, completion: Completion): void {
   if (isFinal(completion)) forgetPublished(state, out, completion.key);
-  else keepLastUnchanged(state, out, completion.key);
+  else keepLastUnchanged(state, out, completion);
 }
 
 /**

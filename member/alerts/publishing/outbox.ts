@@ -17,6 +17,7 @@ import { currentOwners } from '../step/owners.ts';
 import type { StepState } from '../step/state.ts';
 import { ensureTopic } from '../topics/topics.ts';
 import { toWireCopy } from '../wire/events.ts';
+import type { Completion } from '../wire/messages.ts';
 import type { OutboxEntry, OutboxState } from './state.ts';
 
 /** Gives a published event its key and its owners. */
@@ -95,11 +96,14 @@ export function forgetPublished(state: OutboxState, out: Outgoing, key: string):
 
 /**
  * Called when an event was dropped as no change. For an owner that lacks it, it may still become one. But only the last
- * such change of a source can be the current level, and the earlier ones would replay an incident that is over.
+ * such change of a source can be the current level, and the earlier ones would replay an incident that is over. So may
+ * the last one after a restart, which it therefore doesn't survive.
  */
-export function keepLastUnchanged(state: OutboxState, out: Outgoing, key: string): void {
+export function keepLastUnchanged(state: OutboxState, out: Outgoing, { key, by }: Completion): void {
   const entry = state.outboxKeys.get(key);
   if (entry?.publication.kind !== 'change') return;
+  // An owner that lacks this copy may also lack a recovery before it, which must not be all that a restart leaves.
+  if (!entry.unacknowledged.has(by)) unstoreEntry(out, entry);
   const kept = state.outboxUnchanged.get(sourceKeyOf(entry)) ?? entry;
   const [earlier, last] = kept.publication.placeNs > entry.publication.placeNs ? [entry, kept] : [kept, entry];
   state.outboxUnchanged.set(sourceKeyOf(entry), last);
@@ -164,6 +168,11 @@ function persistEntry(out: Outgoing, entry: OutboxEntry): void {
   out.write('alert-outbox', sequenceRowKey(sequence), row);
 }
 
+function unstoreEntry(out: Outgoing, entry: OutboxEntry): void {
+  if (entry.isStored) out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
+  entry.isStored = false;
+}
+
 export function holdEntry(state: OutboxState, entry: OutboxEntry): void {
   state.outbox.set(entry.sequence, entry);
   state.outboxKeys.set(entry.key, entry);
@@ -175,7 +184,7 @@ function dropEntry(state: OutboxState, out: Outgoing, entry: OutboxEntry): void 
   if (state.outboxKeys.get(entry.key) === entry) state.outboxKeys.delete(entry.key);
   if (state.outboxUnchanged.size > 0 && state.outboxUnchanged.get(sourceKeyOf(entry)) === entry)
     state.outboxUnchanged.delete(sourceKeyOf(entry));
-  if (entry.isStored) out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
+  unstoreEntry(out, entry);
 }
 
 /** Drops the oldest entries until the outbox is within its count and size limits (rule D17). */

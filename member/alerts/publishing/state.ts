@@ -29,8 +29,11 @@ export interface OutboxEntry extends EventCopy {
   readonly sequence: number;
   readonly unacknowledged: Set<MemberId>;
   readonly publishedWallMs: number;
-  /** False if the event is pending here. Its row is enough, because owners pass on what another one lacks. */
-  readonly isStored: boolean;
+  /**
+   * False if the event is pending here. Its row is enough, because owners pass on what another one lacks. Also false once
+   * it was dropped as no change.
+   */
+  isStored: boolean;
   readonly bytes: number;
 }
 
