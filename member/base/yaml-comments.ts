@@ -1,5 +1,5 @@
 /** Warns of values such as `channel: #ops`, which YAML reads as a comment. Each warning begins with its line. */
-export function commentedValues(text: string): string[] {
+export function commentedValues(text: string): { readonly key: string | undefined; readonly message: string }[] {
   const lines = text.split(/\r?\n/);
   const indentOf = (line: string): number => line.search(/\S/);
   let blockIndent: number | undefined;
@@ -13,8 +13,7 @@ export function commentedValues(text: string): string[] {
       (indentOf(next) > indentOf(line) ||
         (key !== undefined && indentOf(next) === indentOf(line) && /^\s*- /.test(next)));
     if (value === undefined || hasValueBelow) return [];
-    return [
-      `line ${at + 1}: YAML reads ${value} as a comment, so ${key === undefined ? 'this item' : `"${key}"`} is empty. Put it in quotes.`,
-    ];
+    const message = `line ${at + 1}: YAML reads ${value} as a comment, so ${key === undefined ? 'this item' : `"${key}"`} is empty. Put it in quotes.`;
+    return [{ key, message }];
   });
 }

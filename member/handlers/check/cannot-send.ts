@@ -15,6 +15,8 @@ import { optionOf } from './routes.ts';
 export interface Obstacle {
   readonly key: string;
   readonly reason: string;
+  /** True if a `post` handler doesn't say where to send. */
+  readonly lacksAddress?: boolean | undefined;
 }
 
 /** What the member's configuration lacks for this kind of handler, and the entry that it names. */
@@ -56,7 +58,7 @@ export function optionObstacle(
     !/^https?:\/\/[^\s/?#:]\S*?(?:[/?#{]|$)/i.test(text('url'))
   )
     return text('url') === ''
-      ? { key: 'kind', reason: 'it has neither a url nor an endpoint' }
+      ? { key: 'kind', reason: 'it has neither a url nor an endpoint', lacksAddress: true }
       : { key: 'url', reason: 'its url is not an address such as https://example.com/hook' };
   if (spec.kind === 'tcp' && !isUnknown(text('address')) && !/^[^/\s]*:\w+$/.test(text('address')))
     return { key: 'address', reason: 'its address is not a host and a port, such as example.com:7777' };

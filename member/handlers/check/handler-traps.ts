@@ -10,11 +10,11 @@ import { listOf, textOf } from '../json-parts.ts';
 import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
 import { isUntilOk } from '../until-ok.ts';
-import { optionObstacle } from './cannot-send.ts';
+import { optionObstacle, type Obstacle } from './cannot-send.ts';
 import { anyAlert, lacks, MatchOutcome, type AlertSource } from './match-outcome.ts';
 import { fedTopics, optionOf } from './routes.ts';
 
-export interface HandlerTrap {
+export interface HandlerTrap extends Pick<Obstacle, 'lacksAddress'> {
   readonly severity: 'warning' | 'note';
   readonly rule: 'cannot-send' | 'never-matches' | 'missing-tag' | 'level-name' | 'no-recovery';
   /** `match`, `kind`, or the name of an option. */
@@ -52,10 +52,7 @@ export function handlerTraps(spec: HandlerSpec, known: readonly AlertSource[] = 
   const obstacle = optionObstacle(spec, assumedEnvironment(spec, utc), true);
   const ofMatch = matchTraps(spec, outcome, sources);
   return [
-    ...(obstacle === undefined
-      ? []
-      : [warning('cannot-send', obstacle.key, `This handler can't send, because ${obstacle.reason}.`)]),
-    ...(obstacle === undefined ? shortTimeout(spec) : []),
+    ...(obstacle === undefined ? shortTimeout(spec) : [cannotSend(obstacle)]),
     ...levelNames(spec),
     ...ofMatch,
     ...groupTraps(spec, passing(spec, outcome, sources)),
@@ -159,6 +156,10 @@ function groupTraps(spec: HandlerSpec, sources: readonly AlertSource[]): readonl
     const message = `The alerts of ${named(lacking, 'and')} have no tag "${tag}", so they all form one group. Add it to groupBy().`;
     return lacking.length === 0 ? [] : [warning('missing-tag', 'by', message)];
   });
+}
+
+function cannotSend({ key, reason, lacksAddress }: Obstacle): HandlerTrap {
+  return { ...warning('cannot-send', key, `This handler can't send, because ${reason}.`), lacksAddress };
 }
 
 /** Only a receiver on the same computer answers that fast, so a member doesn't warn of it. */

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { ignoredRules } from '../../base/check-ignore.ts';
 import { nearest } from '../../config/nearest.ts';
-import { handlerTraps, passing } from '../../handlers/check/handler-traps.ts';
+import { handlerTraps, passing, type HandlerTrap } from '../../handlers/check/handler-traps.ts';
 import { anyAlert, MatchOutcome, type AlertSource } from '../../handlers/check/match-outcome.ts';
 import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
 import { mayBeSent, topicSources } from '../../handlers/check/topic-sources.ts';
@@ -58,14 +58,12 @@ export class RouteTraps {
     const [spec] = specOf(file);
     if (spec === undefined) return file;
     const sources = this.#sources(spec.topic);
-    const hasRule = (rule: string, word: string): boolean =>
-      ignoredRules(file).includes(rule) || file.findings.some((one) => one.rule === rule && one.message.includes(word));
+    const hasRule = (rule: string, key: string): boolean =>
+      ignoredRules(file).includes(rule) || file.findings.some((one) => one.rule === rule && one.key === key);
     // Another rule has named the cause.
-    const isSaid = ({ rule, key, message }: Trap): boolean =>
+    const isSaid = ({ rule, key, lacksAddress = false }: HandlerTrap): boolean =>
       rule === 'cannot-send' &&
-      (hasRule('misread-value', `"${key}"`) ||
-        hasRule('unfilled-variable', `"${key}"`) ||
-        (isOverlaid && message.includes('neither')));
+      (hasRule('misread-value', key) || hasRule('unfilled-variable', key) || (isOverlaid && lacksAddress));
     const traps = handlerTraps(spec, sources).filter((trap) => !isSaid(trap));
     const untested = traps.some(({ rule }) => rule === 'missing-tag') ? [] : this.#untestedNames(spec);
     return placed(

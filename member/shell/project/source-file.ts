@@ -18,7 +18,11 @@ export interface Source {
 }
 
 /** A note is a hint without proof. It does not make `check` fail. */
-export type FileFinding = Omit<Finding, 'severity'> & { readonly severity: Finding['severity'] | 'note' };
+export interface FileFinding extends Omit<Finding, 'severity'> {
+  readonly severity: Finding['severity'] | 'note';
+  /** The key whose value is at fault. */
+  readonly key?: string | undefined;
+}
 
 export interface CheckedFile extends ProjectFile {
   readonly findings: readonly FileFinding[];

@@ -6,9 +6,8 @@ import { isWireList, isWireObject, type WireObject, type WireValue } from '../..
 import { commentedValues } from '../../base/yaml-comments.ts';
 import { documentOf, findingIn, isScript, type FileFinding, type Source } from './source-file.ts';
 
-export interface Trap {
+export interface Trap extends Pick<FileFinding, 'message' | 'key'> {
   readonly rule: 'misread-value' | 'unfilled-variable';
-  readonly message: string;
 }
 
 const misread = (message: string): Trap => ({ rule: 'misread-value', message });
@@ -20,7 +19,7 @@ export function valueTraps(source: Source, more: readonly Trap[] = []): readonly
   const ignored = ignoredRules(source);
   return [...(document === null ? scriptTraps(source.text) : traps), ...more]
     .filter(({ rule }) => !ignored.includes(rule))
-    .map(({ rule, message }) => findingIn(source, message, 'warning', rule));
+    .map(({ rule, message, key }) => ({ ...findingIn(source, message, 'warning', rule), key }));
 }
 
 /** `vars` have their types, as in the API. */
@@ -49,6 +48,10 @@ function trapsIn(value: WireValue, path: readonly string[]): readonly Trap[] {
   if (isWireList(value)) return value.flatMap((one) => trapsIn(one, path));
   if (isWireObject(value)) return Object.entries(value).flatMap(([key, one]) => trapsIn(one, [...path, key]));
   const name = path.findLast((key) => key !== 'value') ?? '';
+  return scalarTraps(value, name, path).map((trap) => ({ ...trap, key: name }));
+}
+
+function scalarTraps(value: WireValue, name: string, path: readonly string[]): readonly Trap[] {
   const isOption = (path[0] === 'handlers' ? path[2] : path[0])?.toLowerCase() === 'options';
   if (typeof value === 'bigint' && String(Number(value)) !== String(value))
     return [
@@ -97,7 +100,7 @@ function scriptTraps(script: string): readonly Trap[] {
 /** What YAML 1.1 makes of a word without quotes. */
 function yamlTraps({ path, text }: Source): readonly Trap[] {
   if (path.endsWith('.json')) return [];
-  const traps = commentedValues(text).map(misread);
+  const traps = commentedValues(text).map(({ key, message }): Trap => ({ ...misread(message), key }));
   visit(parseDocument(text, { version: '1.1', logLevel: 'silent' }), {
     Scalar(place, { type, value, source = '', range }, parents) {
       if (place === 'key' || type !== 'PLAIN' || (typeof value !== 'number' && typeof value !== 'boolean')) return;

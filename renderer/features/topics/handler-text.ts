@@ -108,7 +108,7 @@ export function handlerWarnings(text: string): readonly string[] {
   const read = parseYamlWith(parse, text);
   return [
     ...lookAlikeWarnings(text, 'yaml'),
-    ...commentedValues(text),
+    ...commentedValues(text).map(({ message }) => message),
     ...(read.ok ? ignoredKeys(read.value, text, handlerKeys) : []),
   ];
 }

@@ -88,10 +88,10 @@ export interface Rule {
   readonly topic: string;
 }
 
-/** The default message for a new rule. */
 /** What a member sends if the rule has no message. */
 export const plainMessage = '{{ .ID }} is {{ .Level }}';
 
+/** The default message for a new rule. */
 const usualMessages: Readonly<Record<RuleKind, string>> = {
   threshold: '{{ .ID }} is {{ .Level }}: {{ index .Fields "value" }}',
   relative: '{{ .ID }} is {{ .Level }}: {{ index .Fields "now.value" }}, was {{ index .Fields "before.value" }}',

@@ -33,7 +33,9 @@ export interface Silence {
   readonly isFine: boolean;
 }
 
-const quiet = 'has not fired';
+type Reason = Pick<Silence, 'text' | 'isFine'>;
+
+const quiet = (cause: string): Reason => ({ text: `has not fired: ${cause}`, isFine: true });
 
 /** Explains why a task produces nothing. Null if it does produce output, or if it is a batch task. */
 export function whySilent(task: SilentTask): Silence | null {
@@ -44,8 +46,8 @@ export function whySilent(task: SilentTask): Silence | null {
   const isUnfinished = outcome.notes.some(({ kind }) => kind !== 'input' || node?.kind === 'stream');
   if (node === undefined || (isUnfinished && node.errors === 0)) return null;
   const title = node.kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
-  const text = new Reasons(task, node).find();
-  return { node: node.name, title, text, isFine: text.startsWith(quiet) };
+  const reason = new Reasons(task, node).find();
+  return { node: node.name, title, ...(typeof reason === 'string' ? { text: reason, isFine: false } : reason) };
 }
 
 function isProductive({ nodes, alerts, dot }: PreviewShown): boolean {
@@ -79,7 +81,8 @@ class Reasons {
     this.hasMore = parents.some(({ cutPoints }) => cutPoints > 0);
   }
 
-  find(): string {
+  /** A plain text describes a fault. */
+  find(): Reason | string {
     const { kind, name } = this.node;
     if (kind === 'stream') return this.source();
     if (kind === 'from') return this.from();
@@ -113,7 +116,7 @@ class Reasons {
       : `lets nothing through: no data has the measurement ${missing}. ${hint(missing, known)}`;
   }
 
-  private from(): string {
+  private from(): Reason | string {
     const { name } = this.node;
     const { databases, retentionPolicies } = this.names;
     const [database] = this.script.texts(name, 'database');
@@ -136,19 +139,19 @@ class Reasons {
     return `is still collecting: the data covers less time than the window${described}.`;
   }
 
-  private alert(): string {
+  private alert(): Reason | string {
     const { name, stats } = this.node;
     if ((stats['alerts_triggered'] ?? 0) > 0)
       return 'notifies nobody: it has no topic and no handler. Add .topic(), for example.';
     const conditions = ['crit', 'warn', 'info'].flatMap((level) => this.script.lambdas(name, level));
     const call = this.script.get(name)?.call.name;
-    if (conditions.length === 0 && call === 'deadman') return `${quiet}: data has kept arriving.`;
+    if (conditions.length === 0 && call === 'deadman') return quiet('data has kept arriving.');
     if (conditions.length === 0 && call !== undefined)
       return 'never fires: it has no condition. Add .crit(), .warn() or .info().';
-    return this.failure() ?? this.condition(conditions) ?? `${quiet}: its conditions were never true.`;
+    return this.failure() ?? this.condition(conditions) ?? quiet('its conditions were never true.');
   }
 
-  /** Explains the node's last error. */
+  /** Explains the node's last error. The patterns match the wording of Kapacitor 1.5.4, which members keep. */
   private failure(): string | null {
     const { lastError, missing } = this.node;
     if (lastError === null) return null;
@@ -166,7 +169,7 @@ class Reasons {
   }
 
   /** Explains why none of these conditions was ever true. */
-  private condition(lambdas: readonly LambdaNode[]): string | null {
+  private condition(lambdas: readonly LambdaNode[]): Reason | string | null {
     const [lambda] = lambdas;
     if (lambda?.expression === undefined) return null;
     const columns = this.columns();
@@ -180,9 +183,9 @@ class Reasons {
     if (text !== undefined && names.length === 0)
       return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing through'}: '${text}' in single quotes is a string. ${remedy}`;
     const seen = [...new Set(names)].flatMap((name) => this.seen(name) ?? []);
-    const verb = this.node.kind === 'alert' ? quiet : 'lets nothing through';
     const scope = this.hasMore && seen.length > 0 ? `In the first ${this.points.length} points, ` : '';
-    return `${verb}: ${formatExpression(lambda)} was never true. ${scope}${seen.join(' ')}`.trim();
+    const cause = `${formatExpression(lambda)} was never true. ${scope}${seen.join(' ')}`.trim();
+    return this.node.kind === 'alert' ? quiet(cause) : `lets nothing through: ${cause}`;
   }
 
   private columns(): readonly string[] {
