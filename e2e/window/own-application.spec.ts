@@ -1,4 +1,5 @@
 /** A program outside the app writes to the lab, and the user makes an alert for it. */
+import { withHugeText } from '../fixtures/huge-text.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
 import { inboxOf, labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
@@ -24,6 +25,7 @@ test('a percentile for each endpoint reaches the inbox', async ({ lab }) => {
   );
   await page.getByRole('button', { name: 'New rule for latency' }).click();
   await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('ms');
+  await withHugeText(page);
   await page.getByRole('combobox', { name: 'Take the' }).selectOption('99th percentile');
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
   await page.getByRole('button', { name: 'Route to the inbox' }).click();

@@ -3,6 +3,7 @@ import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { taskNames, taskNamesPath } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
 import { changeDraft } from '../../shared/app/drafts.ts';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
@@ -96,6 +97,7 @@ interface TaskHeadProps {
 
 export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): ReactElement {
   const members = useAnswering();
+  const { isNarrow } = useFrame();
   const canChange = useCanChange();
   const define = useDefine();
   const defined = useRef<ReadonlySet<string>>(new Set());
@@ -147,6 +149,7 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
         choice={
           <Segmented
             label="Start from"
+            isTight={isNarrow}
             value={task.from}
             segments={[
               { value: 'shipped', label: 'Ready-made' },
@@ -174,7 +177,7 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
                   className="rounded-r-none"
                 >
                   Define on {where}
-                  <Kbd isHint>{keyText('Ctrl S')}</Kbd>
+                  {!isNarrow && <Kbd isHint>{keyText('Ctrl S')}</Kbd>}
                 </Button>
                 <Button
                   needs="change"
