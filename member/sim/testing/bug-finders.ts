@@ -1,0 +1,20 @@
+/** The runs that look for planted bugs. Each returns its violations. `planting.ts` bundles this file with a bug in it. */
+import { runGroups } from '../groups/judge.ts';
+import { drawFleetPlan } from '../oracle/fleet.ts';
+import { drawPlan, type Plan } from '../oracle/plan.ts';
+import { drawScriptPlan } from '../oracle/script-handlers.ts';
+import { drawRunPlan } from '../run-plan.ts';
+import { inRound, parsePlan, violationsOf } from '../saved-plans.ts';
+
+type Finder = (seed: number, savedPlan: string) => Promise<readonly string[]>;
+
+const judged = (plan: Plan) => violationsOf({ kind: 'oracle', plan });
+
+export const finders = {
+  'the simulator': (seed) => violationsOf({ kind: 'plain', plan: drawRunPlan(seed, 'short') }),
+  'a saved plan': (round, savedPlan) => violationsOf(inRound(parsePlan(savedPlan), round)),
+  'the oracle': (seed) => judged(drawPlan(seed, { members: [0, 1, 2], isHealthy: false })),
+  "a fleet's oracle": (seed) => judged(drawFleetPlan(seed)),
+  'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
+  'the check of groups': async (seed) => (await runGroups(seed)).violations,
+} satisfies Record<string, Finder>;
