@@ -25,7 +25,7 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
     runner,
     now: systemClock.nowMs,
     received: notices.count,
-    written: (db, rp) => member.tasks.dataArrived(db, rp),
+    written: (db, rp, body) => member.tasks.dataArrived(db, rp, body),
     tap: recordings.take,
     settled,
   });

@@ -32,7 +32,7 @@ export interface IntakeOptions {
   /** Called for all points that arrive, even if no task reads them. */
   readonly received: (points: number, db: string, rp: string) => void;
   /** Called for the points that clients write, before the tasks get them. */
-  readonly written: (db: string, rp: string) => void;
+  readonly written: (db: string, rp: string, body: WriteBody) => void;
   /** Receives every body unmodified, even if no task reads it. */
   readonly tap: (body: WriteBody) => void;
   /** Called after tasks have received data, because a task may have failed or its next deadline may have changed. */
@@ -100,7 +100,7 @@ export class Intake {
     this.invalidLines += body.invalidLines ?? 0;
     if (body.rowCount === 0) return undefined;
     this.note(body, db, rp, way);
-    if (way === 'write_points') this.options.written(db, rp);
+    if (way === 'write_points') this.options.written(db, rp, body);
     const entry: Waiting = {
       body,
       targets: this.options.runner.targets(db, rp),

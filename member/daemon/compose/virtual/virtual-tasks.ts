@@ -54,7 +54,7 @@ export class VirtualTasks {
   }
 
   write({ db, rp }: Dbrp, body: WriteBody): void {
-    this.#host.member.tasks.dataArrived(db, rp);
+    this.#host.member.tasks.dataArrived(db, rp, body);
     for (const id of this.runner.targets(db, rp)) this.runner.deliver(id, body);
     this.settle();
   }
