@@ -18,6 +18,7 @@ import { connectLab, snapshot } from './lab-client.ts';
 import { flag, valued } from './options.ts';
 import { firingOn, originalsText, surveyedName } from './originals-text.ts';
 import { refuse, type Output } from './output.ts';
+import { guardedAccess } from './status-login.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
 
@@ -107,7 +108,16 @@ async function clusterStatus(
   { home, output, interrupted }: Context,
 ): Promise<Verdict | null> {
   const linger = () => Promise.race([pause(watchMs, undefined, { ref: false }), interrupted]);
-  const watched = await watchCluster(cluster, skipVerify, home, watchMs === undefined ? undefined : linger);
+  const notes = new Set<string>();
+  const watched = await watchCluster(cluster, skipVerify, home, {
+    linger: watchMs === undefined ? undefined : linger,
+    accessTo(given, used) {
+      const { access, note } = guardedAccess(given, used);
+      if (note !== undefined) notes.add(note);
+      return access;
+    },
+  });
+  for (const note of notes) output.trouble(note);
   if (!watched.ok) {
     refuse(watched.error, output);
     return null;

@@ -20,8 +20,8 @@ import type { RemoteCluster } from './remote-cluster.ts';
 export interface SurveysOptions {
   readonly store: StateStore;
   readonly cluster: Pick<RemoteCluster, 'client' | 'detourTo' | 'isForeign'>;
-  /** What the user has said about the way to InfluxDB. */
-  readonly influxAccess: () => InfluxAccess;
+  /** What the user has said about the way to InfluxDB. `used` is the one that a server names. */
+  readonly influxAccess: (used: UsedInflux | null) => InfluxAccess;
 }
 
 interface Surveyed {
@@ -128,7 +128,7 @@ export class Surveys {
     }
     const read = await askingInflux(
       one.influx.used,
-      influxAccess(),
+      influxAccess(one.influx.used),
       (url) => cluster.detourTo(url),
       (influx) => one.subscriptions.read(influx),
     );
