@@ -1,6 +1,7 @@
 /** Surveys each server of a connection that doesn't judge its own tasks, and puts the result into the state. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
+import type { Place } from '../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../member/base/find-secrets.ts';
 import { err, ok } from '../../member/base/result.ts';
 import type { LabMember } from '../contract/state.ts';
@@ -10,7 +11,7 @@ import { reportedWarning } from '../watch/member-reports.ts';
 import { memberState, updateMember } from '../watch/member-state.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { Ask } from '../watch/survey/answers.ts';
-import { SubscriptionCheck } from '../watch/survey/subscription-check.ts';
+import { SubscriptionCheck, type Subscriber } from '../watch/survey/subscription-check.ts';
 import { Surveyor, type Known } from '../watch/survey/surveyor.ts';
 import { influxSection, usedInflux, type UsedInflux } from './used-influx.ts';
 import type { ReadBudget } from './read-budget.ts';
@@ -57,7 +58,7 @@ export class Surveys {
     }, lookEveryMs);
   }
 
-  /** For a command. One reading shows what has always failed. If a server has counted errors, a second shows what still does. */
+  /** For a command. One reading shows what has always failed. A second shows what still does, and whether points arrive. */
   async readNow(wait: (ms: number) => Promise<unknown> = delay): Promise<void> {
     const readAll = async (): Promise<void> => {
       await Promise.all(this.#wanted().map(([name, one]) => this.#round(name, one, null)));
@@ -65,8 +66,8 @@ export class Surveys {
       for (const [name, one] of this.#wanted()) this.#show(name, one);
     };
     await readAll();
-    const isInDoubt = ([name, { surveyor, subscriptions }]: readonly [string, Surveyed]): boolean =>
-      !this.#knownOf(name).report?.tasks && (surveyor.hasErrors || subscriptions.hasErrors);
+    const isInDoubt = ([name, one]: readonly [string, Surveyed]): boolean =>
+      !this.#knownOf(name).report?.tasks && needsSecondLook(one);
     if (!this.#wanted().some(isInDoubt)) return;
     await wait(secondLookMs);
     await readAll();
@@ -135,20 +136,16 @@ export class Surveys {
     return read.ok ? null : read.error;
   }
 
-  #show(name: string, { surveyor, subscriptions, error, influx, influxError }: Surveyed): void {
+  #show(name: string, surveyed: Surveyed): void {
+    const { surveyor, subscriptions, error, influxError } = surveyed;
     const { store, cluster } = this.#options;
     const member = memberState(this.#options, name);
     if (this.#isClosed || member?.process !== 'running' || judgesItself(member)) return;
     const { figures } = surveyor;
     const { tasks, warnings } = surveyor.judge(this.#knownOf(name));
     const ids = store.state.members.map((other) => this.#all.get(other.name)?.surveyor.figures.ids ?? []);
-    // A server that doesn't subscribe, and has had points all the same, gets them from the writers.
-    const places = surveyor
-      .places()
-      .filter((place) => place.db !== '_kapacitor')
-      .filter((place) => influx?.used?.subscribes(place) === true || !figures.hasHad(`${place.db}.${place.rp}`));
     const everyId = ids.every(({ length }) => length > 0) ? ids.flat() : null;
-    const ofInflux = influxError === null ? subscriptions.warnings({ ids: figures.ids, places }, everyId) : [];
+    const ofInflux = influxError === null ? subscriptions.warnings(subscriberOf(surveyed), everyId) : [];
     const listed = listedWarnings([...ofInflux, ...warnings], () => 0);
     const survey = {
       isOriginal: cluster.isForeign(name),
@@ -188,6 +185,25 @@ export class Surveys {
 }
 
 const judgesItself = ({ report }: LabMember): boolean => report?.tasks?.states !== undefined;
+
+function subscriberOf({ surveyor, influx }: Surveyed): Subscriber {
+  const { figures } = surveyor;
+  // A server that doesn't subscribe, and has had points all the same, gets them from the writers.
+  const needsSubscription = (place: Place): boolean =>
+    place.db !== '_kapacitor' &&
+    (influx?.used?.subscribes(place) === true || !figures.hasHad(`${place.db}.${place.rp}`));
+  return {
+    ids: figures.ids,
+    readers: surveyor.readers().filter((places) => places.every(needsSubscription)),
+    standsStill: (database) => figures.standsStill(database),
+  };
+}
+
+function needsSecondLook(surveyed: Surveyed): boolean {
+  const { surveyor, subscriptions } = surveyed;
+  const suspects = subscriptions.missing({ ...subscriberOf(surveyed), standsStill: () => true });
+  return surveyor.hasErrors || subscriptions.hasErrors || suspects.length > 0;
+}
 
 function unsurveyed(): Surveyed {
   const parts = { surveyor: new Surveyor(() => Date.now()), subscriptions: new SubscriptionCheck() };

@@ -28,3 +28,8 @@ test('follows vars, and is not misled by comments, strings, patterns or the log 
 test('does not guess a computed topic', () => {
   expect(outlineOf("stream|from()|alert().topic(strToLower('A'))", {}).topics).toBeNull();
 });
+
+test('finds the database of a loopback, and not that of other nodes', () => {
+  const script = "var to = 'loop'\nstream|from().database('in')|kapacitorLoopback().database(to).retentionPolicy('r')";
+  expect(outlineOf(script, {}).loopbacks).toEqual(['loop']);
+});

@@ -18,6 +18,8 @@ export interface ScriptOutline {
   readonly topics: readonly string[] | null;
   /** The kinds of the handlers in the script. */
   readonly services: readonly string[];
+  /** The databases that `kapacitorLoopback` writes to, as far as the words show them. */
+  readonly loopbacks: readonly string[];
   /** The longest `every`, and the longest of those and of the periods. A cron schedule counts as daily. */
   readonly everyMs: number;
   readonly periodMs: number;
@@ -48,6 +50,7 @@ export function outlineOf(script: string, vars: Vars): ScriptOutline {
   /** The node in which each var's chain ends, because a later statement can set more of its properties. */
   const ends = new Map<string, OutlinedNode>();
   const [topics, services] = [new Set<Value>(), new Set<string>()];
+  const loopbacks: Value[] = [];
   const longest = { every: 0, period: 0 };
   let [declared, depth] = ['', 0];
   let node: OutlinedNode | undefined;
@@ -66,6 +69,7 @@ export function outlineOf(script: string, vars: Vars): ScriptOutline {
       if (before !== '=') declared = '';
       else if (node !== undefined) ends.set(declared, node);
     } else if (name === 'topic') topics.add(argument());
+    else if (name === 'database' && node?.kind === 'kapacitorloopback') loopbacks.push(argument());
     else if (name === 'cron') longest.every = Math.max(longest.every, unitsMs.d);
     else if (name === 'every' || name === 'period') longest[name] = Math.max(longest[name], Number(argument()) || 0);
     else if (handlerWords.has(name)) services.add(name === 'email' ? 'smtp' : name);
@@ -78,6 +82,7 @@ export function outlineOf(script: string, vars: Vars): ScriptOutline {
     nodes,
     topics: topics.has(undefined) ? null : [...topics].map(String).filter((topic) => topic !== ''),
     services: [...services],
+    loopbacks: loopbacks.filter((database) => typeof database === 'string'),
     everyMs: longest.every,
     periodMs: Math.max(longest.every, longest.period),
     expectedMs: typeof expected === 'number' ? expected : null,

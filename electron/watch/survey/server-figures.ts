@@ -42,6 +42,7 @@ export class ServerFigures {
   /** Its subscriptions in InfluxDB are named after one of these. */
   ids: readonly string[] = [];
   #first: Reading | null = null;
+  #previous: Reading | null = null;
   #last: Reading | null = null;
   #dueAt = 0;
 
@@ -50,15 +51,20 @@ export class ServerFigures {
     return this.#last?.points.has(database) === true;
   }
 
+  /** Whether its count was the same in the last two readings. */
+  standsStill(database: string): boolean {
+    return this.#previous !== null && this.#previous.points.get(database) === this.#last?.points.get(database);
+  }
+
   /** Call this when the server has been away, because it may have restarted. */
   expire(): void {
     this.#dueAt = 0;
-    [this.#first, this.#last] = [null, null];
+    this.#first = this.#previous = this.#last = null;
   }
 
   /** A proxy may block this route. The figures then stay unknown, and the tasks are still judged. */
-  async read(ask: Ask, now: () => number): Promise<void> {
-    if (now() < this.#dueAt) return;
+  async read(ask: Ask, now: () => number, isUrgent = false): Promise<void> {
+    if (!isUrgent && now() < this.#dueAt) return;
     const answer = await ask('/debug/vars', serverVars);
     if (!answer.ok) return;
     const { body, bytes } = answer.value;
@@ -66,6 +72,7 @@ export class ServerFigures {
     if (reading.ticks < (this.#last?.ticks ?? 0)) this.expire();
     const before = this.#last;
     this.#first ??= reading;
+    this.#previous = before;
     this.#last = reading;
     this.ids = [body.cluster_id, body.server_id];
     const startedAt = startOf(this.#first, reading);

@@ -15,8 +15,10 @@ import {
 export interface Subscriber {
   /** Its cluster ID and its server ID. */
   readonly ids: readonly string[];
-  /** What its tasks read, without what is meant to reach it in another way. */
-  readonly places: readonly Place[];
+  /** What each task reads, without the tasks that are meant to get points in another way. */
+  readonly readers: readonly (readonly Place[])[];
+  /** Whether two readings have shown that the server gets no points for a name such as `telegraf.autogen`. */
+  readonly standsStill: (database: string) => boolean;
 }
 
 const isOf = (ids: readonly string[], { name }: FullSubscription): boolean =>
@@ -53,13 +55,27 @@ export class SubscriptionCheck {
     return ok(undefined);
   }
 
+  /** The databases of the tasks that get points neither from a subscription nor from anywhere else. */
+  missing({ ids, readers, standsStill }: Subscriber): readonly string[] {
+    const subscribed = new Set(this.#all.filter((one) => isOf(ids, one)).map(placeOf));
+    const nameOf = ({ db, rp }: Place): string => `${db}.${rp}`;
+    const unfed = readers.filter((places) =>
+      places.map(nameOf).every((name) => !subscribed.has(name) && standsStill(name)),
+    );
+    return [
+      ...new Set(
+        unfed
+          .flat()
+          .filter(({ db }) => this.#databases.has(db))
+          .map(nameOf),
+      ),
+    ];
+  }
+
   /** `everyId` has the IDs of all servers, or is null while those of one are unknown. */
-  warnings({ ids, places }: Subscriber, everyId: readonly string[] | null): readonly Warning[] {
-    const own = this.#all.filter((one) => isOf(ids, one));
-    const missing = places
-      .filter(({ db }) => this.#databases.has(db))
-      .map(({ db, rp }) => `${db}.${rp}`)
-      .filter((place) => !own.some((one) => placeOf(one) === place));
+  warnings(subscriber: Subscriber, everyId: readonly string[] | null): readonly Warning[] {
+    const own = this.#all.filter((one) => isOf(subscriber.ids, one));
+    const missing = this.missing(subscriber);
     const failing = own.filter((one) => this.#failing.has(sentKey(one)));
     const others = everyId === null ? [] : this.#all.filter((one) => !isOf(everyId, one));
     const hosts = (all: readonly FullSubscription[]): string =>

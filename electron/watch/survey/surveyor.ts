@@ -45,13 +45,18 @@ export class Surveyor {
     return nodes.some(({ errors = 0 }) => errors > 0);
   }
 
-  /** What its enabled stream tasks read. */
-  places(): readonly Place[] {
-    const all = [...this.#tasks.values()].flatMap(({ task }) => {
-      const definition = this.#definitions.get(task.id);
-      return task.status === 'enabled' && definition?.isStream === true ? definition.places : [];
-    });
-    return [...new Map(all.map((place) => [JSON.stringify(place), place])).values()];
+  /** What each enabled stream task reads, unless a running task feeds it through a loopback. */
+  readers(): readonly (readonly Place[])[] {
+    const tasks = Array.from(this.#tasks.values(), ({ task }) => ({
+      task,
+      definition: this.#definitions.get(task.id),
+    }));
+    const looped = new Set(
+      tasks.flatMap(({ task, definition }) => (task.executing && definition?.outline?.loopbacks) || []),
+    );
+    return tasks
+      .flatMap(({ task, definition }) => (task.status === 'enabled' && definition?.isStream ? [definition.places] : []))
+      .filter((places) => !places.some(({ db }) => looped.has(db)));
   }
 
   async read(ask: Ask, { report }: Known, isOnce = false): Promise<Result<void, string>> {
@@ -60,7 +65,7 @@ export class Surveyor {
     const [{ body, bytes, serverAt }, at] = [list.value, this.#now()];
     const defined = await this.#definitions.read(body.tasks, ask, isOnce);
     if (!defined.ok) return defined;
-    if (report === null) await this.figures.read(ask, this.#now);
+    if (report === null) await this.figures.read(ask, this.#now, isOnce);
     // While this computer slept, nobody has watched.
     const elapsedMs = Math.min(at - this.#readAt, 3 * this.everyMs);
     const startedAt = this.figures.shown?.startedAt ?? report?.startedAt ?? 0;
