@@ -18,7 +18,8 @@ export interface Fix {
 }
 
 export interface Finding extends Span {
-  readonly severity: 'error' | 'warning';
+  /** A note is a hint without proof. It does not make `check` fail. */
+  readonly severity: 'error' | 'warning' | 'note';
   /** Names the check, as in `// check-ignore: alert-id`. */
   readonly rule: string;
   readonly message: string;

@@ -94,3 +94,27 @@ test.for([
     { severity, message: expect.stringContaining('FROM "telegraf"."autogen"."cpu"') },
   ]);
 });
+
+const cut = (value = 'sum(v)', period = '10m'): string =>
+  query(value, `.period(${period}).every(1m).groupBy(time(5m))`);
+const above = alert('"x" > 100');
+
+test.for([
+  ['note', cut() + above],
+  ['note', `var limit = 100\n${cut('sum(v) / 60', '12m')}${alert(`limit <= "x" AND "host" != 'a'`)}`],
+  ['note', `${cut()}|eval(lambda: float("x") * 8.0).as('x')${above}`],
+  ['warning', cut('sum(v)', '9m') + above],
+  ['warning', cut('500 - sum(v)') + above],
+  ['warning', `${cut()}${above}.all()`],
+  ['warning', `${cut()}${above}.warn(lambda: "x" < 5)`],
+  ['warning', cut() + alert('"x" > 100 OR "x" == 0')],
+  ['warning', `${cut()}|last('x').as('x')${above}`],
+  ['warning', `${cut()}|eval(lambda: 500.0 - "x").as('x')${above}`],
+  ['warning', `${cut()}${above}|influxDBOut().database('out')`],
+])('a cut interval is a %s in %s', ([severity, script]) => {
+  expect(findProblems(script).filter(({ rule }) => rule === 'cut-interval')).toMatchObject([{ severity }]);
+});
+
+test('a rule that gets only the note keeps its level on steady data', () => {
+  expect(levels(cut() + alert('"x" > 290'))).toBe('CRITICAL');
+});

@@ -6,6 +6,7 @@ import { formatDuration } from '../../tick/text/duration.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readDimensions } from '../nodes/query/query-settings.ts';
 import { QueryNode } from '../nodes/query/query.ts';
+import { ignoresSmallTotals } from './small-totals.ts';
 import { insertion, warning, type Checked, type Finding } from './finding.ts';
 import { unnamedDatabase } from './plain-error.ts';
 
@@ -112,15 +113,21 @@ function* cutIntervals(node: QueryNode, select: SelectStatement, { text, spanOf 
   );
   if (intervalNs === undefined || !hasTotal || hasWholeIntervals(node) !== false) return;
   const users = reachedFrom(node, ({ kind }) => !['sum', 'max', 'join'].includes(kind));
-  if (!users.some(({ kind }) => kind === 'alert' || kind === 'influxdb_out')) return;
+  const outlets = users.filter(({ kind }) => kind === 'alert' || kind === 'influxdb_out');
+  if (outlets.length === 0) return;
   const interval = formatDuration(intervalNs);
   const message = `The time range cuts its first or last interval of ${interval}, so their sums and counts are too small, even on steady data.`;
   const edits = [insertion(text.endOf(spanOf(node)), '\n        .alignGroup()')];
-  yield node.periodNs % intervalNs === 0n
-    ? warning('cut-interval', spanOf(node), message, { title: 'Add .alignGroup()', edits })
-    : warning(
-        'cut-interval',
-        spanOf(node),
-        `${message} Make the period a multiple of ${interval}, and use .alignGroup().`,
-      );
+  const finding =
+    node.periodNs % intervalNs === 0n
+      ? warning('cut-interval', spanOf(node), message, { title: 'Add .alignGroup()', edits })
+      : warning(
+          'cut-interval',
+          spanOf(node),
+          `${message} Make the period a multiple of ${interval}, and use .alignGroup().`,
+        );
+  // Such a period has a whole interval, and that one decides.
+  const isHarmless =
+    node.periodNs >= 2n * intervalNs && outlets.every((outlet) => ignoresSmallTotals(outlet, node, select));
+  yield isHarmless ? { ...finding, severity: 'note' } : finding;
 }

@@ -17,9 +17,7 @@ export interface Source {
   readonly kind: ProjectFile['kind'];
 }
 
-/** A note is a hint without proof. It does not make `check` fail. */
-export interface FileFinding extends Omit<Finding, 'severity'> {
-  readonly severity: Finding['severity'] | 'note';
+export interface FileFinding extends Finding {
   /** The key whose value is at fault. */
   readonly key?: string | undefined;
 }

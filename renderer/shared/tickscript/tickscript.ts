@@ -31,9 +31,10 @@ export function tickscript({ names, onProblems, hidesWarnings = false, ...kind }
       return dom === null ? null : { pos: word.from, end: word.to, create: () => ({ dom }) };
     }),
     problems((script) => {
-      const found = findProblems(script, { ...kind, names }).filter(
-        ({ severity }) => !hidesWarnings || severity === 'error',
-      );
+      // The editor has one mark for all that doesn't stop a script.
+      const found = findProblems(script, { ...kind, names })
+        .filter(({ severity }) => !hidesWarnings || severity === 'error')
+        .map(({ severity, ...finding }) => ({ ...finding, severity: severity === 'note' ? 'warning' : severity }));
       onProblems?.(found);
       return found;
     }),
