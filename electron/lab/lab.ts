@@ -5,7 +5,7 @@
  */
 import { isErrorOf } from '../../member/base/error-words.ts';
 import { ok, type Result } from '../../member/base/result.ts';
-import { keptExercise } from './exercise/exercise-file.ts';
+import { keptExercise, type KeptExercise } from './exercise/exercise-file.ts';
 import { LabExercise } from './exercise/lab-exercise.ts';
 import { planShown, updateLab } from './lab-context.ts';
 import { dataShown } from './data/lab-data.ts';
@@ -14,7 +14,6 @@ import { readPlan, rememberLab } from './storage/lab-files.ts';
 import { restoring } from './storage/past.ts';
 import { withoutPorts, type Plan, type PlanOptions } from './provisioning/plan.ts';
 import { soundPlan } from './provisioning/sound-plan.ts';
-import type { Exercise } from '../contract/exercise.ts';
 import type { Programs } from '../system/programs.ts';
 import { RunningLab } from './running-lab.ts';
 import { StateStore } from '../watch/state-store.ts';
@@ -51,7 +50,7 @@ export class Lab implements LabCore {
   private release: Release = () => Promise.resolve();
   private lastCommandAt = 0;
 
-  private constructor(setup: LabSetup, plan: Plan, exercise: Exercise | null) {
+  private constructor(setup: LabSetup, plan: Plan, exercise: KeptExercise | null) {
     this.setup = setup;
     this.options = setup.options;
     this.programs = setup.programs;

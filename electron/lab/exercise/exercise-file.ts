@@ -7,16 +7,24 @@ import { writeWhole } from '../../system/write-whole.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import { savedJson } from '../../system/saved-file.ts';
 
-export function keepExercise(dir: string, exercise: Exercise): Promise<void> {
-  return writeWhole(labFiles.exercise(dir), `${JSON.stringify({ version: formatVersions.exercise, exercise })}\n`);
+export interface KeptExercise extends Exercise {
+  /** An exercise of version 1 could name no receiver, so its fault may be a second page at any other one. */
+  readonly countsTogether: boolean;
+}
+
+export function keepExercise(dir: string, { countsTogether, ...exercise }: KeptExercise): Promise<void> {
+  const version = countsTogether ? 1 : formatVersions.exercise;
+  return writeWhole(labFiles.exercise(dir), `${JSON.stringify({ version, exercise })}\n`);
 }
 
 /** Null if the lab is no exercise. */
-export function keptExercise(dir: string): Result<Exercise | null, string> {
+export function keptExercise(dir: string): Result<KeptExercise | null, string> {
   const file = labFiles.exercise(dir);
   const json = savedJson(file, 'exercise');
   if (!json.ok) return err(json.error.message);
   if (json.value === undefined) return ok(null);
-  const { data } = z.object({ exercise: exerciseSchema }).safeParse(json.value);
-  return data === undefined ? err(`${file} is damaged; open the exercise again`) : ok(data.exercise);
+  const { data } = z.object({ version: z.number().default(1), exercise: exerciseSchema }).safeParse(json.value);
+  return data === undefined
+    ? err(`${file} is damaged; open the exercise again`)
+    : ok({ ...data.exercise, countsTogether: data.version === 1 });
 }

@@ -40,3 +40,14 @@ test.for([
     complaint,
   );
 });
+
+test.for([
+  [[pager, { ...pager, url: 'http://inbox/old' }], '2 pages arrived for one incident'],
+  [[pager], null],
+  [[file], null],
+])('an older exercise counts %j together', ([targets, complaint]) => {
+  const sent = (level, at) => targets.map((target) => ({ ...target, level, event: 'web-03', at, eventAt: at }));
+  const older = { ...round, countsTogether: true };
+  const messages = messagesOf(older, [...sent('CRITICAL', 3_000), ...sent('OK', 13_000)]);
+  expect(complaintOf(older, 10_000, messages)).toBe(complaint);
+});

@@ -15,24 +15,30 @@ export interface Round {
   readonly withinMs: number;
   /** A URL or a kind of handler. Without it, any receiver but a log file counts. */
   readonly receiver?: string | undefined;
+  /** If true, all receivers count as one, and log files are among them. */
+  readonly countsTogether?: boolean;
 }
 
 /** A point's time is rounded down to its second. */
 const roundingMs = 1_000;
 
 /** The student chooses the alert's ID, so a message to the receiver counts unless it is older or names only other hosts. */
-export function messagesOf({ host, raisedAt, receiver }: Round, inbox: readonly Message[]): readonly Message[] {
+export function messagesOf(
+  { host, raisedAt, receiver, countsTogether }: Round,
+  inbox: readonly Message[],
+): readonly Message[] {
   return inbox.filter(({ at, eventAt, event, message, kind, url }) => {
-    if (receiver === undefined ? kind === 'log' : receiver !== kind && receiver !== url) return false;
+    if (receiver === undefined ? kind === 'log' && !countsTogether : receiver !== kind && receiver !== url)
+      return false;
     const named = hosts.filter((one) => `${event} ${message}`.includes(one));
     return at >= raisedAt && eventAt >= raisedAt - roundingMs && (named.length === 0 || named.includes(host));
   });
 }
 
-/** What the person on call would complain of, or null. A message to another receiver is no second page. */
+/** What the person on call would complain of, or null. Usually, a message to another receiver is no second page. */
 export function complaintOf(round: Round, endedAt: number, messages: readonly Message[]): string | null {
-  const receivers =
-    messages.length === 0 ? [[]] : [...grouped(messages, ({ kind, url, to }) => `${kind} ${url} ${to}`).values()];
+  if (round.countsTogether || messages.length === 0) return complaintAt(round, endedAt, messages);
+  const receivers = [...grouped(messages, ({ kind, url, to }) => `${kind} ${url} ${to}`).values()];
   return receivers.flatMap((own) => complaintAt(round, endedAt, own) ?? [])[0] ?? null;
 }
 

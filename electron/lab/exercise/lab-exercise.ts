@@ -1,12 +1,13 @@
 /** Gives a student hints, and checks the repair by raising real incidents. */
 import { ok, type Result } from '../../../member/base/result.ts';
-import { msOf, type Exercise, type ExerciseState } from '../../contract/exercise.ts';
+import { msOf, type ExerciseState } from '../../contract/exercise.ts';
 import { nameOf } from '../../contract/member-names.ts';
 import { hosts } from '../../contract/sample-data.ts';
 import type { LabCore } from '../lab-core.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import type { RunningLab } from '../running-lab.ts';
+import type { KeptExercise } from './exercise-file.ts';
 import { complaintOf, messagesOf, type Message, type Round } from './judge-pages.ts';
 
 /** How long a second page is waited for, on top of the other owners' delay. */
@@ -14,13 +15,13 @@ const echoMs = 2_000;
 
 export class LabExercise {
   private readonly lab: LabCore;
-  private readonly exercise: Exercise;
+  private readonly exercise: KeptExercise;
   private hintsShown = 0;
   private last: ExerciseState['check'] = null;
   /** Each incident takes the next host, so that the late messages of one don't count for another. */
   private incidents = 0;
 
-  constructor(lab: LabCore, exercise: Exercise) {
+  constructor(lab: LabCore, exercise: KeptExercise) {
     this.lab = lab;
     this.exercise = exercise;
     this.show();
@@ -83,7 +84,8 @@ export class LabExercise {
     const host = calm[this.incidents++ % calm.length];
     if (host === undefined) return { complaint: 'Every host has an incident already; end one' };
     const receiver = named?.startsWith('/') === true ? inboxUrl(running.context.plan) + named : named;
-    const round: Round = { host, receiver, raisedAt: Date.now(), withinMs: msOf(within) };
+    const { countsTogether } = this.exercise;
+    const round: Round = { host, receiver, countsTogether, raisedAt: Date.now(), withinMs: msOf(within) };
     const inbox: Message[] = [];
     let seq = 0;
     const messages = (): readonly Message[] => {

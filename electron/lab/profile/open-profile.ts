@@ -61,12 +61,14 @@ export async function openProfile(
   }
   await writeWhole(labFiles.pendingProfile(plan.dir), profileText(profile));
   if (exercise !== undefined) {
-    // An earlier file could not name its receiver, which may be a log file.
+    const countsTogether = profile.profile < 5 && (exercise.explanation ?? exercise.check.receiver) === undefined;
+    // A file need not name its receiver, which may be a log file.
     const { handlers, tasks } = read.value;
     const onlyLogs =
       handlers.every(({ kind }) => kind === 'log') &&
       (handlers.length > 0 || tasks.some(({ script }) => script.includes('.log(')));
-    await keepExercise(plan.dir, { ...exercise, check: { ...(onlyLogs && { receiver: 'log' }), ...exercise.check } });
+    const check = { ...(onlyLogs && !countsTogether && { receiver: 'log' }), ...exercise.check };
+    await keepExercise(plan.dir, { ...exercise, check, countsTogether });
   }
   // The plan is written last, because a folder without one is not listed as a lab.
   await savePlan(plan);

@@ -42,12 +42,11 @@ export async function saveProfile(
   const data = describeData(store.state);
   if (exercise !== null && data.source === 'none')
     return failure('wrong-state', 'an exercise needs a lab with sample data');
-  const needsVersion5 = (exercise?.explanation ?? exercise?.check.receiver) !== undefined;
   const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isIncidentRule(incident));
   const clusters = new Set(store.state.members.map(({ clusterId }) => clusterId)).size;
   const isUnjoined = clusters > 1 && clusters === plan.members.length;
   const profile: Profile = {
-    profile: needsVersion5 ? 5 : isUnjoined || exercise !== null ? 4 : needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
+    profile: exercise !== null ? 5 : isUnjoined ? 4 : needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
     ...(isUnjoined && { joined: false }),
