@@ -36,7 +36,7 @@ const table = [
     'Some alerts can’t be raised. 1 task is failing on every point: u.',
     'failing',
     1,
-    'unknown',
+    'safe',
     ['task-failing'],
   ],
   [
@@ -45,7 +45,7 @@ const table = [
     'Some alerts can’t be raised. 1 task is missing expected data: u.',
     'overdue',
     1,
-    'unknown',
+    'safe',
     ['data-overdue'],
   ],
   [
@@ -138,6 +138,43 @@ test.each(table)(
     );
   },
 );
+
+test('a rule that fails everywhere is only mentioned for a stop, unless it works on that member, or no other rule does', async () => {
+  const cluster = await played(named('a field is renamed'));
+  const host = aHost(new LateConnection(cluster).read());
+  const [{ name }] = cluster.members;
+  const dutiesWith = (isUsable) =>
+    new Map(cluster.members.map((one) => [one.name, { ...dutiesOf(one.member, isUsable), compared: true }]));
+  const duties = dutiesWith(() => true);
+  const withReports = (change) => ({
+    ...host,
+    members: host.members.map((one) => ({ ...one, report: { ...one.report, ...change(one) } })),
+  });
+  expect(outlookOf(name, host, duties)).toMatchObject({
+    answer: 'safe',
+    unchanged: ['1 task is failing on every point: u.'],
+  });
+  const noneWorks = withReports(({ report }) => ({ tasks: { ...report.tasks, heard: 0 } }));
+  expect(outlookOf(name, noneWorks, duties).answer).toBe('unknown');
+  expect(
+    outlookOf(
+      name,
+      host,
+      dutiesWith(({ topic }) => topic !== 'other'),
+    ).answer,
+  ).toBe('safe');
+  expect(
+    outlookOf(
+      name,
+      host,
+      dutiesWith(() => false),
+    ).answer,
+  ).toBe('unsafe');
+
+  const worksHere = withReports((one) => (one.name === name ? { warnings: [] } : {}));
+  duties.get(name).tasks.push({ id: otherRule, fed: true, groups: [] });
+  expect(outlookOf(name, worksHere, duties)).toMatchObject({ answer: 'unsafe', unchanged: [] });
+});
 
 /** A member as a command reaches it, with the real route but without a socket. */
 function reached({ name, member: { status } }) {

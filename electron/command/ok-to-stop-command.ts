@@ -55,10 +55,13 @@ async function runOkToStop(command: OkToStopCommand, { home, output }: Context):
       return read?.ok === true ? read.value : null;
     });
     const outlook = outlookOf(member.name, state, duties);
-    const { answer, takeovers, losses, doubts } = outlook;
-    output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts });
+    const { answer, takeovers, losses, doubts, unchanged } = outlook;
+    const asides = unchanged.map((text) => `With or without this member: ${text}`);
+    output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
     output.text(
-      [outlookText(outlook), ...losses, ...doubts, ...takeoverTexts(takeovers), unknowable].map(onOneLine).join('\n  '),
+      [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable]
+        .map(onOneLine)
+        .join('\n  '),
     );
     return exitCodes[answer];
   } finally {

@@ -3,10 +3,12 @@ import type { MemberDuties } from '../../../member/api/duties.ts';
 import { lengthText } from '../../../member/base/duration.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { forwardingKinds } from '../../../member/base/history-words.ts';
+import { taskWarningKinds } from '../../../member/base/task-health/warning-kinds.ts';
 import { nameOf } from '../member-names.ts';
 import type { HostState, LabMember } from '../state.ts';
 import { isWorking, type SurveyedTask } from '../survey.ts';
-import { inList, withVerb, type Problem } from './problem.ts';
+import { evidenceOf, warningsOf } from './evidence.ts';
+import { inList, isTrouble, withVerb, type Problem } from './problem.ts';
 import { isAboutUnwired } from './reported-problems.ts';
 import { onlyOn } from './server-problems.ts';
 import { verdictOf } from './verdict.ts';
@@ -31,6 +33,8 @@ export interface Outlook {
   /** These two are sentences. A loss makes the answer `unsafe`, and a doubt `unknown`. */
   readonly losses: readonly string[];
   readonly doubts: readonly string[];
+  /** The troubles that exist with or without the member. They don't change the answer. */
+  readonly unchanged: readonly string[];
   /** Each handler of the member's topics, from each remaining owner that can run it. */
   readonly tests: readonly HandlerTest[];
 }
@@ -87,7 +91,7 @@ export function outlookOf(member: string, cluster: Cluster, all: AllDuties): Out
       process === 'running'
         ? `The duties of ${inList(mute)} could not be read. That takes members of 0.6.0 or later, and a login with KapacitorRead.`
         : `${member} is not responding, so it is unknown what only it has done.`;
-    return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [why], tests: [] };
+    return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [why], unchanged: [], tests: [] };
   }
   const others = new Map([...all].filter(([name]) => mates.some((one) => one.name === name)));
   const { lost, takeovers, tests } = aboutHandlers(member, own, others, cluster);
@@ -100,10 +104,13 @@ export function outlookOf(member: string, cluster: Cluster, all: AllDuties): Out
           ...lost,
           ...(unready.length === 0 ? [] : [`${withVerb(unready, 'is', 'are')} not ready.`]),
         ];
+  // If no rule works, nothing shows that a page would arrive.
+  const hasWorkingRule = mates.some(({ report }) => (report?.tasks?.heard ?? 0) > 0);
+  const unchanged = hasWorkingRule ? unchangedProblems(member, cluster) : [];
   const doubts = [
     ...verdictOf(cluster)
       .problems.filter(({ code, weight }) => weight === 'failing' || weight === 'unknown' || doubtful.has(code))
-      .filter((one) => !isAboutUnwired(one, cluster.members))
+      .filter((one) => !unchanged.includes(one) && !isAboutUnwired(one, cluster.members))
       .map(({ text }) => text),
     ...(own.compared ? [] : ['The members have not compared their latest tasks and services yet.']),
   ];
@@ -113,8 +120,30 @@ export function outlookOf(member: string, cluster: Cluster, all: AllDuties): Out
     takeovers,
     losses,
     doubts,
+    unchanged: unchanged.map(({ text }) => text),
     tests,
   };
+}
+
+/** With these, a member does nothing for the rules, databases or handlers that they name. */
+const disabling: ReadonlySet<string> = new Set([
+  ...Object.keys(taskWarningKinds),
+  'handler-unusable',
+  'subscription-missing',
+  'subscription-failing',
+]);
+
+/** The problems of what is broken on this member too, so that nobody would miss the member there. */
+function unchangedProblems(member: string, cluster: Cluster): readonly Problem[] {
+  const witness = evidenceOf(cluster).members.find(({ name }) => name === member);
+  const warnings = grouped(witness === undefined ? [] : warningsOf(witness), ({ code }) => code);
+  return verdictOf(cluster).problems.filter((problem) => {
+    const broken = new Set(warnings.get(problem.code)?.flatMap(({ subjects }) => subjects));
+    const isShared = broken.size > 0 && problem.subjects.every((subject) => broken.has(subject));
+    return (
+      isTrouble(problem) && disabling.has(problem.code) && isShared && problem.members.some((name) => name !== member)
+    );
+  });
 }
 
 /** An original has no duties to read, so this goes by the surveys. */
@@ -141,15 +170,25 @@ function outlookOfOriginal(server: LabMember, cluster: Cluster): Outlook {
       onlyHere(({ services }) => services.length > 0),
     ),
   ];
+  const hasWorkingRule = [...copiesOf.values()].flat().some(hasData);
+  const unchanged = hasWorkingRule ? unchangedProblems(server.name, cluster) : [];
   const isDoubt = ({ code, members }: Problem): boolean =>
     code === 'tasks-differ' ||
     (['subscription-missing', 'subscription-failing'].includes(code) && members.some((name) => name !== server.name));
   const doubts = [
     ...(unread.length === 0 ? [] : [`The tasks of ${inList(unread)} are not known.`]),
-    ...verdictOf(cluster).problems.flatMap((one) => (isDoubt(one) ? one.text : [])),
+    ...verdictOf(cluster).problems.flatMap((one) => (isDoubt(one) && !unchanged.includes(one) ? one.text : [])),
     ...(server.clusterId === null ? [] : ['Enterprise does not say which members own its topics.']),
   ];
-  return { member: server.name, answer: answerOf(losses, doubts), takeovers: [], losses, doubts, tests: [] };
+  return {
+    member: server.name,
+    answer: answerOf(losses, doubts),
+    takeovers: [],
+    losses,
+    doubts,
+    unchanged: unchanged.map(({ text }) => text),
+    tests: [],
+  };
 }
 
 function answerOf(losses: readonly string[], doubts: readonly string[]): Outlook['answer'] {
@@ -184,11 +223,13 @@ function aboutHandlers(member: string, own: MemberDuties, others: AllDuties, { m
     ),
   );
   const [lost, tests, takeovers]: [string[], HandlerTest[], Map<string, Takeover>] = [[], [], new Map()];
-  for (const { topic, id, kind, owners: ids } of own.handlers) {
+  const canSend = own.handlers.some((handler) => handler.usable && !forwardingKinds.has(handler.kind));
+  for (const { topic, id, kind, owners: ids, usable: isUsableHere } of own.handlers) {
     const owners = ids.map((one) => nameOf(members, one));
     const able = owners.filter((name) => usable.has(`${name}\n${topic}\n${id}`));
     const [by] = able;
-    if (by === undefined) lost.push(`${id} of ${topic}`);
+    // Beside a handler that works, one that this member can't run either is no loss.
+    if (by === undefined && (isUsableHere || !canSend)) lost.push(`${id} of ${topic}`);
     if (by === undefined || !owners.includes(member)) continue;
     const lateMs = owners.indexOf(by) * own['delay-per-member-ms'];
     if (owners.indexOf(member) < owners.indexOf(by)) takeovers.set(`${topic}\n${by}`, { topic, by, lateMs });
