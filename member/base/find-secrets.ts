@@ -31,6 +31,8 @@ const scriptValue = new RegExp(
 );
 /** URLs, which may contain credentials or secret paths. */
 const url = /\b(?:https?|wss?|tcp|ssl|mqtts?):\/\/[^\s'"\\]+/gi;
+/** InfluxDB and Kapacitor take a password as the parameter `p`. Go's JSON writes `&` as an escape. */
+const passwordParameter = /((?:[?&]|\\u0026)p=)([^\s'"&\\]+)/g;
 
 export function scriptWithoutSecrets(script: string, replace = withPlaceholder): string {
   const cleaned = script.replace(scriptValue, (_, before: string, text: string) => {
@@ -63,18 +65,22 @@ function secretFlag(word: unknown): string | null {
 export function textWithoutSecrets(whole: string, replace = withPlaceholder, name = ''): string {
   const assigned = (_: string, before: string, text: string): string =>
     before + replace({ text, name, by: 'assignment' });
-  return whole
-    .replace(url, (found) => {
-      const [, scheme = '', authority = '', path = ''] = /^(\w+:\/\/)([^/]*)(.*)$/is.exec(found) ?? [];
-      const host = authority.replace(/^.*@/, (text) => replace({ text, name, by: 'login' }));
-      return (
-        scheme +
-        host +
-        path.replace(/[\w-]{16,}/g, (text) => (isKey(text) ? replace({ text, name, by: 'path' }) : text))
-      );
-    })
-    .replace(assignment, assigned)
-    .replace(jsonValue, assigned);
+  return (
+    whole
+      .replace(url, (found) => {
+        const [, scheme = '', authority = '', path = ''] = /^(\w+:\/\/)([^/]*)(.*)$/is.exec(found) ?? [];
+        const host = authority.replace(/^.*@/, (text) => replace({ text, name, by: 'login' }));
+        return (
+          scheme +
+          host +
+          path.replace(/[\w-]{16,}/g, (text) => (isKey(text) ? replace({ text, name, by: 'path' }) : text))
+        );
+      })
+      // Without a user, `p` may be a page or a priority, which a task needs.
+      .replace(url, (found) => (/[?&]u=/.test(found) ? found.replace(passwordParameter, assigned) : found))
+      .replace(assignment, assigned)
+      .replace(jsonValue, assigned)
+  );
 }
 
 /** The credentials of a header that a receiver has echoed. Unlike a word, they are not all small letters. */
@@ -87,6 +93,7 @@ export function maskedText(text: string, mask = '[REDACTED]'): string {
   return textWithoutSecrets(text, ({ by, text: found }) =>
     by === 'login' ? `${/^[^:]*:/.exec(found)?.[0] ?? ''}${mask}@` : mask,
   )
+    .replace(passwordParameter, `$1${mask}`)
     .replace(echoedLogin, `$1${mask}`)
     .replace(quotedJsonValue, `$1${mask}`);
 }
