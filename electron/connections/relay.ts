@@ -11,7 +11,7 @@ import { createInterface } from 'node:readline';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { basePath, previewPath } from '../../member/api/paths.ts';
-import { commandHeader, relayedPath } from '../../member/api/relay.ts';
+import { commandHeader, originalHeader, relayedPath } from '../../member/api/relay.ts';
 import { errorText } from '../../member/base/error-text.ts';
 import type { Result } from '../../member/base/result.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
@@ -36,7 +36,9 @@ export interface RelayAnswer {
 
 export interface RelayTargets {
   /** The member at `host:port`, or the relay's own if the request names none. */
-  readonly memberAt: (address: string | null) => Result<{ name: string; client: MemberClient }, string>;
+  readonly memberAt: (
+    address: string | null,
+  ) => Result<{ name: string; client: MemberClient; isOurs: boolean }, string>;
   readonly change: (change: RelayedChange) => Promise<RelayAnswer>;
 }
 
@@ -97,6 +99,7 @@ async function relay(
   const member = targets.memberAt(address);
   if (!member.ok) return answer(response, refusal(502, member.error));
   if (searchParams.has('p')) return answer(response, refusal(400, "leave the password out: the connection's is used"));
+  if (!member.value.isOurs) response.setHeader(originalHeader, 'true');
   if (request.method === 'GET') return read(member.value.client, `${path}${search}`, response, signal);
   if (!path.startsWith(`${basePath}/`)) return answer(response, refusal(403, `a change must be under ${basePath}`));
   const named = request.headers[commandHeader];

@@ -37,7 +37,7 @@ export async function vendorList(client: MemberClient, path = process.env['PATH'
 
 async function listWith(program: string, client: MemberClient): Promise<ClusterView | null> {
   const { url, close } = await openRelay({
-    memberAt: () => ok({ name: '', client }),
+    memberAt: () => ok({ name: '', client, isOurs: false }),
     change: async () => refusal(403, 'this relay only reads'),
   });
   try {

@@ -5,6 +5,12 @@ const memberPrefix = '/relay-to/';
 /** The JSON of `[id, line]`, percent-encoded. Requests with the same ID are one command, which is confirmed once. */
 export const commandHeader = 'x-kapacitor-command';
 
+/** The relay sets this on the answers of a server that is not known to be one of our members. */
+export const originalHeader = 'x-kapacitor-original';
+
+export const logRisk =
+  'If your network drops or your computer sleeps while you read an original Kapacitor’s log, that server can stop sending alerts.';
+
 export function isRelay(url: { readonly hostname: string; readonly pathname: string }): boolean {
   return url.hostname === '127.0.0.1' && url.pathname.startsWith(memberPrefix);
 }

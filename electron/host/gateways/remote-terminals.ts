@@ -107,7 +107,8 @@ export class RemoteTerminals {
     if (name === undefined)
       return err(`${address} is not a member of ${this.options.settings.name}, so this terminal does not reach it`);
     const client = cluster?.separateClient(name) ?? null;
-    return client === null ? err(`${name} is not responding`) : ok({ name, client });
+    const isOurs = this.options.store.state.connection?.reach.find((one) => one.member === name)?.isOurs === true;
+    return client === null ? err(`${name} is not responding`) : ok({ name, client, isOurs });
   }
 
   private async change(shell: Shell, change: RelayedChange): Promise<RelayAnswer> {

@@ -4,7 +4,7 @@
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { commandHeader, isRelay, relayedUrl } from '../../api/relay.ts';
+import { commandHeader, isRelay, originalHeader, relayedUrl } from '../../api/relay.ts';
 import { errorText } from '../../base/error-text.ts';
 import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
 import { exit, failed, Failure, Unreachable } from './failure.ts';
@@ -86,6 +86,11 @@ export class Connection {
     const { protocol, username, password, search } = this.#url;
     const login = username === '' ? '' : `${username}:${password}@`;
     return new Connection({ ...this.#options, url: `${protocol}//${login}${address}${search}` });
+  }
+
+  /** Whether it leads through the app's relay to an original Kapacitor. */
+  async isRelayedToOriginal(): Promise<boolean> {
+    return isRelay(this.#url) && originalHeader in (await this.call({ method: 'GET', path: `${base}/ping` })).headers;
   }
 
   /** Fetches the list that the response contains under `key`. */

@@ -1,3 +1,4 @@
+import { logRisk } from '../../api/relay.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
 import { warn } from '../client/warn.ts';
@@ -11,6 +12,8 @@ async function follow(context: CommandContext, filters: readonly string[], task:
       throw failed(`invalid filter ${JSON.stringify(filter)}: it must be key=value`);
     query[filter.slice(0, at)] = filter.slice(at + 1);
   }
+  // The app ends the stream before the computer sleeps, but Windows doesn't always tell it in time.
+  if (await context.connection.isRelayedToOriginal()) warn(logRisk);
   const response = await context.connection.open(
     { method: 'GET', path: '/kapacitor/v1preview/logs', query },
     context.interrupted,
