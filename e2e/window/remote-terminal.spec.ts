@@ -29,6 +29,11 @@ for (const [name, program] of [
       const run = async (line) => (await terminals.type('127.0.0.1', line)).join('');
       expect(await run(`kapacitor -url ${member.api} delete tasks disk`)).toContain('eu is read-only');
       expect(await run('kapacitor -url http://127.0.0.1:1 list tasks')).toContain('is not a member of eu');
+      const alias = member.api.replace('127.0.0.1', 'localhost');
+      for (const words of ['align --like localhost --prune --yes', `import --from ${member.api}`])
+        expect(await run(`kapacitor-lab ${words} --to ${alias}`)).toMatch(
+          /eu is read-only, so nothing was changed(?!\.)/,
+        );
 
       await run(`printenv KAPACITOR_URL > ${member.dir}/relay`);
       const relay = readFileSync(join(member.dir, 'relay'), 'utf8').trim();

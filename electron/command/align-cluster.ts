@@ -1,16 +1,15 @@
 /** `kapacitor-lab align --to`: gives one member's tasks and templates to the other members of a remote cluster. */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { AllMembers } from '../connections/all-members.ts';
 import { canRollOut, namesOf } from '../contract/connections.ts';
 import { checkedRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
 import type { NamedCluster } from './cluster-argument.ts';
-import { targetOf, type Target } from './cluster-target.ts';
+import { targetOf } from './cluster-target.ts';
 import type { Context } from './command.ts';
 import { refuse } from './output.ts';
 import { planText } from './plan-text.ts';
 import { shownChanges } from './shown-plan.ts';
-import { isAgreed, openCluster, runRollout } from './whole-cluster.ts';
+import { isAgreed, openCluster, runRollout, type OpenedCluster } from './whole-cluster.ts';
 
 interface ClusterOrder extends LikeOrder, Readonly<Record<'skipVerify' | 'isConfirmed' | 'skipsUnreachable', boolean>> {
   readonly cluster: NamedCluster;
@@ -24,7 +23,7 @@ export async function alignCluster(order: ClusterOrder, context: Context): Promi
   const cluster = await openCluster(target.value, { ...order, changes: true }, context);
   if (!cluster.ok) return refuse(cluster.error, output);
   const { away, close } = cluster.value;
-  const aligned = await align(order, target.value, cluster.value, context).finally(close);
+  const aligned = await align(order, cluster.value, context).finally(close);
   if (!aligned.ok) return refuse(aligned.error, output);
   output.text(aligned.value);
   for (const { problem } of away) output.trouble(`align again once every member is back. ${problem}`);
@@ -34,8 +33,7 @@ export async function alignCluster(order: ClusterOrder, context: Context): Promi
 /** Returns the closing words. */
 async function align(
   order: ClusterOrder,
-  target: Target,
-  { reached, isCluster }: AllMembers,
+  { reached, isCluster, productionName }: OpenedCluster,
   context: Context,
 ): Promise<Result<string, string>> {
   const { output, programs, variables, interrupted } = context;
@@ -65,7 +63,7 @@ async function align(
   output.text(planText(shown, false));
   const blocked = changes.filter((change) => !canRollOut(change));
   if (blocked.length > 0) return err(`nothing was changed. Blocked: ${namesOf(blocked)}`);
-  if (!order.isConfirmed && !(await Promise.race([isAgreed(target), interrupted])))
+  if (!order.isConfirmed && !(await Promise.race([isAgreed(productionName), interrupted])))
     return err('nothing was changed. To align without a question, add --yes');
   // The version already runs on one member, and the members should differ no longer than they must.
   const rolled = await runRollout({ ...checked.value, lab: model, sharesHandlers: isCluster, watchMs: 0 }, context);

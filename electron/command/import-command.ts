@@ -14,6 +14,7 @@ import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
+import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
@@ -78,10 +79,17 @@ type Import = Omit<ImportCommand, 'from' | 'to'> & { readonly from: KapacitorApi
 
 /** Returns the exit code: 0 if the target now has all the definitions. */
 export async function runImport(command: ImportCommand, surroundings: Context): Promise<number> {
-  const { home, output, interrupted } = surroundings;
+  const { home, output, variables, interrupted } = surroundings;
   const { to } = command;
-  if (to === null || to instanceof KapacitorApi)
-    return importInto(to && [{ name: to.shown, api: to }], command, surroundings);
+  const isDeclined = async (productionName: string | null): Promise<boolean> =>
+    productionName !== null && !(await Promise.race([isAgreed(productionName, 'import'), interrupted]));
+  if (to === null) return importInto(null, command, surroundings);
+  if (to instanceof KapacitorApi) {
+    const ruled = await checkTerminalRules(to, variables);
+    if (!ruled.ok) return refuse(ruled.error, output);
+    if (await isDeclined(ruled.value)) return refuse('nothing was copied', output);
+    return importInto([{ name: to.shown, api: to }], command, surroundings);
+  }
   const target = await ownTargetOf(to, command.skipVerify, home);
   if (!target.ok) return refuse(target.error, output);
   const cluster = await openCluster(target.value, { ...command, changes: true }, surroundings);
@@ -94,8 +102,7 @@ export async function runImport(command: ImportCommand, surroundings: Context): 
     } = cluster.value;
     if (first === undefined || (others.length > 0 && !isCluster))
       return refuse('the servers in --to are not one cluster, so each would page; join them first', output);
-    if (target.value.settings.isProduction && !(await Promise.race([isAgreed(target.value, 'import'), interrupted])))
-      return refuse('nothing was copied', output);
+    if (await isDeclined(cluster.value.productionName)) return refuse('nothing was copied', output);
     const code = await importInto([first, ...others], command, surroundings);
     for (const { problem } of away) output.trouble(`import again once every member is back. ${problem}`);
     return away.length === 0 ? code : 1;

@@ -42,9 +42,9 @@ async function runIntended(order: OrderOf<typeof syntax>, context: Context): Pro
   if (!target.ok) return refuse(target.error, output);
   const cluster = await openCluster(target.value, { changes: true, skipsUnreachable: true }, context);
   if (!cluster.ok) return refuse(cluster.error, output);
-  const { reached, away, close } = cluster.value;
+  const { reached, away, close, productionName } = cluster.value;
   try {
-    if (target.value.settings.isProduction && !isConfirmed && !(await isAgreed(target.value, 'tell its members')))
+    if (productionName !== null && !isConfirmed && !(await isAgreed(productionName, 'tell its members')))
       return refuse('nothing was changed. To go on without a question, add --yes', output);
     const answers = await Promise.all(
       reached.map(async (one) => ({ ...one, answer: await tellIntended(one, { tasks }) })),

@@ -1,6 +1,7 @@
 /** Implements `kapacitor-lab rollout`. It makes the same calls as the UI does for a saved connection. */
 import { join } from 'node:path';
 import { err, ok } from '../../member/base/result.ts';
+import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import {
   canRollOut,
@@ -65,10 +66,16 @@ export const rolloutCommand = command({ ...syntax, run: runRollout });
 
 /** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
 async function runRollout(command: RolloutCommand, surroundings: Context): Promise<number> {
-  const { home, output, programs, interrupted } = surroundings;
+  const { home, output, programs, variables, interrupted } = surroundings;
   const opened = await openConnection(command.cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
-  const { book, settings } = opened.value;
+  const { book, settings: saved } = opened.value;
+  // Another saved connection may lead to this terminal's cluster.
+  const ruled = command.isDryRun
+    ? ok(null)
+    : await checkTerminalRules({ settings: saved, secrets: await book.secretsOf(saved.name) }, variables);
+  if (!ruled.ok) return refuse(ruled.error, output);
+  const settings = { ...saved, isProduction: saved.isProduction || ruled.value !== null };
   const gateway = new ConnectionGateway({
     settings,
     secrets: () => book.secretsOf(settings.name),

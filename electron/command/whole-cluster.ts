@@ -6,6 +6,7 @@ import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { reachAllMembers, type AllMembers } from '../connections/all-members.ts';
 import { changeLog } from '../connections/change-log.ts';
+import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { oldFileName } from '../contract/connections.ts';
 import type { Audit } from '../deploy/server/kapacitor-api.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
@@ -16,17 +17,30 @@ import type { Context } from './command.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
 
+export interface OpenedCluster extends AllMembers {
+  /** What the user must type to confirm a change. Null unless it is a production cluster. */
+  readonly productionName: string | null;
+}
+
 /** The caller must close the result. */
 export async function openCluster(
   target: Target,
   { changes, skipsUnreachable }: Readonly<Record<'changes' | 'skipsUnreachable', boolean>>,
-  { home, output }: Context,
-): Promise<Result<AllMembers, string>> {
+  { home, output, variables }: Context,
+): Promise<Result<OpenedCluster, string>> {
   const { settings } = target;
   if (changes && settings.isReadOnly) return err(`${settings.name} is read-only, so nothing was changed`);
+  const ruled = changes ? await checkTerminalRules(target, variables) : ok(null);
+  if (!ruled.ok) return ruled;
+  const productionName = settings.isProduction ? settings.name : ruled.value;
   const file = changes ? await changeLogFile(home, output) : null;
   const auditOf = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
-  return reachAllMembers({ ...target, store: new StateStore(connectionHost(settings)) }, auditOf, skipsUnreachable);
+  const members = await reachAllMembers(
+    { ...target, store: new StateStore(connectionHost(settings)) },
+    auditOf,
+    skipsUnreachable,
+  );
+  return members.ok ? ok({ ...members.value, productionName }) : members;
 }
 
 export const noAudit: Audit = async () => async () => undefined;
@@ -44,12 +58,9 @@ async function changeLogFile(home: string, output: Output): Promise<string | nul
   }
 }
 
-export async function isAgreed(
-  { settings: { name, isProduction } }: Target,
-  what = 'apply this plan',
-): Promise<boolean> {
-  const question = isProduction ? `${name} is a production cluster. Type its name` : 'Type yes';
-  return (await ask(`\n${question} to ${what}: `)).trim() === (isProduction ? name : 'yes');
+export async function isAgreed(productionName: string | null, what = 'apply this plan'): Promise<boolean> {
+  const question = productionName !== null ? `${productionName} is a production cluster. Type its name` : 'Type yes';
+  return (await ask(`\n${question} to ${what}: `)).trim() === (productionName ?? 'yes');
 }
 
 type RolloutOrder = Omit<ConstructorParameters<typeof Rollout>[0], 'now' | 'wait' | 'record' | 'onState'>;

@@ -13,6 +13,7 @@ import {
   type RelayTargets,
 } from '../../connections/relay.ts';
 import type { RemoteCluster } from '../../connections/remote-cluster.ts';
+import { rulesVariable } from '../../connections/terminal-rules.ts';
 import type { Answer } from '../../contract/bridge.ts';
 import { needsConfirmation, type ConnectionSettings } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput } from '../../contract/requests.ts';
@@ -83,7 +84,11 @@ export class RemoteTerminals {
       shell.id = this.shells.open({
         prompt: member,
         greeting: greetingOf(settings, member),
-        variables: { KAPACITOR_URL: relayedUrl(relay.url, member), KAPACITOR_LAB_HOME: home },
+        variables: {
+          KAPACITOR_URL: relayedUrl(relay.url, member),
+          KAPACITOR_LAB_HOME: home,
+          ...rulesVariable(settings, store.state.members, relay.url),
+        },
         binFolder,
         folder: homedir(),
         columns,
