@@ -27,6 +27,7 @@ export interface HttpCall extends Access {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly body?: string;
   readonly timeoutMs?: number;
+  readonly signal?: AbortSignal;
   /** If true, the server's TLS certificate is not verified. */
   readonly skipVerify?: boolean;
   /** A connection that is open already. The URL must have `http:`, even if the connection has TLS. */
@@ -70,6 +71,7 @@ export function openRequest(url: string, call: HttpCall, answer: (response: Inco
   const options = {
     method: call.method ?? 'GET',
     agent,
+    signal: call.signal,
     ...(socket === undefined ? {} : { createConnection: () => socket }),
     // An agent has its own certificates.
     ...(isSecure && agent === undefined ? systemAuthorities.addedTo(tls) : tls),

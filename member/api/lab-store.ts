@@ -56,7 +56,7 @@ export interface StoreCalls {
   keep(write: TimedLines): string | null;
   /** Notes that these measurements have earlier points elsewhere, so that queries for those are refused. */
   lacks(gap: { readonly measurements: readonly MeasurementName[]; readonly beforeMs: number }): null;
-  query(parameters: QueryParameters): QueryReply;
+  query(parameters: QueryParameters): Promise<QueryReply>;
   /** Whether this text does more than to list and create databases. */
   needsOwner(statements: string): boolean;
   /** The points of the last seconds, oldest first. If they have more characters than `length`, the oldest are left out. */
@@ -77,6 +77,13 @@ export interface StoreCalls {
 }
 
 export interface StoreMessage<Name extends keyof StoreCalls = keyof StoreCalls> {
+  /** The answer repeats it. */
+  readonly id: number;
   readonly name: Name;
   readonly input: Parameters<StoreCalls[Name]>[0];
+}
+
+/** Ends the query with this ID. It is still answered, with an error. */
+export interface StoreCancellation {
+  readonly cancel: number;
 }

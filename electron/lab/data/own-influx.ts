@@ -50,7 +50,7 @@ export class OwnInflux {
     return policies.ok ? ok(policies.value.find(({ isDefault }) => isDefault)?.name ?? 'autogen') : policies;
   }
 
-  async query(parameters: QueryParameters): Promise<Result<QueryReply, string>> {
+  async query(parameters: QueryParameters, signal: AbortSignal): Promise<Result<QueryReply, string>> {
     const form = new URLSearchParams(Object.fromEntries(parameters));
     const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
     const answer = await httpCall(`${this.#url}/query`, {
@@ -58,6 +58,7 @@ export class OwnInflux {
       headers,
       body: form.toString(),
       timeoutMs: 120_000,
+      signal,
     });
     // A database that is dropped and created again has no subscriptions.
     if (/\bdrop\b/i.test(form.get('q') ?? '')) this.#ready.clear();

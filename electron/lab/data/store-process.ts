@@ -4,11 +4,12 @@ import type { StoreCalls, StoreMessage } from '../../../member/api/lab-store.ts'
 import { err, type Result } from '../../../member/base/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 
-/** Calls are answered in their order, so a query sees every write that was called before it. */
+/** Calls begin in their order, so a query sees every write that was called before it. `signal` ends a query. */
 export type AskStore = <Name extends keyof StoreCalls>(
   name: Name,
   input: StoreMessage<Name>['input'],
-) => Promise<Result<ReturnType<StoreCalls[Name]>, string>>;
+  signal?: AbortSignal,
+) => Promise<Result<Awaited<ReturnType<StoreCalls[Name]>>, string>>;
 
 /** Without a limit, V8 lets dropped points pile up to several times the store's size. */
 const heapFlags = ['--max-old-space-size=640', '--max-semi-space-size=4'];
@@ -16,7 +17,8 @@ const heapFlags = ['--max-old-space-size=640', '--max-semi-space-size=4'];
 export class StoreProcess {
   readonly #program: string;
   readonly #onTrouble: (message: string) => void;
-  readonly #waiting: ((answer: Result<never, string>) => void)[] = [];
+  readonly #waiting = new Map<number, (answer: Result<never, string>) => void>();
+  #lastId = 0;
   #child: ChildProcess | null = null;
   #hasLostPoints = false;
   #isClosed = false;
@@ -26,12 +28,17 @@ export class StoreProcess {
     this.#onTrouble = onTrouble;
   }
 
-  readonly ask: AskStore = (name, input) =>
+  readonly ask: AskStore = (name, input, signal) =>
     new Promise((resolve) => {
       if (this.#isClosed) return resolve(err('the lab has stopped'));
-      this.#waiting.push(resolve);
-      this.#child ??= this.#start();
-      if (this.#child.connected) this.#child.send({ name, input });
+      if (signal?.aborted === true) return resolve(err('the sender has left'));
+      const id = ++this.#lastId;
+      this.#waiting.set(id, resolve);
+      const child = (this.#child ??= this.#start());
+      if (child.connected) child.send({ id, name, input });
+      signal?.addEventListener('abort', () => {
+        if (this.#waiting.has(id) && child.connected) child.send({ cancel: id });
+      });
     });
 
   async close(): Promise<void> {
@@ -50,12 +57,16 @@ export class StoreProcess {
     });
     let complaint = '';
     child.stderr?.on('data', (chunk: Buffer) => (complaint = (complaint + chunk.toString()).slice(0, 500)));
-    child.on('message', (answer: Result<never, string>) => this.#waiting.shift()?.(answer));
+    child.on('message', ({ id, result }: { id: number; result: Result<never, string> }) => {
+      this.#waiting.get(id)?.(result);
+      this.#waiting.delete(id);
+    });
     child.on('error', ({ message }) => (complaint ||= message));
     child.on('close', () => {
       const message = `the process that keeps the lab's points has ended. ${complaint}`.trim();
       [this.#child, this.#hasLostPoints] = [null, true];
-      for (const resolve of this.#waiting.splice(0)) resolve(err(message));
+      for (const resolve of this.#waiting.values()) resolve(err(message));
+      this.#waiting.clear();
       if (!this.#isClosed) this.#onTrouble(message);
     });
     return child;

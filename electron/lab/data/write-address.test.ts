@@ -9,7 +9,7 @@ import { Intake } from './intake.ts';
 import { WriteAddress } from './write-address.ts';
 
 /** Each member answers with its status. One without a status is frozen. */
-async function labOf(statuses, { isOwner = true, holdsProduction = false } = {}) {
+async function labOf(statuses, { isOwner = true, holdsProduction = false, store } = {}) {
   const [got, points] = [[], new LabStore(Date.now)];
   const members = Object.entries(statuses).map(([name, status]) => ({
     name,
@@ -18,7 +18,7 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false } = {})
       return new Promise((resolve) => void (status && resolve(ok({ status, body: 'why' }))));
     },
   }));
-  const shared = { store: async (name, input) => ok(points[name](input)), influx: () => null };
+  const shared = { store: store ?? (async (name, input) => ok(await points[name](input))), influx: () => null };
   const intake = new Intake({
     ...shared,
     members: () => members,
@@ -35,8 +35,8 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false } = {})
   const server = createServer((request, response) => void address.serve(request, response)).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  const call = async (path, body, headers = {}) => {
-    const options = { method: body === undefined ? 'GET' : 'POST', body, headers, timeoutMs: 60_000 };
+  const call = async (path, body, headers = {}, signal = undefined) => {
+    const options = { method: body === undefined ? 'GET' : 'POST', body, headers, signal, timeoutMs: 60_000 };
     return (await httpCall(`http://127.0.0.1:${server.address().port}${path}`, options)).value;
   };
   return { got, call };
@@ -91,4 +91,17 @@ test.for([
   expect(await Promise.all(asked.map(async ([path, body]) => (await call(path, body, headers)).status))).toEqual(
     statuses,
   );
+});
+
+test('the store is told when the sender of a query leaves', async () => {
+  const sender = new AbortController();
+  let isEnded = false;
+  const store = async (_name, _input, signal) => {
+    sender.abort();
+    await once(signal, 'abort');
+    isEnded = true;
+    return ok({ status: 200, body: '' });
+  };
+  await (await labOf({}, { store })).call(select, undefined, {}, sender.signal);
+  await expect.poll(() => isEnded, { timeout: 30_000 }).toBe(true);
 });

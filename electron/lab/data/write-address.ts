@@ -67,12 +67,14 @@ export class WriteAddress {
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { status, body } = await this.#answer(request).finally(() => this.#held.delete(request));
+    const sender = new AbortController();
+    response.once('close', () => sender.abort());
+    const { status, body } = await this.#answer(request, sender.signal).finally(() => this.#held.delete(request));
     response.statusCode = status;
     response.setHeader('Content-Type', 'application/json').setHeader('X-Influxdb-Version', version).end(body);
   }
 
-  async #answer(request: IncomingMessage): Promise<QueryReply> {
+  async #answer(request: IncomingMessage, signal: AbortSignal): Promise<QueryReply> {
     const { pathname, searchParams: query } = new URL(request.url ?? '', 'http://lab');
     const { origin, 'sec-fetch-site': site = 'none' } = request.headers;
     if (origin !== undefined || site !== 'none') return fromWebPage;
@@ -85,7 +87,7 @@ export class WriteAddress {
         status: 'pass',
         version,
       });
-    if (pathname === '/query') return this.#query(request, query);
+    if (pathname === '/query') return this.#query(request, query, signal);
     const route = writeRoutes.get(pathname);
     if (route === undefined) return refused(400, needsInflux('Flux'));
     const named = query.get(route.database) ?? '';
@@ -111,7 +113,7 @@ export class WriteAddress {
     return decided === done && taken.value.error !== null ? refused(400, taken.value.error) : decided;
   }
 
-  async #query(request: IncomingMessage, query: URLSearchParams): Promise<QueryReply> {
+  async #query(request: IncomingMessage, query: URLSearchParams, signal: AbortSignal): Promise<QueryReply> {
     const { store, secret, isOwnCall, holdsProduction } = this.#options;
     const body = await this.#bodyOf(request, mostQueryBytes);
     if (!body.ok) return body.error;
@@ -129,7 +131,7 @@ export class WriteAddress {
     if (!needsOwner.ok) return refused(503, needsOwner.error);
     if (needsOwner.value) return ownersOnly;
     const parameters = [...given];
-    const answer = await (this.#options.influx()?.query(parameters) ?? store('query', parameters));
+    const answer = await (this.#options.influx()?.query(parameters, signal) ?? store('query', parameters, signal));
     return answer.ok ? answer.value : refused(503, answer.error);
   }
 

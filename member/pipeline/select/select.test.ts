@@ -48,6 +48,21 @@ test.for([
   expect(ask(small, text)).toContain(`not supported without a real InfluxDB: ${what}`);
 });
 
+test('limits the work, however short the answer is', () => {
+  const fleet = write(
+    new PointStore(),
+    many(3_000, (at) => `m,h=${at} v=1 10`),
+  );
+  const query = (where: string, fill = '') =>
+    ask(fleet, `count(v) FROM m WHERE time >= 0s ${where} GROUP BY time(1m), * ${fill} LIMIT 1`);
+  expect(query('')).toContain('fills more than 1000000 intervals');
+  expect(query("AND h = '7'")).toBe('0:1');
+  expect(query('', 'fill(none)').split(' ')).toHaveLength(3_000);
+  expect(ask(fleet, `${many(7_000, (at) => `v AS v${at}`).join()} FROM m LIMIT 1`)).toContain(
+    'reads more than 20000000 values',
+  );
+});
+
 describe('a store with limits', () => {
   const limits = { keptNs: 600n * second, bytes: 200_000 };
 

@@ -35,12 +35,15 @@ import {
   type Value,
 } from './scope.ts';
 import { earliestNs, indexOf, latestNs, type Series, type Table } from './table.ts';
+import { WorkLimit } from './work-limit.ts';
 
 export interface SelectOptions {
   readonly nowNs: bigint;
   /** For a statement that names no database, or no retention policy. */
   readonly db?: string;
   readonly policyOf?: (db: string) => string;
+  /** The statements of one request share it. */
+  readonly work?: WorkLimit;
 }
 
 interface Plan {
@@ -62,46 +65,78 @@ interface Row {
 const mostScanned = 500_000;
 const mostValues = 1_000_000;
 
-export function select(text: string, store: PointStore, options: SelectOptions): Result<readonly ResultRow[], string> {
+type Selected = Result<readonly ResultRow[], string>;
+
+export function select(text: string, store: PointStore, options: SelectOptions): Selected {
+  const steps = selectInSteps(text, store, options);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value;
+}
+
+/** Yields before each group. The caller may then write to the store, or give up. */
+export function* selectInSteps(text: string, store: PointStore, options: SelectOptions): Generator<void, Selected> {
   const parsed = parseSelect(text);
   try {
-    return parsed.ok ? ok(answer(parsed.value, store, options)) : parsed;
+    return parsed.ok ? ok(yield* answer(parsed.value, store, options)) : parsed;
   } catch (error) {
     if (error instanceof Refusal) return err(error.message);
     throw error;
   }
 }
 
-function answer(statement: SelectStatement, store: PointStore, options: SelectOptions): readonly ResultRow[] {
+function* answer(
+  statement: SelectStatement,
+  store: PointStore,
+  options: SelectOptions,
+): Generator<void, readonly ResultRow[]> {
   const tables = tablesOf(statement, store.tables, options);
   const plan = planOf(statement, tables, options.nowNs);
   const { scope, keys, calls } = plan;
   const range = { fromNs: scope.fromNs - (calls.some(isChange) ? scope.everyNs : 0n), toNs: scope.toNs };
-  checkReach(tables, store, range);
+  checkComplete(tables, store, range);
+  const { work = new WorkLimit() } = options;
+  const operands = plan.fields.flatMap(({ expression }) => operandsOf(expression)).length;
+  const tested = statement.condition === undefined ? 0 : operandsOf(statement.condition).length;
+  work.addReads(scannedCount(tables, range) * (operands + tested));
+  const isFilled = scope.everyNs > 0n && scope.fill.kind !== 'none';
+  const intervals = isFilled ? Number((scope.toNs - scope.fromNs) / scope.everyNs) : 0;
   const isDescending = statement.order?.isAscending === false;
   const columns = ['time', ...columnNames(plan.fields)];
   const tagsOf = (series: Series | undefined) => keys.map((key) => [key, series?.tags.get(key) ?? ''] as const);
-  const result: ResultRow[] = [];
-  let size = 0;
+  const groups = [];
   for (const table of tables) {
-    const groups = grouped([...table.series.values()], (series) =>
+    const byTags = grouped([...table.series.values()], (series) =>
       tagsOf(series)
         .map(([, value]) => value)
         .join('\0'),
     );
-    for (const [, series] of [...groups].sort(([a], [b]) => byteOrder(a, b))) {
-      const points = pointsOf(series, range, plan.test);
-      const rows = calls.length === 0 ? plainRows(plan, points) : functionRows(plan, points);
-      if (rows.length === 0) continue;
-      if (isDescending) rows.reverse();
-      const limit = Math.min(rows.length, statement.limit || Infinity);
-      if (rows[limit]?.ns === rows[limit - 1]?.ns) refuseTie('LIMIT');
-      size += limit * columns.length;
-      if (size > mostValues) refuse(`an answer with more than ${mostValues} values`);
-      const values = rows.slice(0, limit).map((row) => [{ timeNs: row.ns }, ...row.values]);
-      result.push({ name: table.name, tags: Object.fromEntries(tagsOf(series[0])), columns, values });
-    }
+    for (const [, series] of [...byTags].sort(([a], [b]) => byteOrder(a, b))) groups.push({ name: table.name, series });
   }
+  // All groups are counted first, so that a refusal comes before the work.
+  for (const { series } of isFilled ? groups : []) {
+    yield;
+    if (pointsOf(series, range, plan.test).length === 0) continue;
+    work.addIntervals(intervals * calls.length);
+    work.addReads(intervals * operands);
+  }
+  const result: ResultRow[] = [];
+  let size = 0;
+  for (const { name, series } of groups) {
+    yield;
+    const points = pointsOf(series, range, plan.test);
+    const rows = calls.length === 0 ? plainRows(plan, points) : functionRows(plan, points);
+    if (rows.length === 0) continue;
+    if (isDescending) rows.reverse();
+    const limit = Math.min(rows.length, statement.limit || Infinity);
+    if (rows[limit]?.ns === rows[limit - 1]?.ns) refuseTie('LIMIT');
+    size += limit * columns.length;
+    if (size > mostValues) refuse(`an answer with more than ${mostValues} values`);
+    const values = rows.slice(0, limit).map((row) => [{ timeNs: row.ns }, ...row.values]);
+    result.push({ name, tags: Object.fromEntries(tagsOf(series[0])), columns, values });
+  }
+  // A write may have pushed points out in the meantime.
+  checkComplete(tables, store, range);
   return isDescending ? result.reverse() : result;
 }
 
@@ -169,15 +204,20 @@ function readGrouping(dimensions: readonly Expression[], schema: Schema) {
   return { keys: [...keys].sort(byteOrder), everyNs, shiftNs };
 }
 
-/** Refuses a range whose points the store doesn't have, or of which it has too many. */
-function checkReach(tables: readonly Table[], store: PointStore, { fromNs, toNs }: Range): void {
+/** Refuses a range whose points the store doesn't have. */
+function checkComplete(tables: readonly Table[], store: PointStore, { fromNs }: Range): void {
   for (const { name, completeFromNs } of [...tables, { name: 'any measurement', completeFromNs: store.completeFromNs }])
     if (fromNs < completeFromNs)
       refuse(`points of ${name} before ${formatRfc3339(completeFromNs)}, which the lab does not have`);
+}
+
+/** Refuses a range with too many points. */
+function scannedCount(tables: readonly Table[], { fromNs, toNs }: Range): number {
   const scanned = tables
     .flatMap(({ series }) => [...series.values()])
     .reduce((sum, { times }) => sum + indexOf(times, toNs) - indexOf(times, fromNs), 0);
   if (scanned > mostScanned) refuse(`a query that reads more than ${mostScanned} points`);
+  return scanned;
 }
 
 function pointsOf(all: readonly Series[], { fromNs, toNs }: Range, test: PointTest): readonly Point[] {
@@ -213,9 +253,10 @@ function functionRows({ fields, calls, scope }: Plan, points: readonly Point[]):
   return Array.from(
     grouped(results, ({ ns }) => ns),
     ([ns, found]) => {
+      const byCall = new Map<Expression, Value>(found.map(({ call, value }) => [call, value]));
       const valueOf = (one: Expression): Value => {
-        const result = found.find(({ call }) => call === one);
-        return result === undefined ? filler(one, scope) : result.value;
+        const value = byCall.get(one);
+        return value === undefined ? filler(one, scope) : value;
       };
       return { ns, values: fields.map(({ expression }) => calculated(expression, valueOf)) };
     },

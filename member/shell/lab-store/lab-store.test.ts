@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { beforeEach, expect, test } from 'vitest';
 import { LabStore } from './lab-store.ts';
 
@@ -7,7 +8,7 @@ beforeEach(() => void (store = new LabStore(() => 1_000_000)));
 const write = (lines: string, more = {}) =>
   store.write({ db: 'd', rp: '', precision: 's', allowsPartial: true, body: Buffer.from(lines, 'latin1'), ...more });
 const ask = (q: string, more = {}) => store.query(Object.entries({ q, db: 'd', epoch: 's', ...more }));
-const rows = (q: string, more = {}) => JSON.parse(ask(q, more).body).results.at(-1).series?.[0].values;
+const rows = async (q: string, more = {}) => JSON.parse((await ask(q, more)).body).results.at(-1).series?.[0].values;
 const latest = () => store.latest({ count: 9, without: { db: 'd', measurements: ['cpu', 'mem'], hosts: ['sample'] } });
 
 test('reads a write as a member does, and gives each point its time', () => {
@@ -19,9 +20,9 @@ test('reads a write as a member does, and gives each point its time', () => {
   expect(write('bad\nm v=1', { allowsPartial: false }).writes).toEqual([]);
 });
 
-test('counts two writes of one millisecond as two points', () => {
+test('counts two writes of one millisecond as two points', async () => {
   for (const line of ['m v=1', 'm v=1']) write(line, { precision: 'n' });
-  expect(rows('SELECT count(v) FROM m')).toEqual([[0, 2]]);
+  expect(await rows('SELECT count(v) FROM m')).toEqual([[0, 2]]);
 });
 
 test('passes on a point of another type, and says why queries lack it', () => {
@@ -32,25 +33,27 @@ test('passes on a point of another type, and says why queries lack it', () => {
   ]);
 });
 
-test('follows the statements with which clients begin and end', () => {
+test('follows the statements with which clients begin and end', async () => {
   const first = `create database "a;b" with name week; CREATE RETENTION POLICY day ON d DURATION 1d REPLICATION 1 DEFAULT; CREATE USER u WITH PASSWORD 'p'`;
-  expect(rows(`${first}; SHOW DATABASES`)).toEqual([['a;b'], ['d']]);
+  expect(await rows(`${first}; SHOW DATABASES`)).toEqual([['a;b'], ['d']]);
   expect(['a;b', 'd'].map((db) => write("m,h=it's v=1 1", { db }).writes[0].rp)).toEqual(['week', 'day']);
-  expect(rows('SELECT v FROM m WHERE h = $name AND h !~ /;$a/;', { params: `{"name":"it's"}` })).toEqual([[1, 1]]);
-  expect(rows('DROP DATABASE d; SELECT v FROM day.m')).toBeUndefined();
+  expect(await rows('SELECT v FROM m WHERE h = $name AND h !~ /;$a/;', { params: `{"name":"it's"}` })).toEqual([
+    [1, 1],
+  ]);
+  expect(await rows('DROP DATABASE d; SELECT v FROM day.m')).toBeUndefined();
 });
 
-test('limits an answer by its bytes, not by its characters', () => {
+test('limits an answer by its bytes, not by its characters', async () => {
   const lines = Array.from({ length: 210 }, (_, at) => `m s="${'漢'.repeat(10_000)}" ${at}`);
   write('', { body: Buffer.from(lines.join('\n')) });
-  expect(rows('SELECT s FROM m LIMIT 190')).toHaveLength(190);
-  expect(ask('SELECT s FROM m').body).toContain('an answer of more than 6 MB');
+  expect(await rows('SELECT s FROM m LIMIT 190')).toHaveLength(190);
+  expect((await ask('SELECT s FROM m')).body).toContain('an answer of more than 6 MB');
 });
 
-test('sends chunks', () => {
+test('sends chunks', async () => {
   write('m v=1 1\nm v=2 2');
   const series = '{"results":[{"statement_id":0,"series":[{"name":"m","columns":["time","v"],"values"';
-  expect(ask('SELECT v FROM m', { chunked: 'true', chunk_size: '1', epoch: 'ms' }).body).toBe(
+  expect((await ask('SELECT v FROM m', { chunked: 'true', chunk_size: '1', epoch: 'ms' })).body).toBe(
     `${series}:[[1000,1]],"partial":true}],"partial":true}]}\n${series}:[[2000,2]]}]}]}\n`,
   );
 });
@@ -62,8 +65,8 @@ test.for([
   ['SELECT v FROM m WHERE time > now() - 5min', {}, 'invalid duration 5min'],
   ['SELECT v FROM m', { db: '' }, 'database name required: write FROM'],
   ['SELECT v FROM m WHERE h = $h', {}, 'missing parameter: h'],
-])('refuses %s with %j', ([text, more, reason]) => {
-  expect(ask(text, more).body).toContain(reason);
+])('refuses %s with %j', async ([text, more, reason]) => {
+  expect((await ask(text, more)).body).toContain(reason);
 });
 
 test('lets others than the owner only list and create', () => {
@@ -82,4 +85,19 @@ test('gives its recent points in order, and counts old times from their arrival'
 test("finds the user's newest point among those of the sample hosts", () => {
   write('cpu,host=own v=2 2\ncpu,host=own v=1 1\ncpu,host=sample v=3 3\nmem,host=sample v=3 3');
   expect(latest()).toMatchObject([{ name: 'cpu', series: 1, at: 2_000, tags: 'host=own', fields: ['v=2'] }]);
+});
+
+test('takes writes during a long query, and ends it when its sender leaves', async () => {
+  // With this clock, each group uses up a slice.
+  let nowMs = 1_000_000;
+  store = new LabStore(() => (nowMs += 100));
+  write(Array.from({ length: 100 }, (_, host) => `m,h=${host} v=1 1`).join('\n'));
+  const sender = new AbortController();
+  const long = store.query(Object.entries({ q: 'SELECT v FROM m GROUP BY *', db: 'd' }), sender.signal);
+  const next = rows('SELECT v FROM later');
+  for (let turn = 0; turn < 10; turn++) await nextTurn();
+  write('later v=2 5');
+  sender.abort();
+  await expect(long).rejects.toThrow('aborted');
+  expect(await next).toEqual([[5, 2]]);
 });

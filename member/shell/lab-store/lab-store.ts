@@ -1,4 +1,5 @@
 /** A lab's points in memory. Writes are read with a member's parser, so both take the same. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type {
   LatestPoint,
   QueryParameters,
@@ -21,6 +22,7 @@ import { inPieces, latestPoints, recentLines } from './stored-lines.ts';
 
 const nsOf = (ms: number): bigint => BigInt(ms) * 1_000_000n;
 const limits = { keptNs: nsOf(2 * 3_600_000), bytes: 128_000_000 };
+const sliceMs = 10;
 
 export class LabStore implements StoreCalls {
   readonly #points: PointStore;
@@ -28,6 +30,7 @@ export class LabStore implements StoreCalls {
   readonly #parser = new LineProtocolParser({ seriesLimit: 20_000 });
   readonly #nowMs: () => number;
   #lastNs = 0n;
+  #lastQuery: Promise<unknown> = Promise.resolve();
 
   constructor(nowMs: () => number, lostBeforeMs?: number) {
     this.#nowMs = nowMs;
@@ -54,8 +57,11 @@ export class LabStore implements StoreCalls {
     return null;
   }
 
-  query(parameters: QueryParameters): QueryReply {
-    return answerQuery(parameters, { points: this.#points, databases: this.#databases, nowNs: this.#nowNs() });
+  /** Queries run one at a time, which limits their memory. Other calls are answered in between. */
+  query(parameters: QueryParameters, signal?: AbortSignal): Promise<QueryReply> {
+    const reply = this.#lastQuery.then(() => this.#answer(parameters, signal));
+    this.#lastQuery = Promise.allSettled([reply]);
+    return reply;
   }
 
   needsOwner(statements: string): boolean {
@@ -69,6 +75,18 @@ export class LabStore implements StoreCalls {
 
   latest(wanted: StoreMessage<'latest'>['input']): LatestPoint[] {
     return latestPoints(this.#points.tables, wanted);
+  }
+
+  async #answer(parameters: QueryParameters, signal?: AbortSignal): Promise<QueryReply> {
+    const steps = answerQuery(parameters, { points: this.#points, databases: this.#databases, nowNs: this.#nowNs() });
+    for (;;) {
+      await nextTurn(undefined, { signal });
+      const startedMs = this.#nowMs();
+      do {
+        const step = steps.next();
+        if (step.done === true) return step.value;
+      } while (Math.abs(this.#nowMs() - startedMs) < sliceMs);
+    }
   }
 
   #add({ db, rp, precision, body, allowsPartial }: RawWrite) {

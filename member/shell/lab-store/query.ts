@@ -7,7 +7,8 @@ import { precisionNs, precisionOf } from '../../influx/line-protocol/scan-time.t
 import { rowJson } from '../../influx/result-json.ts';
 import type { ResultRow } from '../../influx/result.ts';
 import type { PointStore } from '../../pipeline/select/point-store.ts';
-import { select } from '../../pipeline/select/select.ts';
+import { selectInSteps } from '../../pipeline/select/select.ts';
+import { WorkLimit } from '../../pipeline/select/work-limit.ts';
 import type { Databases } from './databases.ts';
 import { isOpenToAll, statementsIn, withParameters, type Statement } from './statements.ts';
 
@@ -37,7 +38,8 @@ const longestAnswer = 6_000_000;
 
 const refused = (status: number, error: string): QueryReply => ({ status, body: `${JSON.stringify({ error })}\n` });
 
-export function answerQuery(parameters: QueryParameters, stored: Stored): QueryReply {
+/** Yields wherever the work may pause or end. */
+export function* answerQuery(parameters: QueryParameters, stored: Stored): Generator<void, QueryReply> {
   const given = new Map(parameters.filter(([, value]) => value !== ''));
   const text = withParameters(given.get('q') ?? '', given.get('params') ?? '');
   if (!text.ok) return refused(400, `error parsing query: ${text.error}`);
@@ -50,9 +52,11 @@ export function answerQuery(parameters: QueryParameters, stored: Stored): QueryR
   const chunkRows =
     given.get('chunked') !== 'true' ? null : Number.isInteger(wanted) && wanted > 0 ? wanted : usualChunkRows;
   const results: string[] = [];
+  const work = new WorkLimit();
   let length = 0;
   for (const [id, statement] of statements.entries()) {
-    const found = run(statement, given, stored);
+    yield;
+    const found = yield* run(statement, given, stored, work);
     // As in InfluxDB, the statements after one that has failed don't run.
     if (!found.ok) {
       results.push(JSON.stringify({ statement_id: id, error: found.error }));
@@ -68,11 +72,12 @@ export function answerQuery(parameters: QueryParameters, stored: Stored): QueryR
   return { status: 200, body: documents.map((one) => `{"results":[${one}]}\n`).join('') };
 }
 
-function run(
+function* run(
   statement: Statement,
   given: ReadonlyMap<string, string>,
   { points, databases, nowNs }: Stored,
-): Result<readonly ResultRow[], string> {
+  work: WorkLimit,
+): Generator<void, Result<readonly ResultRow[], string>> {
   switch (statement.kind) {
     case 'unknown':
       return err(needsInflux(statement.text));
@@ -80,7 +85,7 @@ function run(
       const duration = invalidDuration(tokensOf(statement.text));
       if (duration !== undefined) return err(`invalid duration ${duration}; the units are ms, s, m, h, d and w`);
       const policyOf = (db: string): string => given.get('rp') ?? databases.policyOf(db);
-      return select(statement.text, points, { nowNs, db: given.get('db') ?? '', policyOf });
+      return yield* selectInSteps(statement.text, points, { nowNs, db: given.get('db') ?? '', policyOf, work });
     }
     case 'databases':
       return ok([{ name: 'databases', tags: {}, columns: ['name'], values: databases.names.map((name) => [name]) }]);
