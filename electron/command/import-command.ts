@@ -15,6 +15,7 @@ import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
+import { readInfluxSections } from '../connections/used-influx.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
@@ -204,7 +205,10 @@ async function labMembers(command: Import, surroundings: Context): Promise<Resul
     return err(
       `no lab is running${dir === null ? '' : ` in ${dir}`}; start it with kapacitor-lab up, then import again`,
     );
-  const answer = await client.ask('lab.prepareImport', { from: command.from.shown });
+  const answer = await client.ask('lab.prepareImport', {
+    from: command.from.shown,
+    influx: await readInfluxSections(command.from),
+  });
   client.close();
   if (!answer.ok) return err(answer.error.message);
   // The host has already validated this value against the contract.

@@ -4,6 +4,7 @@
 import type { ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
+import type { InfluxSections } from '../contract/influx-sections.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
 import { influxOf } from '../deploy/server/influx-access.ts';
@@ -13,6 +14,7 @@ import { MemberClient } from '../watch/member-client.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
+import { readInfluxSections } from './used-influx.ts';
 
 export interface ClusterSetup extends Definitions {
   /**
@@ -20,6 +22,7 @@ export interface ClusterSetup extends Definitions {
    * if it refuses.
    */
   readonly services: Result<Services, string>;
+  readonly influx: InfluxSections;
 }
 
 export function readConnection(
@@ -95,5 +98,5 @@ export async function fromAnyMember<T>(
 async function readSetup(api: KapacitorApi, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {
   const definitions = await withFluxTasks(await readDefinitions(api, work?.signal, work?.onProgress), api);
   if (!definitions.ok) return definitions;
-  return ok({ ...definitions.value, services: await readServices(api) });
+  return ok({ ...definitions.value, services: await readServices(api), influx: await readInfluxSections(api) });
 }

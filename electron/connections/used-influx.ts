@@ -1,15 +1,12 @@
-/** Reads from an original's `[[influxdb]]` section where its InfluxDB is, and what it subscribes to there. */
+/** Reads from a server's `[[influxdb]]` section where its InfluxDB is, and what it subscribes to there. */
 import { z } from 'zod';
 import type { Place } from '../../member/base/dbrp-statement.ts';
-import { ownOf } from '../../member/base/own-members.ts';
+import { subscribes, subscriptionOptions, type InfluxSections } from '../contract/influx-sections.ts';
 import { defaultInflux, influxAt, seenFromHere, type InfluxSource } from '../deploy/server/influx-access.ts';
-
-const policies = z.record(z.string(), z.array(z.string()).nullable()).nullish();
+import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 
 export const influxSection = z.object({
-  elements: z.array(
-    z.object({ options: z.looseObject({ subscriptions: policies, 'excluded-subscriptions': policies }) }),
-  ),
+  elements: z.array(z.object({ options: subscriptionOptions.loose() })),
 });
 
 export type UsedInflux = InfluxSource & { subscribes(place: Place): boolean };
@@ -20,12 +17,20 @@ export function usedInflux({ elements }: z.infer<typeof influxSection>, api: str
   const options = defaultInflux(all);
   const source = seenFromHere(influxAt(options), api);
   if (options === undefined || source === null) return null;
-  const [only, excluded] = [options.subscriptions ?? {}, options['excluded-subscriptions'] ?? {}];
-  return {
-    ...source,
-    subscribes: ({ db, rp }) =>
-      options['disable-subscriptions'] !== true &&
-      ownOf(excluded, db)?.includes(rp) !== true &&
-      (Object.keys(only).length === 0 || ownOf(only, db)?.includes(rp) === true),
-  };
+  return { ...source, subscribes: (place) => subscribes(options, place) };
+}
+
+/** Empty if the server doesn't show its configuration to this login. A copy's writes then never come back. */
+export async function readInfluxSections(api: Pick<KapacitorApi, 'read'>): Promise<InfluxSections> {
+  const shown = await api.read('/config/influxdb', influxSection);
+  const enabled = (shown?.elements ?? [])
+    .map(({ options }) => options)
+    .filter((options) => options['enabled'] === true);
+  const usual = defaultInflux(enabled);
+  return enabled.map((options) => ({
+    ...subscriptionOptions.parse(options),
+    clusters: enabled
+      .filter((other) => influxAt(other)?.url === influxAt(options)?.url)
+      .flatMap((other) => [String(other['name']), ...(other === usual ? [''] : [])]),
+  }));
 }

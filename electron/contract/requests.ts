@@ -35,6 +35,7 @@ import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
 import { windowRequests } from './window-requests.ts';
 import { raisedPiece, raisedQuestion } from './raised-alerts.ts';
+import { influxSections } from './influx-sections.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
 const leftSubscription = z.object({
@@ -193,7 +194,11 @@ export const requests = {
    * Prepares the lab to import definitions from the given source (`from`). Afterwards, the lab sends all its alerts to
    * its own inbox.
    */
-  'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
+  'lab.prepareImport': call(
+    z.object({ from: z.string().min(1).max(2_048), influx: influxSections.optional() }),
+    importTarget,
+    true,
+  ),
   /** Exports the running lab as profile text. `notes` lists any differences between the profile and the lab. */
   'lab.profile': call(exerciseSchema.nullable(), z.object({ text: z.string(), notes: z.array(z.string()) }), false),
   'lab.mark': call(mark, nothing, true),

@@ -72,6 +72,7 @@ export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): Clust
     templates: setup.templates.filter(({ id }) => needed.has(id) || isChosen('template', id)),
     handlers: setup.handlers.filter(({ id, topic }) => isChosen('handler', id, topic)),
     unreadable: [],
+    influx: setup.influx,
     services: ok({ all: servicesOf(setup).filter(({ id }) => isChosen('config', id)), others: [] }),
   };
 }
@@ -112,7 +113,7 @@ export async function copyIntoLab(
 ): Promise<Result<CopyResult['items'], string>> {
   const control = await connectControl(lab.dir);
   if (control === null) return err(`${lab.name} is not running`);
-  const prepared = await control.bridge.request('lab.prepareImport', { from });
+  const prepared = await control.bridge.request('lab.prepareImport', { from, influx: setup.influx });
   control.close();
   if (!prepared.ok) return err(prepared.error.message);
   const targets: Target[] = [];

@@ -307,7 +307,7 @@ export class RunningLab {
    * members right away, so that it takes effect before any definitions are copied into the lab.
    */
   async redirectAlerts(
-    part: Partial<Pick<Plan, 'isSandboxed' | 'isSandboxLiftable' | 'redirectsOutsideAlerts'>>,
+    part: Partial<Pick<Plan, 'isSandboxed' | 'isSandboxLiftable' | 'redirectsOutsideAlerts' | 'productionInflux'>>,
   ): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };
     const changed = await this.changePlan(plan);

@@ -26,7 +26,7 @@ describe.skipIf(!hasInfluxd)("a round of production's data, read with a login fo
     query:
       "batch|query('SELECT sum(n) FROM d.autogen./^sm/').period(2m).every(1m)|influxDBOut().database('d').measurement('sums')",
     sums: "stream|from().measurement('sums')",
-    big: "stream|from().measurement('big')",
+    big: "stream|from().measurement('big')|influxDBOut().cluster('standby').database('d')",
     typo: "stream|from().measurement('bgi')",
     closed: "batch|query('SELECT v FROM closed.autogen.m').period(1m).every(1m)",
   }).map(([task, script]) => ({ task, script, vars: {}, dbrps: [{ db: 'd', rp: 'autogen' }] }));

@@ -53,6 +53,6 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       });
       return valueOf(marked);
     },
-    'lab.prepareImport': async ({ from }) => valueOf(await lab.inbox.prepareImport(from)),
+    'lab.prepareImport': async ({ from, influx }) => valueOf(await lab.inbox.prepareImport(from, influx)),
   };
 }

@@ -24,6 +24,13 @@ export interface IntakeOptions {
   readonly onTrouble: (message: string) => void;
 }
 
+interface Audience {
+  /** If it leaves out a member, the points go straight to the others. */
+  readonly only?: readonly string[];
+  /** Only queries see the points that it refuses. */
+  readonly isForwarded?: (write: TimedLines) => boolean;
+}
+
 /** How a write has fared with each receiver, by its name. */
 export type Outcomes = ReadonlyMap<string, Promise<Sent>>;
 
@@ -57,17 +64,17 @@ export class Intake {
     this.#lastTrouble = trouble;
   }
 
-  /** For what a user has written. If `only` leaves out a member, the points go straight to the others. */
+  /** For what a user or a task has written. */
   async take(
     write: RawWrite,
-    only?: readonly string[],
+    { only, isForwarded = () => true }: Audience = {},
   ): Promise<Result<{ readonly error: string | null; readonly outcomes: Outcomes }, string>> {
     const influx = this.#options.influx();
     const policy = write.rp === '' && influx !== null ? await influx.defaultPolicy(write.db) : ok(write.rp);
     const stored = policy.ok ? await this.#options.store('write', { ...write, rp: policy.value }) : policy;
     if (!stored.ok) return stored;
     this.#options.onWritten(stored.value.counts);
-    return ok({ error: stored.value.error, outcomes: this.#forward(stored.value.writes, only) });
+    return ok({ error: stored.value.error, outcomes: this.#forward(stored.value.writes.filter(isForwarded), only) });
   }
 
   close(): void {

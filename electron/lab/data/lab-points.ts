@@ -3,6 +3,7 @@ import { Agent } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TimedLines } from '../../../member/api/lab-store.ts';
 import { err } from '../../../member/base/result.ts';
+import { comesBack, usualSections } from '../../contract/influx-sections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { memberState } from '../../watch/member-state.ts';
@@ -57,6 +58,8 @@ export class LabPoints {
       intake: this.intake,
       secret: plan.secret,
       isOwnCall,
+      comesBack: (cluster, place) =>
+        !context.plan.isSandboxed || comesBack(context.plan.productionInflux ?? usualSections, cluster, place),
       holdsProduction: () => this.holdsProduction,
     });
   }
@@ -66,7 +69,7 @@ export class LabPoints {
     const takers = this.#members().map(({ name }) => name);
     const taken = await this.intake.take(
       { db, rp, body: Buffer.from(lines), precision: 'n', allowsPartial: true },
-      members,
+      { only: members },
     );
     const late = pause(typedWaitMs, err(`no response within ${typedWaitMs / 1_000} s`), { ref: false });
     const errorOf = async (name: string): Promise<string | null> => {

@@ -29,6 +29,7 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false, store 
     ...shared,
     intake,
     secret: 'sesame',
+    comesBack: (cluster, { rp }) => cluster === '' && rp === 'autogen',
     isOwnCall: async () => isOwner,
     holdsProduction: () => holdsProduction,
   });
@@ -104,4 +105,12 @@ test('the store is told when the sender of a query leaves', async () => {
   };
   await (await labOf({}, { store })).call(select, undefined, {}, sender.signal);
   await expect.poll(() => isEnded, { timeout: 30_000 }).toBe(true);
+});
+
+test("a task's write that would not come back reaches only the queries", async () => {
+  const { got, call } = await labOf({ a: 204 });
+  expect((await call('/write?db=app&cluster=standby', 'm v=1 1')).status).toBe(204);
+  await call('/write?db=app&cluster=', 'm v=2 2');
+  expect(got.map(({ lines }) => lines)).toEqual(['m v=2 2\n']);
+  expect((await call(`${select}&epoch=n`)).body).toContain('[[1,1],[2,2]]');
 });

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import type { QueryReply, RawWrite } from '../../../member/api/lab-store.ts';
+import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import { needsInflux } from '../../../member/base/needs-influx.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -21,6 +22,8 @@ interface WriteAddressOptions {
   /** Whether the system confirms that the caller is the lab's owner. */
   readonly isOwnCall: (request: IncomingMessage) => Promise<boolean>;
   readonly holdsProduction: () => boolean;
+  /** Whether the members get what a task writes to the InfluxDB of this name. */
+  readonly comesBack: (cluster: string, place: Place) => boolean;
 }
 
 const writeRoutes = new Map([
@@ -100,13 +103,11 @@ export class WriteAddress {
     const body = await this.#bodyOf(request, mostBytes);
     if (!body.ok) return body.error;
     const allowsPartial = query.get('accept_partial') !== 'false';
-    const taken = await this.#options.intake.take({
-      db,
-      rp: policy.join('/'),
-      precision,
-      body: body.value,
-      allowsPartial,
-    });
+    const cluster = query.get('cluster');
+    const taken = await this.#options.intake.take(
+      { db, rp: policy.join('/'), precision, body: body.value, allowsPartial },
+      { isForwarded: (place) => cluster === null || this.#options.comesBack(cluster, place) },
+    );
     if (!taken.ok) return refused(503, taken.error);
     // A member may hold back what it gets until its own write is answered, so that write must not wait for members.
     const decided = request.headers['user-agent'] === memberAgent ? done : await firstDecision(taken.value.outcomes);

@@ -2,6 +2,7 @@
 import { ok, type Result } from '../../../member/base/result.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import type { InboxPage } from '../../contract/inbox.ts';
+import type { InfluxSections } from '../../contract/influx-sections.ts';
 import type { ImportTarget } from '../../contract/requests.ts';
 import { ownerUrl } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
@@ -20,14 +21,18 @@ export class LabInbox {
    * alerts to its own inbox, so that nobody is alerted by both that Kapacitor and the lab. Every member must be
    * running, because each one receives the tasks. `from` is the source's URL, without credentials.
    */
-  async prepareImport(from: string): Promise<Result<ImportTarget, LabError>> {
+  async prepareImport(from: string, productionInflux?: InfluxSections): Promise<Result<ImportTarget, LabError>> {
     return this.lab.act(`kapacitor-lab import --from ${shellWord(from)}`, async (running) => {
       const { plan } = running.context;
       if (plan.engine.kind === 'path') return failure('refused', foreignEngineSends(plan.dir));
       const away = this.lab.store.state.members.find(({ process }) => process !== 'running');
       if (away !== undefined)
         return failure('wrong-state', `${away.name} is ${away.process}; kapacitor-lab fault heal brings it back`);
-      const redirected = await running.redirectAlerts({ isSandboxed: true, isSandboxLiftable: false });
+      const redirected = await running.redirectAlerts({
+        isSandboxed: true,
+        isSandboxLiftable: false,
+        ...(productionInflux && { productionInflux }),
+      });
       if (!redirected.ok) return redirected;
       return ok({ members: plan.members.map((member) => ({ name: member.name, api: ownerUrl(plan, member.api) })) });
     });

@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { memberSetting, type MemberSetting } from './member-setting.ts';
+import { influxSections } from '../../contract/influx-sections.ts';
 
 const port = z.number().int().min(1).max(65_535);
 
@@ -60,6 +61,8 @@ export const planSchema = z.object({
   isSandboxed: z.boolean(),
   /** True if the lab is sandboxed only because its project folder is not trusted yet. */
   isSandboxLiftable: z.boolean().optional(),
+  /** Of the server that was copied last. It decides which of the tasks' writes come back to them. */
+  productionInflux: influxSections.optional(),
   /** If true, alerts that would leave this computer go to the inbox instead. The user can change this at any time. */
   redirectsOutsideAlerts: z.boolean(),
   /**
@@ -175,6 +178,7 @@ export function makePlan(
     ...((options.isUnjoined ?? saved?.isUnjoined) === true && { isUnjoined: true }),
     isSandboxed,
     ...(saved?.isSandboxLiftable === true && options.isSandboxed !== true ? { isSandboxLiftable: true } : {}),
+    ...(saved?.productionInflux && { productionInflux: saved.productionInflux }),
     redirectsOutsideAlerts,
     secret: saved === null || saved.secret === '' ? secret : saved.secret,
     portNotes: ports.notes,

@@ -29,7 +29,11 @@ export async function followSources(influx: InfluxReader, versions: readonly Scr
     const vars = jsonVars(json as WireValue);
     const defined = vars.ok ? definePipeline(script, { vars: vars.value }) : vars;
     const placed = defined.ok ? [{ definition: defined.value, dbrps }] : [];
-    return { task, reads: placed.flatMap(readBy), writes: placed.flatMap(writtenBy) };
+    const reads = placed.flatMap(readBy);
+    // A task that writes what it reads only forwards it, so those points must still come from production.
+    const isForwarded = (write: MeasurementName): boolean =>
+      reads.some((read) => measurementKey(read) === measurementKey(write));
+    return { task, reads, writes: placed.flatMap(writtenBy).filter((write) => !isForwarded(write)) };
   });
   const [reads, writes] = [tasks.flatMap((one) => one.reads), tasks.flatMap((one) => one.writes)];
   const { stored, refusals } = await described(influx, reads);
