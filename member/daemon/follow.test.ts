@@ -61,6 +61,10 @@ describe.skipIf(!hasInfluxd)("a round of production's data, read with a login fo
     },
   );
 
+  test.for(['estimate', 'first'])('refuses a tag that no measurement has: %s', async (step) => {
+    await expect(round({ step, tags: { hots: 'b' } })).rejects.toThrow('has the tag "hots"; choose from host');
+  });
+
   test('fails with a wrong password', async () => {
     await expect(round({ step: 'estimate' }, 'wrong')).rejects.toThrow('status 401');
   });

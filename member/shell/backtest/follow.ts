@@ -52,6 +52,7 @@ function takes(room: Size, { points, bytes }: Size): boolean {
 
 export async function followRound(job: FollowJob, influx: InfluxReader, limits = followLimits): Promise<FollowedRound> {
   const { needed, unfed } = await followSources(influx, job.tasks);
+  if (job.step !== 'next') checkTags(job, needed);
   const minutes = (job.toMs - job.fromMs) / minuteMs;
   const budget = (): Size => ({ points: limits.pointsPerMinute * minutes, bytes: limits.bytesPerMinute * minutes });
   const skipped = new Set(job.leftOut.map(measurementKey));
@@ -108,6 +109,15 @@ function planHistory(chosen: readonly Chosen[], countedMs: number, mostPoints: n
       if (takes(room, { points: one.points * share, bytes: one.bytes * share })) one.historyMs = wantedMs;
     }
   return Math.round(mostPoints - room.points);
+}
+
+/** @throws for a tag that filters nothing, because a typing error would otherwise read every series. */
+function checkTags({ tags }: FollowJob, needed: readonly NeededMeasurement[]): void {
+  const known = new Set(needed.flatMap((source) => source.tags));
+  const unknown = Object.keys(tags).find((tag) => !known.has(tag));
+  if (unknown === undefined) return;
+  const advice = known.size === 0 ? 'leave it out' : `choose from ${[...known].sort().join(', ')}`;
+  throw new Error(`no measurement that the tasks read has the tag ${JSON.stringify(unknown)}; ${advice}`);
 }
 
 function tagFilter({ tags }: FollowJob, source: NeededMeasurement): string {
