@@ -43,10 +43,15 @@ test("only a copy follows production, and it keeps production's login nowhere", 
     // An import makes a lab a copy, wherever the definitions come from.
     await command('import', '--from', lab.ready.members[0].api);
     expect((await follow('cost')).stdout).toContain('cpu_high gets no data: InfluxDB has no cpu in telegraf.autogen.');
+    const samples = () => ask('SELECT count(*) FROM telegraf.autogen.cpu GROUP BY host');
+    await command('data', 'resume');
+    await expect.poll(samples, { timeout: 60_000 }).toContain('web-01');
     expect((await follow('start')).stdout).toContain('Once a minute, 1 query reads');
     await expect.poll(alerted, { timeout: 60_000 }).toContain(',777]');
     expect(await ask('SELECT ms FROM shop.autogen.orders')).toContain('which the lab does not have');
+    expect(await samples()).not.toContain('web-01');
     expect((await command('follow', 'stop')).code).toBe(0);
+    await expect.poll(samples, { timeout: 60_000 }).toContain('web-01');
     expect(await production.query('SHOW DATABASES')).not.toContain('chronograf');
     expect(readFileSync(join(lab.dir, 'journal.jsonl'), 'utf8')).not.toContain('open-sesame');
   } finally {

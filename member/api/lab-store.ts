@@ -50,12 +50,19 @@ export interface QueryReply {
   readonly body: string;
 }
 
+export interface HostSeries {
+  readonly db: string;
+  readonly measurements: readonly string[];
+  readonly hosts: readonly string[];
+}
+
 export interface StoreCalls {
   write(write: RawWrite): StoredWrite;
   /** For lines that the lab has made itself. Returns the parser's message if one is invalid. */
   keep(write: TimedLines): string | null;
   /** Notes that these measurements have earlier points elsewhere, so that queries for those are refused. */
   lacks(gap: { readonly measurements: readonly MeasurementName[]; readonly beforeMs: number }): null;
+  forget(series: HostSeries): null;
   query(parameters: QueryParameters): Promise<QueryReply>;
   /** Whether this text does more than to list and create databases. */
   needsOwner(statements: string): boolean;
@@ -66,14 +73,7 @@ export interface StoreCalls {
     readonly measurements?: readonly string[] | undefined;
   }): TimedLines[];
   /** `without` describes the series of the sample hosts. */
-  latest(wanted: {
-    readonly count: number;
-    readonly without: {
-      readonly db: string;
-      readonly measurements: readonly string[];
-      readonly hosts: readonly string[];
-    };
-  }): LatestPoint[];
+  latest(wanted: { readonly count: number; readonly without: HostSeries }): LatestPoint[];
 }
 
 export interface StoreMessage<Name extends keyof StoreCalls = keyof StoreCalls> {

@@ -2,8 +2,7 @@
 import type { FollowSource } from '../../../member/api/follow.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/requests.ts';
-import { samplePlace } from '../../contract/lab-series.ts';
-import { inputs, mostRecentLength } from '../../contract/sample-data.ts';
+import { mostRecentLength } from '../../contract/sample-data.ts';
 import { inSequence, shellWord, commandLine, curl } from '../../contract/shell-word.ts';
 import { copiedFrom } from '../../deploy/lab/copy-record.ts';
 import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
@@ -17,6 +16,7 @@ import { valueOf } from '../host-failure.ts';
 import { unsubscribe } from '../../lab/data/unsubscribe.ts';
 import { addInflux } from '../../lab/data/add-influx.ts';
 import { findInfluxd } from '../../lab/data/influx-process.ts';
+import { sampleSeries } from '../../lab/data/sample-series.ts';
 
 const listedMeasurements = 200;
 
@@ -43,8 +43,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
     'data.write': (input) => write(lab, input),
     'data.recent': async (wanted) => ({ writes: valueOf(await recentWrites(lab, wanted)) }),
     'data.latest': async () => {
-      const hosts = lab.store.state.data.hosts.map(({ host }) => host);
-      const without = { db: samplePlace.db, measurements: ['cpu', ...inputs], hosts };
+      const without = sampleSeries(lab.store.state.data);
       const latest = (await lab.running?.data.points.ask('latest', { count: listedMeasurements, without })) ?? ok([]);
       return valueOf(latest.ok ? latest : failure('unknown', latest.error));
     },

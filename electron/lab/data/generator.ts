@@ -20,6 +20,8 @@ import { SeriesPlayer } from './series-player.ts';
 
 export interface GeneratorOptions {
   readonly play: (write: RecentWrite) => Outcomes;
+  /** While this is true, only the user's series are written, even during a pause. */
+  readonly areHostsOff: () => boolean;
   /** Called once a second with the time and the number of points. */
   readonly onSecond: (at: number, points: number) => void;
 }
@@ -51,7 +53,7 @@ export class Generator {
   get shown(): Pick<DataSource, 'hosts' | 'writing'> {
     const second = this.nextSecond;
     return {
-      hosts: [...this.incidents].map(([host, spans]) => ({
+      hosts: (this.options.areHostsOff() ? [] : [...this.incidents]).map(([host, spans]) => ({
         host,
         incident: incidentAt(spans, second),
         spans: [...spans],
@@ -137,8 +139,12 @@ export class Generator {
   }
 
   private write(second: number): void {
-    if (!this.writing.some((span) => isIn(span, second))) return this.options.onSecond(Date.now(), 0);
-    const writes = merged([...(this.hasHosts ? [this.sampleWrite(second)] : []), ...this.series.next(second)]);
+    const areHostsOff = this.options.areHostsOff();
+    if (!areHostsOff && !this.writing.some((span) => isIn(span, second))) return this.options.onSecond(Date.now(), 0);
+    const writes = merged([
+      ...(this.hasHosts && !areHostsOff ? [this.sampleWrite(second)] : []),
+      ...this.series.next(second),
+    ]);
     for (const { points, ...write } of writes) {
       const outcomes = this.options.play(write);
       for (const name of this.accepted.keys()) if (!outcomes.has(name)) this.accepted.delete(name);

@@ -114,6 +114,7 @@ export class LabData {
   private started(): Generator {
     this.generator ??= new Generator({
       play: (write) => this.points.intake.play(write),
+      areHostsOff: () => this.production.isFollowing,
       onSecond: (at, points) => {
         for (const name of this.generator?.series.finished ?? []) this.stopSeries(name);
         // The state describes the lab's data source, which the user's series alone are not.
@@ -191,6 +192,8 @@ export class LabData {
   private change(work: (generator: Generator) => Result<void, LabError>): Result<void, LabError> {
     if (this.generator?.hasHosts !== true)
       return failure('wrong-state', 'this lab generates no sample data, so there is nothing to change');
+    if (this.production.isFollowing)
+      return failure('wrong-state', "the sample hosts are off while the lab follows production's data");
     const changed = work(this.generator);
     this.show({ ...this.context.store.state.data, ...this.generator.shown });
     return changed;

@@ -19,6 +19,7 @@ import { influxUrl } from '../provisioning/member-config.ts';
 import { Follower, rangeAt, type Round } from './follower.ts';
 import type { LabPoints } from './lab-points.ts';
 import { taskListPath } from './rule-tasks.ts';
+import { sampleSeries } from './sample-series.ts';
 
 const nodeCounts = z.object({ emitted: z.number().default(0), errors: z.number().default(0) });
 const countedTask = taskSchema.extend({
@@ -44,6 +45,10 @@ export class ProductionData {
     this.#describedKeys = describedKeys;
   }
 
+  get isFollowing(): boolean {
+    return this.#context.store.state.data.following?.ended === null;
+  }
+
   async estimate(source: FollowSource): Promise<Result<FollowCost, LabError>> {
     const round = await this.#read(source, { step: 'estimate', leftOut: [], ...rangeAt(Date.now()) });
     return round.ok ? ok(round.value.cost) : failure('refused', round.error);
@@ -56,6 +61,9 @@ export class ProductionData {
       read: async (round, signal) => {
         const read = await this.#read(source, round, signal);
         if (read.ok) points.holdsProduction = true;
+        // Production may have hosts with the same names.
+        if (read.ok && round.step === 'first' && !signal.aborted)
+          void points.ask('forget', sampleSeries(store.state.data));
         return read;
       },
       play: (due) => this.#play(due),

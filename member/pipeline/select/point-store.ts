@@ -1,6 +1,6 @@
 /** The points that `select` reads. It knows which points it has dropped, so that no query is answered from a part. */
 import { hasValue, timeNs, type Block, type WriteBody } from '../../influx/block.ts';
-import { earliestNs, Table, type StoredPoint, type TableName } from './table.ts';
+import { earliestNs, Table, type Series, type StoredPoint, type TableName } from './table.ts';
 
 export interface StoreLimits {
   /** How long a measurement's points are kept, counted from its newest one. */
@@ -59,6 +59,10 @@ export class PointStore {
   /** Notes that a measurement has earlier points elsewhere, which were not copied. */
   lacksBefore(name: TableName, ns: bigint): void {
     this.#tableOf(name).lacksBefore(ns);
+  }
+
+  dropSeries(table: Table, isMeant: (series: Series) => boolean): void {
+    this.#change(table, (own) => own.dropSeries(isMeant));
   }
 
   dropDatabase(db: string): void {

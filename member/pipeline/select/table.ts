@@ -118,24 +118,33 @@ export class Table implements TableName {
       const lastDropped = series.times[count - 1];
       if (lastDropped === undefined) continue;
       this.lacksBefore(lastDropped + 1n);
-      // Copies give the spare room of the old arrays back.
-      series.times = series.times.slice(count);
-      this.bytes -= count * (cost.time + series.columns.size * cost.cell);
-      for (const [name, column] of series.columns) {
-        for (let at = 0; at < count; at++) this.bytes -= textBytes(column[at]);
-        series.columns.set(name, column.slice(count));
-      }
-      if (series.times.length > 0) continue;
-      this.series.delete(key);
-      this.bytes -= seriesBytes(key) + series.columns.size * cost.column;
+      this.#dropFirst(count, key, series);
     }
     this.oldestNs = ns;
+  }
+
+  /** These series are unwanted, so queries don't miss them. */
+  dropSeries(isMeant: (series: Series) => boolean): void {
+    for (const [key, series] of this.series) if (isMeant(series)) this.#dropFirst(series.times.length, key, series);
   }
 
   /** Drops about an eighth of the points, and at least one. */
   dropOldest(): void {
     const sample = [...this.series.values()].flatMap(({ times }) => times.filter((_, at) => at % 16 === 0));
     this.dropBefore((sample.sort(compareTimes)[sample.length >> 3] ?? earliestNs) + 1n);
+  }
+
+  #dropFirst(count: number, key: string, series: Series): void {
+    // Copies give the spare room of the old arrays back.
+    series.times = series.times.slice(count);
+    this.bytes -= count * (cost.time + series.columns.size * cost.cell);
+    for (const [name, column] of series.columns) {
+      for (let at = 0; at < count; at++) this.bytes -= textBytes(column[at]);
+      series.columns.set(name, column.slice(count));
+    }
+    if (series.times.length > 0) return;
+    this.series.delete(key);
+    this.bytes -= seriesBytes(key) + series.columns.size * cost.column;
   }
 
   #seriesOf({ key, tags }: StoredPoint): Series {

@@ -101,3 +101,9 @@ test('takes writes during a long query, and ends it when its sender leaves', asy
   await expect(long).rejects.toThrow('aborted');
   expect(await next).toEqual([[5, 2]]);
 });
+
+test('forgets the series of the sample hosts, and no others', async () => {
+  write('cpu,host=sample v=1 1\ncpu,host=own v=2 2\norders,host=sample v=3 3');
+  store.forget({ db: 'd', measurements: ['cpu'], hosts: ['sample'] });
+  expect([await rows('SELECT v FROM cpu'), await rows('SELECT v FROM orders')]).toEqual([[[2, 2]], [[3, 3]]]);
+});

@@ -1,6 +1,7 @@
 /** A lab's points in memory. Writes are read with a member's parser, so both take the same. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type {
+  HostSeries,
   LatestPoint,
   QueryParameters,
   QueryReply,
@@ -54,6 +55,13 @@ export class LabStore implements StoreCalls {
 
   lacks({ measurements, beforeMs }: StoreMessage<'lacks'>['input']): null {
     for (const name of measurements) this.#points.lacksBefore(name, nsOf(beforeMs));
+    return null;
+  }
+
+  forget({ db, measurements, hosts }: HostSeries): null {
+    for (const table of this.#points.tables)
+      if (table.db === db && measurements.includes(table.name))
+        this.#points.dropSeries(table, ({ tags }) => hosts.includes(tags.get('host') ?? ''));
     return null;
   }
 

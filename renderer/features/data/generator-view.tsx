@@ -38,6 +38,7 @@ export default function GeneratorView(): ReactElement {
 /** Shown while the lab has no generator. Offers to add sample data, unless the lab uses an external InfluxDB. */
 function NoGenerator(): ReactElement {
   const isOff = useHost((host) => host.data.kind === 'none');
+  const isFollowing = useHost(({ data }) => data.following?.ended === null);
   return (
     <>
       <ScreenHeader title="Data" actions={<OpenSideColumn />} />
@@ -45,7 +46,11 @@ function NoGenerator(): ReactElement {
         <div className="flex min-h-0 min-w-0 flex-1 flex-col overflow-y-auto">
           <ProductionData />
           <OwnMeasurements />
-          {isOff ? (
+          {isFollowing ? (
+            <EmptyPanel icon={Activity} title="The sample hosts are off">
+              They would mix with production’s hosts.
+            </EmptyPanel>
+          ) : isOff ? (
             <FirstShape />
           ) : (
             <EmptyPanel

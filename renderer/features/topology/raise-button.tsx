@@ -22,7 +22,7 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
   const [isLab, isPast] = [useIsLab(), useIsPast()];
   const incidents = useTaskIncidents();
   const topic = shownTopic(host, wanted)?.topic;
-  if (!isLab || isPast || host.data.hosts.length === 0) return null;
+  if (!isLab || isPast || (host.data.hosts.length === 0 && !incidents.isFollowing)) return null;
   const hosts = host.data.hosts.filter(({ incident }) => incident !== null);
   const count = hosts.length + incidents.open.length;
   const raise = async (): Promise<unknown> => {
@@ -44,7 +44,9 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
     const incident = tasks.length === 0 ? 'hot' : sampleIncident(own);
     // A copied rule is meant for production's hosts, even if it reads what the sample hosts report too.
     if ((incident === undefined || incidents.isFollowing) && (await incidents.raise(own, distinct))) return null;
-    return incident === undefined ? actions.testAlert(topic, member) : actions.incident(usualHost, incident);
+    return incident === undefined || incidents.isFollowing
+      ? actions.testAlert(topic, member)
+      : actions.incident(usualHost, incident);
   };
   const end = (): Promise<unknown> =>
     Promise.all([...hosts.map((one) => actions.incident(one.host, null)), ...incidents.open.map(incidents.end)]);
