@@ -32,7 +32,7 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
     expect(await lab(['copy', 'prod-us'])).toMatchObject({ code: 1, stderr: expect.stringContaining('prod-eu') });
 
-    const copied = await lab(['copy', '--from', 'prod-eu', '--lab', 'eu-copy']);
+    const copied = await lab(['copy', '--from', 'prod-eu', '--lab', 'eu-copy', '--share-script-handlers']);
     expect(copied.stdout, copied.stderr).toContain('All alerts from eu-copy go to its inbox');
     expect(copied.code, copied.stdout).toBe(0);
     expect(await lab(['rollout', 'eu-copy', 'prod-eu'])).toMatchObject({
@@ -41,6 +41,8 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     });
 
     const [member] = await membersOf(home, 'eu-copy');
+    expect(await (await fetch(`${member?.api}/kapacitor/v1/cluster`)).json()).toHaveProperty('shared-script-handlers');
+    expect((await lab(['logs', 'kapacitor-1', '--lab', 'eu-copy'])).stdout.match(/msg=starting /g)).toHaveLength(1);
     const changed = (await scriptOf(member?.api ?? '')).replace('crit = 10.0', 'crit = 5.0');
     await send(member?.api, 'PATCH', '/tasks/cpu_high', { script: changed });
     const template = 'dbrp "telegraf"."autogen"\nstream|from()';

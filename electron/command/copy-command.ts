@@ -7,6 +7,8 @@ import { connectionCalls, type StartedLab } from '../host/calls/connection-calls
 import { supervisorOf } from '../host/control/control-client.ts';
 import { HostFailure } from '../host/host-failure.ts';
 import { serveContract } from '../host/transport/serve-contract.ts';
+import { settingText, type MemberSetting } from '../lab/provisioning/member-setting.ts';
+import { readPlan } from '../lab/storage/lab-files.ts';
 import { isLabName, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
@@ -58,7 +60,8 @@ async function runCopy({ cluster, lab, sharesScriptHandlers }: CopyCommand, surr
       isLab: () => false,
       isRollingOut: () => false,
       onChanged: () => undefined,
-      startLab: (name) => startLab(name === null ? newFolder(home, []) : { name, dir: join(home, name) }, surroundings),
+      startLab: (name, added) =>
+        startLab(name === null ? newFolder(home, []) : { name, dir: join(home, name) }, added, surroundings),
     }),
     {},
     { checksOutputs: false, onTrouble: (message) => output.trouble(message) },
@@ -87,10 +90,22 @@ async function runCopy({ cluster, lab, sharesScriptHandlers }: CopyCommand, surr
   return failed === 0 ? 0 : 1;
 }
 
-async function startLab(folder: LabFolder, surroundings: Context): Promise<StartedLab> {
+async function startLab(
+  folder: LabFolder,
+  added: readonly MemberSetting[],
+  surroundings: Context,
+): Promise<StartedLab> {
   const isNew = !existsSync(folder.dir);
   if ((await supervisorOf(folder.dir)) !== null) return { ...folder, isNew };
-  const code = await startDetached(folder, ['up'], surroundings);
+  const saved = await readPlan(folder.dir);
+  if (!saved.ok) throw new HostFailure('wrong-state', saved.error);
+  // `--set` replaces the saved settings, so those are repeated.
+  const settings = added.length === 0 ? [] : [...(saved.value?.settings ?? []), ...added];
+  const code = await startDetached(
+    folder,
+    ['up', ...settings.flatMap((one) => ['--set', settingText(one)])],
+    surroundings,
+  );
   if (code !== 0) throw new HostFailure('wrong-state', `${folder.name} did not start, so nothing was copied`);
   return { ...folder, isNew };
 }

@@ -77,7 +77,7 @@ export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): Clust
   };
 }
 
-/** Restarts the lab's members with `[alert] share-script-handlers`, one at a time. */
+/** Restarts the members that lack `[alert] share-script-handlers` with it, one at a time. */
 export async function shareScriptHandlers(
   lab: LabFolder,
   from: string,

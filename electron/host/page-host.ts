@@ -32,6 +32,7 @@ import { serveContract } from './transport/serve-contract.ts';
 import { settingsCalls } from './calls/settings-calls.ts';
 import { wireServer, type WireConnection, type WireServer } from './transport/wire-server.ts';
 import { draftCalls } from './calls/draft-calls.ts';
+import type { MemberSetting } from '../lab/provisioning/member-setting.ts';
 
 export interface PageHostOptions {
   readonly kind: HostState['host'];
@@ -182,7 +183,7 @@ export class PageHost implements WireServer {
   }
 
   /** Does nothing if this process or another one is already running the lab. */
-  private async startLab(name: string): Promise<LabFolder> {
+  private async startLab(name: string, settings: readonly MemberSetting[]): Promise<LabFolder> {
     const gateway = this.gatewayOf(name);
     if (gateway === undefined) throw new HostFailure('invalid-input', `${name} is not a valid lab name`);
     const supervisor = await supervisorOf(gateway.folder.dir);
@@ -190,6 +191,7 @@ export class PageHost implements WireServer {
     const opened = await gateway.openOwn();
     if (!opened.ok) throw new HostFailure('wrong-state', opened.error);
     const { lab } = opened.value;
+    if (!lab.isUp && settings.length > 0) valueOf(await lab.replan({ settings: [...lab.plan.settings, ...settings] }));
     if (!lab.isUp) valueOf(await lab.start());
     return lab.plan;
   }
@@ -233,8 +235,8 @@ export class PageHost implements WireServer {
         isLab: (name) => existsSync(join(this.home, name)) || this.gateways.some(({ folder }) => folder.name === name),
         isRollingOut: (name) => this.connections.get(name)?.isRollingOut === true,
         onChanged: (names) => this.connectionsChanged(names),
-        startLab: async (name) => ({
-          ...(await this.startLab(name ?? this.newLab().name)),
+        startLab: async (name, settings) => ({
+          ...(await this.startLab(name ?? this.newLab().name, settings)),
           isNew: name === null,
         }),
       }),

@@ -20,6 +20,8 @@ import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
+import { sharingSetting } from '../../contract/script-sharing.ts';
+import type { MemberSetting } from '../../lab/provisioning/member-setting.ts';
 
 const probeLimitMs = 10_000;
 
@@ -31,8 +33,8 @@ interface ConnectionCallOptions {
   /** Called with the names of connections that were changed or removed. */
   readonly onChanged: (names: readonly string[]) => void;
   readonly network?: ProbeNetwork;
-  /** Starts the named lab unless it is already running. If `name` is null, starts a new lab. */
-  readonly startLab: (name: string | null) => Promise<StartedLab>;
+  /** Starts the named lab unless it is already running. If `name` is null, starts a new lab. `settings` are added before a start. */
+  readonly startLab: (name: string | null, settings: readonly MemberSetting[]) => Promise<StartedLab>;
 }
 
 export interface StartedLab extends LabFolder {
@@ -83,10 +85,11 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
         const startedAt = Date.now();
         const definitions = chosenOf(await readSetup(book, name, work), items);
         work.onProgress('Starting the lab');
-        const lab = await startLab(into);
+        const lab = await startLab(into, sharesScriptHandlers === true ? [sharingSetting] : []);
         const copied = await copyIntoLab(lab, name, definitions, work);
         if (!copied.ok) throw new HostFailure('member-failed', copied.error);
-        // This comes last, because a handler can't be created until the others see a restarted owner as alive.
+        // A lab that was running lacks the option. Its restarts come last, because a handler
+        // can't be created until the others see a restarted owner as alive.
         const shared = sharesScriptHandlers === true ? await shareScriptHandlers(lab, name, work) : undefined;
         if (shared?.ok === false) throw new HostFailure('member-failed', shared.error);
         return { lab: lab.name, result: { items: [...copied.value], ms: Date.now() - startedAt } };

@@ -28,6 +28,12 @@ export function parseMemberSetting(text: string): Result<MemberSetting, string> 
   return ok({ member: isForAll ? 'all' : first, key, value: settingValue(value) });
 }
 
+/** The reverse of `parseMemberSetting`. */
+export function settingText({ member, key, value }: MemberSetting): string {
+  const written = (one: SettingValue): string => (typeof one === 'string' ? `"${one}"` : String(one));
+  return `${member}.${key}=${Array.isArray(value) ? `[${value.map(written).join()}]` : written(value)}`;
+}
+
 function settingValue(text: string): SettingValue {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text);
