@@ -1,5 +1,6 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
+import { subscriberStatistics } from '../../member/base/dropped-writes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access } from './http-call.ts';
 
@@ -74,15 +75,14 @@ export interface SentCount {
  * Returns each subscription's send counts since InfluxDB started, keyed by `sentKey`. Empty if the user does not have
  * permission to read InfluxDB's statistics.
  */
-export function sentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
-  return sentCountsIn((statement) => askInflux(influx, statement));
+export async function sentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
+  const stats = await askInflux(influx, subscriberStatistics);
+  return sentCountsIn(stats.ok ? stats.value : []);
 }
 
-export async function sentCountsIn(ask: AskInflux): Promise<ReadonlyMap<string, SentCount>> {
-  const stats = await ask("SHOW STATS FOR 'subscriber'");
+export function sentCountsIn(stats: Series): ReadonlyMap<string, SentCount> {
   const counts = new Map<string, SentCount>();
-  if (!stats.ok) return counts;
-  for (const { tags, columns, values } of stats.value) {
+  for (const { tags, columns, values } of stats) {
     if (tags?.['name'] === undefined) continue;
     const key = sentKey({
       database: tags['database'] ?? '',

@@ -188,6 +188,15 @@ const kinds = {
       "Check that InfluxDB can reach that address. It comes from the server's hostname, or from kapacitor-hostname.",
     ...quiet,
   },
+  'subscription-dropping': {
+    meaning:
+      "InfluxDB's count of writes that it drops for a slow subscriber is rising. If it has other subscribers, it is unknown whose they are.",
+    impact: 'risks',
+    effect: "That subscriber's tasks miss those points.",
+    remedy:
+      "Check the subscribers' load, and drop the subscriptions of servers that are gone. For bursts, raise write-buffer-size in InfluxDB's [subscriber].",
+    ...quiet,
+  },
   'subscription-other': {
     meaning: 'InfluxDB has a subscription that belongs to none of the connected originals. The app finds this.',
     impact: 'none',

@@ -57,6 +57,7 @@ const doubtful: ReadonlySet<string> = new Set([
   'services-differ',
   'sideloads-differ',
   'subscription-shared',
+  'subscription-dropping',
   'writes-refused',
 ]);
 
@@ -174,6 +175,7 @@ function outlookOfOriginal(server: LabMember, cluster: Cluster): Outlook {
   const unchanged = hasWorkingRule ? unchangedProblems(server.name, cluster) : [];
   const isDoubt = ({ code, members }: Problem): boolean =>
     code === 'tasks-differ' ||
+    code === 'subscription-dropping' ||
     (['subscription-missing', 'subscription-failing'].includes(code) && members.some((name) => name !== server.name));
   const doubts = [
     ...(unread.length === 0 ? [] : [`The tasks of ${inList(unread)} are not known.`]),

@@ -26,3 +26,14 @@ test.for([
   const warnings = check.warnings({ ids: ['1'], readers, standsStill: (name) => name !== 'c.r' }, ['1']);
   expect(warnings.flatMap(({ subjects }) => subjects)).toEqual(missing);
 });
+
+test.for([
+  [['kapacitor-1', 'kapacitor-2'], [undefined]],
+  [['kapacitor-1', 'archive'], ['unknown']],
+  [['archive'], []],
+])('with the subscribers %j, dropped writes have the impacts %j', async ([names, impacts]) => {
+  const check = new SubscriptionCheck();
+  for (const count of [0, 108]) await check.read(influx(names, [{ columns: ['writeFailures'], values: [[count]] }]));
+  const warnings = check.warnings({ ids: ['1'], readers: [] }, ['1', '2']);
+  expect(warnings.filter(({ code }) => code === 'subscription-dropping').map(({ impact }) => impact)).toEqual(impacts);
+});

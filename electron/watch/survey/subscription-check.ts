@@ -1,5 +1,6 @@
 /** Finds the subscriptions that an original lacks, or whose writes fail. It only asks InfluxDB, and probes no destination. */
 import type { Place } from '../../../member/base/dbrp-statement.ts';
+import { DroppedWrites, subscriberStatistics } from '../../../member/base/dropped-writes.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { finding, type Warning } from '../../../member/base/warning.ts';
@@ -31,11 +32,12 @@ export class SubscriptionCheck {
   #all: readonly FullSubscription[] = [];
   #databases: ReadonlySet<unknown> = new Set();
   #counts: ReadonlyMap<string, SentCount> = new Map();
+  readonly #dropped = new DroppedWrites();
   readonly #failing = new Set<string>();
 
   /** Only a second reading tells whether failures go on. */
   get hasErrors(): boolean {
-    return [...this.#counts.values()].some(({ failures }) => failures > 0);
+    return this.#dropped.hasFailures || [...this.#counts.values()].some(({ failures }) => failures > 0);
   }
 
   async read(ask: AskInflux): Promise<Result<void, string>> {
@@ -43,7 +45,10 @@ export class SubscriptionCheck {
     if (!all.ok) return all;
     const databases = await ask('SHOW DATABASES');
     if (!databases.ok) return databases;
-    const counts = await sentCountsIn(ask);
+    const stats = await ask(subscriberStatistics);
+    const rows = stats.ok ? stats.value : [];
+    const counts = sentCountsIn(rows);
+    this.#dropped.take(rows);
     for (const [key, { points, failures }] of counts) {
       const before = this.#counts.get(key) ?? { points: 0, failures: 0 };
       if (points > before.points || failures === 0) this.#failing.delete(key);
@@ -80,6 +85,7 @@ export class SubscriptionCheck {
     const others = everyId === null ? [] : this.#all.filter((one) => !isOf(everyId, one));
     const hosts = (all: readonly FullSubscription[]): string =>
       fewNames([...new Set(all.flatMap(({ destinations }) => destinations.map(hostOf)))]);
+    const dropping = own.length === 0 ? [] : this.#dropped.warnings(everyId === null || others.length > 0);
     return [
       finding(
         'subscription-missing',
@@ -96,6 +102,8 @@ export class SubscriptionCheck {
         [...new Set(others.map(({ name }) => name))],
         `InfluxDB also sends points to a subscriber that is not one of these servers: ${hosts(others)}`,
       ),
-    ].filter(({ subjects }) => subjects.length > 0);
+    ]
+      .filter(({ subjects }) => subjects.length > 0)
+      .concat(dropping);
   }
 }

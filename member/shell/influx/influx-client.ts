@@ -24,6 +24,7 @@ export interface InfluxSettings {
 /** One series from the first result in InfluxDB's response. Values are JSON as sent by InfluxDB. */
 export interface InfluxSeries {
   readonly name: string;
+  readonly tags?: Readonly<Record<string, unknown>>;
   readonly columns: readonly string[];
   readonly values: readonly (readonly unknown[])[];
 }
@@ -198,9 +199,10 @@ function readAnswer(status: number, body: string): Result<readonly InfluxSeries[
   for (const result of listOf(answer['results'])) {
     if (typeof result['error'] === 'string') return err(result['error']);
     for (const item of listOf(result['series'])) {
-      const { name, columns, values } = item;
+      const { name, tags, columns, values } = item;
       series.push({
         name: typeof name === 'string' ? name : '',
+        ...(typeof tags === 'object' && { tags: { ...tags } }),
         columns: Array.isArray(columns) ? columns.map(String) : [],
         values: Array.isArray(values) ? values.filter((row): row is readonly unknown[] => Array.isArray(row)) : [],
       });

@@ -23,7 +23,11 @@ type Element = MemberConfig['influxdb'][number];
 export interface KeepersOptions {
   readonly clusters: InfluxClusters;
   readonly config: () => MemberConfig;
-  readonly member: { readonly memberId: string; clusterId(): string };
+  readonly member: {
+    readonly memberId: string;
+    clusterId(): string;
+    clusterView(): { readonly members: readonly { readonly id: string; readonly status: string }[] };
+  };
   /** See `LoadedConfig`. */
   readonly hasInfluxdb: boolean;
   /** The API's port, once it is bound. */
@@ -74,6 +78,7 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
       client: client.value,
       logger,
       wanted: () => wantedOf(element, options, ports),
+      peerNames: () => peerNames(options),
       syncIntervalMs: timerMs(element['subscriptions-sync-interval']),
       startupTimeoutMs: timerMs(element['startup-timeout']),
       now: options.now,
@@ -162,6 +167,11 @@ function plainToTls(options: KeepersOptions): readonly Warning[] {
         `: set it to "https", because this member's port takes only HTTPS`,
       ),
     );
+}
+
+function peerNames({ member }: KeepersOptions): readonly string[] | null {
+  const peers = member.clusterView().members.filter(({ id }) => id !== member.memberId);
+  return peers.every(({ status }) => status === 'alive') ? peers.map(({ id }) => `kapacitor-${id}`) : null;
 }
 
 function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyMap<string, number>): Wanted {

@@ -75,3 +75,26 @@ test.for(['not implemented: SHOW SUBSCRIPTIONS', 'error in InfluxQL statement: p
     expect(keeper.warnings()).toEqual([]);
   },
 );
+
+test.for([
+  ['a member', ['second'], [undefined]],
+  ['a stranger', [], ['unknown']],
+  ['a member that is away', null, []],
+])('judges the writes that InfluxDB drops, if its second subscriber is %s', async ([, peers, impacts]) => {
+  let dropped = 0;
+  const answers = {
+    'SHOW SUBSCRIPTIONS': () => [{ name: 'd', columns: ['name'], values: [['own'], ['second']] }],
+    "SHOW STATS FOR 'subscriber'": () => [{ columns: ['writeFailures'], values: [[(dropped += 9)]] }],
+  };
+  const keeper = startSubscriptionKeeper({
+    client: { query: async (statement) => ok(answers[statement]?.() ?? []) },
+    logger: { info: () => undefined, error: expect.unreachable },
+    wanted: () => ({ name: 'own', destination: () => 'http://a:9092', ownsAddress: true, included: {}, excluded: {} }),
+    peerNames: () => peers,
+    syncIntervalMs: 60_000,
+    now: () => 0,
+  });
+  onTestFinished(() => keeper.close());
+  await keeper.sync();
+  expect(keeper.warnings().map(({ impact }) => impact)).toEqual(impacts);
+});

@@ -3,6 +3,7 @@
  * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
  * the failure and keeps running.
  */
+import { DroppedWrites, subscriberStatistics } from '../../base/dropped-writes.ts';
 import { warning, type Warning } from '../../base/warning.ts';
 import { quoteName } from '../../influx/influxql/print.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
@@ -29,6 +30,8 @@ export interface KeeperOptions {
    * cluster's ID, which can change.
    */
   readonly wanted: () => Wanted;
+  /** The names of the other members' subscriptions. Null while one is away, because InfluxDB then drops its writes. */
+  readonly peerNames: () => readonly string[] | null;
   readonly syncIntervalMs: number;
   /** If InfluxDB has still not responded this long after startup, failures are logged as errors. */
   readonly startupTimeoutMs: number;
@@ -56,6 +59,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   const { client, logger, now } = options;
   const startedAt = now();
   const done = new Set<string>();
+  const drops = watchDrops(options);
   let count = 0;
   let foreign: readonly Subscription[] = [];
   let pauseMs = firstPauseMs;
@@ -66,6 +70,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
 
   const look = async (): Promise<Result<void, string>> => {
     const state = await readState(client);
+    await drops.read(state.ok ? state.value.existing : []);
     if (!state.ok) return state;
     await options.prepare?.(state.value);
     const plan = planSubscriptions(state.value.existing, state.value.databases, options.wanted(), done);
@@ -76,8 +81,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
       logger.info('changed subscription', ['statement', hidePasswords(statement)]);
     }
     count = plan.subscribed.length;
-    for (const subscription of plan.foreign)
-      if (!foreign.some(({ name }) => name === subscription.name)) logger.error(describeForeign(subscription).text);
+    logNew(logger, plan.foreign, foreign);
     foreign = plan.foreign;
     return ok(undefined);
   };
@@ -92,8 +96,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
       if (!hasLinked) logger.info('linked subscriptions', ['count', count]);
       hasLinked = true;
       pauseMs = firstPauseMs;
-      schedule(options.syncIntervalMs);
-      return;
+      return schedule(options.syncIntervalMs);
     }
     logFailure(logger, result.error, hasLinked || now() - startedAt >= options.startupTimeoutMs);
     schedule(pauseMs);
@@ -115,12 +118,34 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   return {
     sync,
     count: () => count,
-    warnings: () => (isUnsupported ? [noSubscriptions] : foreign.map(describeForeign)),
+    warnings: () => (isUnsupported ? [noSubscriptions] : [...foreign.map(describeForeign), ...drops.warnings()]),
     close() {
       isClosed = true;
       clearTimeout(timer);
     },
   };
+}
+
+function watchDrops({ client, wanted, peerNames }: KeeperOptions) {
+  const dropped = new DroppedWrites();
+  let hasOthers = false;
+  return {
+    async read(existing: readonly Subscription[]): Promise<void> {
+      const own = existing.find(({ name }) => name === wanted().name);
+      const peers = own === undefined ? null : peerNames();
+      if (peers === null) return dropped.take([]);
+      // A proxy may refuse this statement. The subscriptions must be kept all the same.
+      const stats = await client.query(subscriberStatistics);
+      dropped.take(stats.ok ? stats.value : []);
+      hasOthers = existing.some(({ name }) => name !== own?.name && !peers.includes(name));
+    },
+    warnings: () => dropped.warnings(hasOthers),
+  };
+}
+
+function logNew(logger: Logger, foreign: readonly Subscription[], known: readonly Subscription[]): void {
+  for (const subscription of foreign)
+    if (!known.some(({ name }) => name === subscription.name)) logger.error(describeForeign(subscription).text);
 }
 
 function logFailure(logger: Logger, error: string, isLate: boolean): void {

@@ -15,6 +15,7 @@ const withoutRow: ReadonlySet<string> = new Set([
   'original-not-imported',
   'subscription-missing',
   'subscription-failing',
+  'subscription-dropping',
   'task-without-server',
 ]);
 
