@@ -29,6 +29,15 @@ async function importInto(target: SecuredMember, source: SecuredMember, ...more:
   return stdout;
 }
 
+const topicsOfDown = async (target) =>
+  (await target.call('/alerts/firing')).alerts.filter(({ id }) => id === 'down').map(({ topic }) => topic);
+
+async function clearDown(targets: readonly SecuredMember[]): Promise<void> {
+  const clear = (target, topic) => target.call(`/alerts/topics/${topic}/events/down`, { method: 'DELETE' });
+  for (const topic of ['once', 'repeating']) await clear(targets[0], topic);
+  for (const target of targets) await clear(target, 'main:inline:alert2');
+}
+
 for (const [title, program, size] of [
   ['one of our members to another', undefined, 1],
   ['one of our members to a cluster', undefined, 2],
@@ -68,16 +77,16 @@ for (const [title, program, size] of [
       await define('/tasks', rule('once', ".stateChangesOnly().topic('once')"));
       await define('/tasks', rule('repeating', ".topic('repeating')"));
       await define('/tasks', rule('inline', `.stateChangesOnly().post('${pager.url}/inline')`));
-      await write([source], { stays: 2, ends: 2, returns: 2 });
-      await expectNews(['ends CRITICAL', 'returns CRITICAL', 'stays CRITICAL'], 1);
+      await write([source], { stays: 2, ends: 2, returns: 2, down: 2 });
+      await expectNews(['down CRITICAL', 'ends CRITICAL', 'returns CRITICAL', 'stays CRITICAL'], 1);
       for (const target of targets)
         expect(await importInto(target, source)).toMatch(
-          size === 1 ? /page once[^]*Carried 9 open/ : /page 2 times:\s+inline\n[^]*Carried 9 open/,
+          size === 1 ? /page once[^]*Carried 12 open/ : /page 2 times:\s+inline\n[^]*Carried 12 open/,
         );
 
       await write([source], { returns: 0 });
       await expectNews(['returns OK'], 1);
-      expect(await importInto(targets[0], source, '--all-members')).toContain('Carried 6 open');
+      expect(await importInto(targets[0], source, '--all-members')).toContain('Carried 9 open');
       for (const target of targets)
         for (const id of tasks) await target.call(`/tasks/${id}`, { method: 'PATCH', json: { status: 'enabled' } });
       await write(targets, { stays: 2, ends: 0, returns: 2, fresh: 2 });
@@ -86,6 +95,12 @@ for (const [title, program, size] of [
         await expect
           .poll(() => target.call('/alerts/topics/once/events/stays'))
           .toMatchObject({ state: { level: 'CRITICAL' } });
+
+      // A host that has been down all the time is listed, until somebody clears its alerts.
+      for (const target of targets) expect(await topicsOfDown(target)).toHaveLength(tasks.length);
+      await clearDown(targets);
+      await expectNews(['down OK'], size);
+      for (const target of targets) await expect.poll(() => topicsOfDown(target)).toEqual([]);
 
       // A level that is carried for a running task would hide this host's first page.
       await write([source], { late: 2 });

@@ -1,5 +1,8 @@
 /** `PUT /cluster/carried-alerts` on a real member. */
-import { expect, test } from 'vitest';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
 import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
@@ -25,3 +28,53 @@ test('refuses alerts that it cannot read', async () => {
   const bodies = [...wrong.map((part) => ({ tasks: [], alerts: [{ ...alert, ...part }] })), { alerts: [] }, [], '{'];
   for (const body of bodies) expect((await api.ask('PUT', path, body)).status).toBe(400);
 });
+
+test.for([
+  ['a topic', 't', 't', ''],
+  ['the script', 'main:a:alert2', 'main:a:alert2', ''],
+  ['a shared script', 'main:a:alert2', 'script:a', '[alert]\nshare-script-handlers = true'],
+])(
+  'lists the alerts of silent hosts until data or a clear ends them, with the handler in %s',
+  async ([, topic, shown, toml]) => {
+    const told = [];
+    const pager = createServer(async (request, response) => {
+      const { id, level } = await json(request);
+      told.push(`${id} ${level}`);
+      response.end();
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => pager.close().closeAllConnections());
+    await once(pager, 'listening');
+    const url = `http://127.0.0.1:${pager.address().port}`;
+    const { api } = await members.startNew(toml);
+    await api.ask('POST', '/alerts/topics/t/handlers', {
+      id: 'pager',
+      kind: 'post',
+      match: 'changed()',
+      options: { url },
+    });
+    const rule = `stream|from().groupBy('h')|alert().id('{{ index .Tags "h" }}').crit(lambda: "v" > 1).stateChangesOnly()`;
+    await api.define({
+      id: 'a',
+      script: rule + (topic === 't' ? ".topic('t')" : `.post('${url}')`),
+      status: 'disabled',
+    });
+    await api.ask('PUT', path, {
+      tasks: ['a'],
+      alerts: ['back', 'hot', 'retired'].map((id) => ({ ...alert, topic, id })),
+    });
+    const firing = async () => (await api.get('/alerts/firing')).alerts;
+    expect(await firing()).toEqual([]);
+    await api.patch('/tasks/a', { status: 'enabled' });
+    expect(await firing()).toMatchObject(
+      ['back', 'hot', 'retired'].map((id) => ({ topic: shown, id, level: 'CRITICAL', stale: true })),
+    );
+
+    await api.ask('POST', '/alerts/acknowledgements', { author: 'me', alerts: [{ topic: shown, id: 'hot' }] });
+    await api.ask('DELETE', `/alerts/topics/${shown}/events/retired`);
+    await api.write('m,h=hot v=5\nm,h=back v=0');
+    await expect.poll(() => told.toSorted(), { timeout: 30_000 }).toEqual(['back OK', 'retired OK']);
+    expect(await firing()).toMatchObject([
+      { id: 'hot', tags: { h: 'hot' }, acknowledgement: { id: expect.any(String) } },
+    ]);
+  },
+);

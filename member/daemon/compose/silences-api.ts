@@ -1,4 +1,5 @@
 /** Makes, ends and lists silences and acknowledgements. A change needs no other member (rule D36). */
+import { alertKey } from '../../alerts/model/event-key.ts';
 import { since } from '../../base/cluster-version.ts';
 import { personText } from '../../base/history-words.ts';
 import { randomUuid } from '../../base/ids.ts';
@@ -13,6 +14,7 @@ import { timeOfDay, weekDays, windowAt } from '../../alerts/model/schedule.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import type { SilenceView } from '../../api/silences.ts';
 import { shownTopic } from '../../base/script-topic.ts';
+import type { WaitingAlert } from '../../pipeline/live-task.ts';
 import { actOnRecord } from './acts.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
@@ -33,8 +35,14 @@ export class SilencesApi {
   readonly #alerts: AlertsLink;
   readonly #clock: ClockPort;
   readonly #random: Random;
+  readonly #waiting: () => readonly WaitingAlert[];
 
-  constructor(alerts: AlertsLink, { clock, random }: { readonly clock: ClockPort; readonly random: Random }) {
+  constructor(
+    alerts: AlertsLink,
+    { clock, random }: { readonly clock: ClockPort; readonly random: Random },
+    waiting: () => readonly WaitingAlert[],
+  ) {
+    this.#waiting = waiting;
     this.#alerts = alerts;
     this.#clock = clock;
     this.#random = random;
@@ -92,8 +100,9 @@ export class SilencesApi {
     const meant = alerts.flatMap(({ topic: name, id: event }) =>
       topicsBehind(state, name).map((topic) => ({ topic, event })),
     );
+    const carried = new Map(this.#waiting().map((one) => [alertKey(one), { ...one.state, placeNs: one.state.timeNs }]));
     const records = meant.flatMap(({ topic, event }) => {
-      const seen = eventState(state, topic, event);
+      const seen = carried.get(alertKey({ topic, event })) ?? eventState(state, topic, event);
       if (seen === undefined || seen.level === 'OK') return [];
       const known = acknowledgementsOf(state, { topic, event }).filter(
         (one) => one.acknowledgement?.level === seen.level,

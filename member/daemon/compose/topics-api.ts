@@ -23,7 +23,7 @@ import { isScriptTopic, shownTopic } from '../../base/script-topic.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { nobody } from '../../alerts/model/notes.ts';
 import { actOnAlert } from './acts.ts';
-import { firingAlerts, refusedRecoveries } from './firing.ts';
+import { firingAlerts, refusedRecoveries, withWaiting } from './firing.ts';
 import type { LiveTasks } from './live-tasks.ts';
 import type { TopicsApi } from './member.ts';
 import type { ClockPort } from './ports.ts';
@@ -32,7 +32,11 @@ import { topicsBehind, worstOfEach } from './shown-topics.ts';
 export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort): TopicsApi {
   const behind = (name: string): readonly string[] => topicsBehind(alerts.state, name);
   return {
-    firing: () => firingAlerts(alerts.state, clock.wallMs(), (id, event, seen) => tasks.outlookOf(id, event, seen)),
+    firing() {
+      const wallMs = clock.wallMs();
+      const firing = firingAlerts(alerts.state, wallMs, (id, event, seen) => tasks.outlookOf(id, event, seen));
+      return withWaiting(firing, tasks.waitingAlerts(), alerts.state, wallMs);
+    },
     refusedRecoveries: () => refusedRecoveries(alerts.state),
     groupsOf: (named) =>
       tasks.groups.forecasts(named).map(({ topic: target, id, isFiring, heldBy, isUnreported, reminders }) => ({
@@ -75,10 +79,12 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
     },
     published: (id, event) => publishedState(alerts.state, id, event),
     async clear(name, event, person = nobody) {
-      const open = behind(name).find((id) => isOpen(alerts.state, id, event));
+      const carried = tasks.waitingAlerts().filter((one) => shownTopic(one.topic) === name && one.event === event);
+      const open = behind(name).find((id) => isOpen(alerts.state, id, event)) ?? carried[0]?.topic;
       if (open !== undefined)
         alerts.step({ kind: 'acts', acts: [actOnAlert(alerts.state, 'cleared', { topic: open, event }, person)] });
       await Promise.all(behind(name).map((id) => tasks.clear(id, event)));
+      for (const one of carried) one.clear();
     },
     updateEvent: (id, event, state) => alerts.step({ kind: 'update-event', topic: id, event, state }),
     delete: (name) => behind(name).forEach((id) => alerts.step({ kind: 'delete-topic', topic: id })),

@@ -30,17 +30,31 @@ const upToDateMs = 10 * 60_000;
 
 const keyOf = (number: number, topic: string, id: string): string => joinKey([String(number), topic, id]);
 
+const noEvents: ReadonlySet<string> = new Set();
+
+function eventsOf(alerts: ReadonlyMap<string, AlertRow>): Map<string, Set<string>> {
+  const events = new Map<string, Set<string>>();
+  for (const { import: number, alert } of alerts.values()) {
+    const key = keyOf(number, alert.topic, '');
+    events.set(key, (events.get(key) ?? new Set<string>()).add(alert.id));
+  }
+  return events;
+}
+
 export class CarriedAlerts {
   private readonly store: Pick<DurableStore, 'rows' | 'commit'>;
   private readonly logger: Pick<Logger, 'error'>;
   private readonly nowNs: () => bigint;
   private imports: Map<string, ImportRow>;
   private alerts: Map<string, AlertRow>;
+  /** The IDs by import and topic, including those that were taken over since. */
+  private events: Map<string, Set<string>>;
 
   constructor(store: CarriedAlerts['store'], logger: CarriedAlerts['logger'], nowNs: () => bigint) {
     [this.store, this.logger, this.nowNs] = [store, logger, nowNs];
     this.imports = this.read(tasksTable, importRow);
     this.alerts = this.read(alertsTable, alertRow);
+    this.events = eventsOf(this.alerts);
   }
 
   /** Replaces what these tasks were given before. Only one call may run at a time. */
@@ -63,6 +77,7 @@ export class CarriedAlerts {
     if (!written.ok) return written;
     this.imports = imports;
     this.alerts = new Map([...this.alerts, ...added].filter(([, one]) => used.has(one.import)));
+    this.events = eventsOf(this.alerts);
     return ok(undefined);
   }
 
@@ -78,6 +93,7 @@ export class CarriedAlerts {
         const [timeNs = 0n, durationNs = 0n] = [parseRfc3339(alert.time), parseGoDuration(alert.duration)];
         return { level: alert.level, timeNs, durationNs, message: alert.message, details: '' };
       },
+      eventsIn: (topic) => this.events.get(keyOf(row.import, topic, '')) ?? noEvents,
       forget: (topic, id) => void this.forget(keyOf(row.import, topic, id)),
     };
   }
