@@ -67,7 +67,8 @@ export class Surveys {
     };
     await readAll();
     const isInDoubt = ([name, one]: readonly [string, Surveyed]): boolean =>
-      !this.#knownOf(name).report?.tasks && needsSecondLook(one);
+      !this.#knownOf(name).report?.tasks &&
+      (one.surveyor.hasErrors || one.subscriptions.hasErrors || mayLackSubscription(one));
     if (!this.#wanted().some(isInDoubt)) return;
     await wait(secondLookMs);
     await readAll();
@@ -113,6 +114,7 @@ export class Surveys {
     if (read.ok && this.#options.cluster.isForeign(name)) {
       const error = await this.#readSubscriptions(name, one, ask);
       one.influxError = error && maskedText(error);
+      if (mayLackSubscription(one)) one.surveyor.figures.hurry();
     }
     one.dueAt = startedAt + one.surveyor.everyMs;
     this.#show(name, one);
@@ -199,10 +201,8 @@ function subscriberOf({ surveyor, influx }: Surveyed): Subscriber {
   };
 }
 
-function needsSecondLook(surveyed: Surveyed): boolean {
-  const { surveyor, subscriptions } = surveyed;
-  const suspects = subscriptions.missing({ ...subscriberOf(surveyed), standsStill: () => true });
-  return surveyor.hasErrors || subscriptions.hasErrors || suspects.length > 0;
+function mayLackSubscription(surveyed: Surveyed): boolean {
+  return surveyed.subscriptions.missing({ ...subscriberOf(surveyed), standsStill: () => true }).length > 0;
 }
 
 function unsurveyed(): Surveyed {

@@ -56,6 +56,11 @@ export class ServerFigures {
     return this.#previous !== null && this.#previous.points.get(database) === this.#last?.points.get(database);
   }
 
+  /** Makes the second reading due at once. */
+  hurry(): void {
+    if (this.#previous === null) this.#dueAt = 0;
+  }
+
   /** Call this when the server has been away, because it may have restarted. */
   expire(): void {
     this.#dueAt = 0;
@@ -63,8 +68,8 @@ export class ServerFigures {
   }
 
   /** A proxy may block this route. The figures then stay unknown, and the tasks are still judged. */
-  async read(ask: Ask, now: () => number, isUrgent = false): Promise<void> {
-    if (!isUrgent && now() < this.#dueAt) return;
+  async read(ask: Ask, now: () => number): Promise<void> {
+    if (now() < this.#dueAt) return;
     const answer = await ask('/debug/vars', serverVars);
     if (!answer.ok) return;
     const { body, bytes } = answer.value;

@@ -65,7 +65,7 @@ export class Surveyor {
     const [{ body, bytes, serverAt }, at] = [list.value, this.#now()];
     const defined = await this.#definitions.read(body.tasks, ask, isOnce);
     if (!defined.ok) return defined;
-    if (report === null) await this.figures.read(ask, this.#now, isOnce);
+    if (report === null) await this.figures.read(ask, this.#now);
     // While this computer slept, nobody has watched.
     const elapsedMs = Math.min(at - this.#readAt, 3 * this.everyMs);
     const startedAt = this.figures.shown?.startedAt ?? report?.startedAt ?? 0;
