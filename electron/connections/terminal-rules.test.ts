@@ -17,7 +17,7 @@ async function server(id) {
 
 const refused = err('prod is read-only, so nothing was changed');
 
-test.for([
+test.for<[Record<string, boolean>, (string | null)[], unknown]>([
   [{ isReadOnly: true }, ['same'], refused],
   [{ isReadOnly: true }, ['other', 'same'], refused],
   [{ isReadOnly: true }, ['other'], ok(null)],

@@ -36,11 +36,12 @@ test.for([
 ])(
   'lists the alerts of silent hosts until data or a clear ends them, with the handler in %s',
   async ([, topic, shown, toml]) => {
-    const told = [];
-    const pager = createServer(async (request, response) => {
-      const { id, level } = await json(request);
-      told.push(`${id} ${level}`);
-      response.end();
+    const told: string[] = [];
+    const pager = createServer((request, response) => {
+      void json(request).then(({ id, level }) => {
+        told.push(`${id} ${level}`);
+        response.end();
+      });
     }).listen(0, '127.0.0.1');
     onTestFinished(() => pager.close().closeAllConnections());
     await once(pager, 'listening');

@@ -36,7 +36,7 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false, store 
   const server = createServer((request, response) => void address.serve(request, response)).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  const call = async (path, body, headers = {}, signal = undefined) => {
+  const call = async (path, body, headers = {}, signal?: AbortSignal) => {
     const options = { method: body === undefined ? 'GET' : 'POST', body, headers, signal, timeoutMs: 60_000 };
     return (await httpCall(`http://127.0.0.1:${server.address().port}${path}`, options)).value;
   };
