@@ -32,16 +32,21 @@ const shots = {
   'first-start-failed': ['scene=broken&still', startLab(3600)],
   topology: ['scene=topology&still'],
   'topology-failover': ['scene=failover&still&member=kapacitor-2'],
-  'topology-member-menu': [
-    'scene=topology&still',
-    (page) => page.getByRole('button', { name: 'kapacitor-2, alive' }).click({ button: 'right' }),
-  ],
-  'topology-link-menu': [
+  'topology-details': [
     'scene=failover&still&member=kapacitor-2',
+    (page) => page.getByRole('tab', { name: 'Details' }).click(),
+  ],
+  'topology-fault-editor': [
+    'scene=links&still',
     (page) =>
       page
-        .getByRole('button', { name: 'Link kapacitor-1 to kapacitor-3, healthy' })
-        .click({ button: 'right', force: true, position: { x: 12, y: 70 } }),
+        .getByRole('button', { name: /^Slow: / })
+        .first()
+        .click(),
+  ],
+  'presenter-faults': [
+    'scene=failover&still&present&scenario',
+    (page) => page.getByRole('button', { name: 'Faults' }).click(),
   ],
   'topology-links': ['scene=links&still&link=kapacitor-1~kapacitor-2'],
   'topology-one': ['scene=one&still'],
@@ -360,8 +365,7 @@ async function runSome(page) {
 }
 
 async function runScenario(page) {
-  await page.getByRole('button', { name: 'Run scenario' }).click();
-  await page.getByRole('menuitem', { name: 'Failover' }).click();
+  await page.evaluate(() => void window.demo.host.bridge.request('scenario.start', { name: 'failover' }));
   await page.waitForTimeout(900);
 }
 
@@ -417,8 +421,8 @@ function openPalette(text) {
 }
 
 async function crash(page) {
-  await page.getByRole('button', { name: 'kapacitor-2, alive' }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Crash' }).click();
+  await page.getByRole('button', { name: 'Command palette' }).click();
+  await page.getByRole('option', { name: 'Crash kapacitor-2' }).click();
   await page.waitForTimeout(700);
 }
 

@@ -17,6 +17,7 @@ async function startLab({ page }: ElectronApp, home: string): Promise<LabWindow>
 }
 
 async function ownerOf({ topology }: LabWindow, rank: '1st' | '2nd'): Promise<string> {
+  await topology.show('Details');
   const line = topology.inspector.getByRole('listitem').filter({ hasText: new RegExp(`^${rank}`) });
   return line.getByRole('button').innerText();
 }
@@ -35,10 +36,7 @@ test('the headline says whether alerts get through, whatever is broken', async (
   const [first, second] = [await ownerOf(lab, '1st'), await ownerOf(lab, '2nd')];
 
   await test.step('both owners crash', async () => {
-    for (const name of [first, second]) {
-      await topology.member(name).click();
-      await topology.inspector.getByRole('button', { name: 'Crash' }).click();
-    }
+    for (const name of [first, second]) await topology.flip(name, 'Crash');
     await button(lab, 'Raise an alert').click();
     await expect(story).toContainText('Alerts are not getting through. No owner of cpu-alerts is responding.');
     await button(lab, 'Heal all faults').click();
@@ -47,7 +45,7 @@ test('the headline says whether alerts get through, whatever is broken', async (
 
   await test.step('the link between the owners is cut', async () => {
     const [a = '', b = ''] = [first, second].toSorted();
-    await topology.actOnLink(a, b, 'Cut both ways');
+    await topology.cut(a, b);
     await button(lab, 'End the alert').click();
     // The second owner sends it too, unless it hears from the third member in time.
     await expect(story).toContainText(new RegExp(`OK cpu_high:web-03 was delivered (once|twice), by ${first}`));
@@ -57,8 +55,7 @@ test('the headline says whether alerts get through, whatever is broken', async (
   });
 
   await test.step('the inbox is down', async () => {
-    await button(lab, 'Faults for the inbox').click();
-    await page.getByRole('menuitem', { name: 'Inbox is down' }).click();
+    await topology.inboxFaults.getByRole('switch', { name: 'Down' }).click();
     await expect(lab.ownFaults).toHaveText('The inbox is down.');
     await button(lab, 'Raise an alert').click();
     await expect(story).toContainText('Alerts are not getting through. The handler inbox of cpu-alerts is retrying');
@@ -68,7 +65,7 @@ test('the headline says whether alerts get through, whatever is broken', async (
   });
 });
 
-test('a lesson works under a silence, and Space always means Next', async ({ start, home }) => {
+test('a lesson works under a silence, and Space means Next until a switch is picked', async ({ start, home }) => {
   const app = await start();
   const lab = await startLab(app, home);
   const { page, player } = lab;
@@ -91,14 +88,14 @@ test('a lesson works under a silence, and Space always means Next', async ({ sta
   await expect.poll(isAwake).toBe(true);
 
   await inbox.click();
-  await page.getByRole('menuitem', { name: 'Inbox is down' }).focus();
+  await expect(lab.topology.inboxFaults).toBeFocused();
   press(app, 'space');
   await player.expectFulfilled('Raise an alert', 60_000);
-  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(lab.topology.inboxFaults).toBeHidden();
   await expect(inbox).toContainText(/^Inbox CRITICAL web-03once/);
 
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
-  await expect(page.getByRole('menu', { name: 'Faults for kapacitor-3' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Faults for kapacitor-3' })).toBeFocused();
   press(app, 'x');
   await expect(player.card).toContainText('You changed the lab');
   await inbox.focus();
@@ -155,8 +152,11 @@ test('six members are split with one action, and the owners stay marked', async 
   }
   for (const rank of ['1st', '2nd']) await expect(lab.topology.map.getByText(rank)).toBeVisible();
   await lab.runFromPalette('Present', 'Present');
-  await button(lab, 'Split').click();
-  await page.getByRole('menuitem', { name: 'An owner on each side' }).click();
+  await button(lab, 'Faults').click();
+  await page.getByRole('button', { name: /^Split the cluster: / }).click();
+  await page.getByRole('radio', { name: 'An owner on each side' }).click();
+  await page.getByRole('switch', { name: 'Split the cluster' }).click();
+  await button(lab, 'Faults').click();
   await expect(page.getByRole('group', { name: /^Side of / })).toHaveCount(2, { timeout: 90_000 });
   await button(lab, 'Raise an alert').click();
   await expect(story).toContainText('was delivered twice');

@@ -49,14 +49,15 @@ export class LabWindow {
   }
 
   /**
-   * Resets the app to its initial state: the Topology screen shows its inspector and the timeline, the cluster is
+   * Resets the app to its initial state: the Topology screen shows its faults and the timeline, the cluster is
    * selected, and no fault is active.
    */
   async beCalm(): Promise<void> {
     await this.goTo('Topology');
     await this.openDock('Timeline');
-    const open = this.page.getByRole('button', { name: 'Open inspector' });
+    const open = this.page.getByRole('button', { name: 'Faults', exact: true });
     if (await open.isVisible()) await open.click();
+    await this.topology.show('Faults');
     await this.topology.map.focus();
     await this.page.keyboard.press('Escape');
     await expect(this.page.getByRole('button', { name: 'Heal all faults' })).toBeHidden();

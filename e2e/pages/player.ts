@@ -15,10 +15,10 @@ export class Player {
     this.steps = this.card.getByRole('list', { name: 'Steps' }).getByRole('listitem');
   }
 
-  /** Starts a lesson from the map. */
+  /** Starts a lesson from the course. */
   async run(title: string): Promise<void> {
-    await this.page.getByRole('button', { name: 'Run scenario' }).click();
-    await this.page.getByRole('menuitem', { name: title }).click();
+    await this.page.getByRole('link', { name: 'Scenarios', exact: true }).click();
+    await this.page.getByRole('button', { name: `Run ${title}`, exact: true }).click();
   }
 
   /**

@@ -23,9 +23,11 @@ export async function* eachView(page: Page, screens: readonly ScreenName[] = scr
     if ((await link.count()) === 0) continue;
     await link.click();
     await contentShown(page);
-    // The Topology screen has no views, so open the dock's tabs instead.
-    const tabs = page.getByRole('main').getByRole('tablist', name === 'Topology' ? {} : { name: 'Views' });
-    const views = await tabs.first().getByRole('tab').all();
+    // The Topology screen has no views, so open the inspector's and the dock's tabs instead.
+    const tabs = page
+      .getByRole('main')
+      .getByRole('tablist', { name: name === 'Topology' ? /^(Inspector|Dock)$/ : 'Views' });
+    const views = await tabs.getByRole('tab').all();
     if (views.length === 0) yield name;
     for (const view of views) {
       await view.click();

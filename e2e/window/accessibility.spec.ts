@@ -37,23 +37,26 @@ test('the first-start screen, and a lab that is starting', async ({ fresh }) => 
   await expect(first.topology).toBeVisible({ timeout: 20_000 });
 });
 
-test('topology: normal, with a member and a link selected, with a menu, with faults', async ({ lab }) => {
+test('topology: normal, with a member and a link selected, with a fault’s editor, with faults', async ({ lab }) => {
   const { page, topology } = lab;
   await expectNoViolation(page, 'topology');
-  await topology.member('kapacitor-1').click();
+  await topology.member('kapacitor-1').press('Enter');
   await expectNoViolation(page, 'a member selected');
   await topology.link('kapacitor-1', 'kapacitor-3').focus();
   await page.keyboard.press('Enter');
   await expectNoViolation(page, 'a link selected');
   await topology.member('kapacitor-2').click({ button: 'right' });
-  await expectNoViolation(page, 'menu of a member');
+  await page.getByRole('switch', { name: 'Lossy' }).press('Enter');
+  await expectNoViolation(page, 'the editor of a fault');
   await page.keyboard.press('Escape');
-  await topology.act('kapacitor-2', 'Freeze');
-  await topology.member('kapacitor-2').click();
+  await topology.flip('kapacitor-2', 'Freeze');
+  await topology.show('Details');
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName(/suspect/, { timeout: 20_000 });
   await expectNoViolation(page, 'a suspect member');
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName(/dead/, { timeout: 20_000 });
   await expectNoViolation(page, 'a dead member');
+  await topology.flip('kapacitor-2', 'Crash');
+  await expectNoViolation(page, 'switches that are on and disabled');
 });
 
 test('alerts with an event', async ({ lab }) => {

@@ -77,7 +77,7 @@ test('lists the subscriptions of an InfluxDB, marks those that hurt, and drops o
   await expect(lab.note('kapacitor-4 has joined.')).toBeVisible({ timeout: 30_000 });
   const [first, , , removed] = await runningMembers(lab.home);
   if (first === undefined || removed === undefined) throw new Error('the lab has four members');
-  await lab.topology.act('kapacitor-4', 'Remove from cluster');
+  await lab.topology.askToRemove('kapacitor-4');
   await page.getByRole('button', { name: 'Remove kapacitor-4', exact: true }).click();
   await expect(lab.topology.member('kapacitor-4')).toBeHidden({ timeout: 30_000 });
 

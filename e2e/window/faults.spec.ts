@@ -8,7 +8,7 @@ import { Past } from '../pages/past.ts';
 test('a crash is undone from its note: the member restarts with the same identity', async ({ lab }) => {
   const before = (await runningMembers(lab.home))[2];
   if (before === undefined) throw new Error('the lab has three members');
-  await lab.topology.act('kapacitor-3', 'Crash');
+  await lab.runFromPalette('crash 3', 'Crash kapacitor-3');
   await expect(lab.page.getByRole('button', { name: '1 fault, list' })).toBeVisible();
   await lab.note('You crashed kapacitor-3.').getByRole('button', { name: 'Undo' }).click();
   await expect(lab.note('kapacitor-3 has been restarted.')).toBeVisible();
@@ -21,7 +21,7 @@ test('a crash is undone from its note: the member restarts with the same identit
 });
 
 test('a note covers no fact in the status bar, and no button of a screen or of the dock', async ({ lab }) => {
-  await lab.topology.act('kapacitor-3', 'Freeze');
+  await lab.runFromPalette('freeze 3', 'Freeze kapacitor-3');
   const note = lab.note('You froze kapacitor-3.').getByRole('status');
   // The note can appear before the status bar counts the fault, which moves the facts beside it.
   await expect(lab.page.getByRole('contentinfo')).toContainText('1 fault');
@@ -57,16 +57,17 @@ test('a note covers no fact in the status bar, and no button of a screen or of t
   await lab.page.keyboard.press('Control+Shift+H');
 });
 
-test("a member's menu stays inside a low window", async ({ lab }) => {
+test("a member's switches stay inside a low window", async ({ lab }) => {
   const before = lab.page.viewportSize() ?? { width: 1_440, height: 900 };
   await lab.page.setViewportSize({ width: 1_024, height: 480 });
-  await expect(await lab.topology.openMenu('kapacitor-2')).toBeInViewport({ ratio: 1 });
+  await lab.page.getByRole('button', { name: 'Close dock' }).click();
+  await expect(await lab.topology.faultsOf('kapacitor-2')).toBeInViewport({ ratio: 1 });
   await lab.page.keyboard.press('Escape');
   await lab.page.setViewportSize(before);
 });
 
 test('one undo reconnects an isolated member', async ({ lab }) => {
-  await lab.topology.act('kapacitor-3', 'Isolate');
+  await lab.topology.flip('kapacitor-3', 'Split the cluster');
   await expect(lab.page.getByRole('button', { name: '2 faults, list' })).toBeVisible();
   await lab.page.keyboard.press('Control+Z');
   await expect(lab.note('2 links are restored.')).toBeVisible();
@@ -74,10 +75,10 @@ test('one undo reconnects an isolated member', async ({ lab }) => {
 });
 
 test('one key heals a crash, a freeze and a cut link', async ({ lab }) => {
-  await lab.topology.actOnLink('kapacitor-2', 'kapacitor-3', 'Cut both ways');
+  await lab.topology.cut('kapacitor-2', 'kapacitor-3');
   await expect(lab.topology.link('kapacitor-2', 'kapacitor-3')).toHaveAccessibleName(/cut both ways$/);
-  await lab.topology.act('kapacitor-1', 'Freeze');
-  await lab.topology.act('kapacitor-3', 'Crash');
+  await lab.topology.flip('kapacitor-1', 'Freeze');
+  await lab.topology.flip('kapacitor-3', 'Crash');
   await expect(lab.page.getByRole('button', { name: '3 faults, list' })).toBeVisible();
   await lab.page.keyboard.press('Control+Shift+H');
   await expect(lab.note('3 faults healed.')).toBeVisible();
@@ -86,18 +87,6 @@ test('one key heals a crash, a freeze and a cut link', async ({ lab }) => {
     await expect(lab.topology.member(name)).toHaveAccessibleName(`${name}, alive`, { timeout: 40_000 });
   }
   await expect(lab.topology.link('kapacitor-2', 'kapacitor-3')).toHaveAccessibleName(/(healthy|not yet)$/);
-});
-
-test("a member's menu does not move while the pointer is on its items", async ({ lab }) => {
-  const menu = await lab.topology.openMenu('kapacitor-3');
-  const last = menu.getByRole('menuitem', { name: 'Remove from cluster', exact: true });
-  const before = await last.boundingBox();
-  for (const act of ['Crash', 'Isolate', 'Remove from cluster']) {
-    await menu.getByRole('menuitem', { name: act, exact: true }).hover();
-    await expect(menu.getByRole('menuitem', { name: act, exact: true })).toBeFocused();
-    expect(await last.boundingBox()).toEqual(before);
-  }
-  await lab.page.keyboard.press('Escape');
 });
 
 test('the headline names paused data and a disabled task, and one click on each gets the alert through', async ({
@@ -127,8 +116,7 @@ test('a wrong clock and missing data reach the member, outlast its restart, and 
     const { members, 'member-id': own } = await clusterView(api);
     return Math.round((Date.parse(members.find(({ id }) => id === own).since) - Date.now()) / 60_000);
   };
-  for (const name of ['No data', 'Clock 5 min ahead'])
-    await (await lab.topology.openMenu('kapacitor-1')).getByRole('menuitem', { name }).click();
+  for (const fault of ['No data', 'Wrong clock'] as const) await lab.topology.flip('kapacitor-1', fault);
   await expect.poll(async () => (await write()).status).toBe(503);
   await labCommand(lab.home, 'fault', 'crash', 'kapacitor-1');
   await labCommand(lab.home, 'fault', 'start', 'kapacitor-1');

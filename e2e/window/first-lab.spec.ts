@@ -35,7 +35,8 @@ test('one button starts three members, each initialized and listing three alive;
   }
   reportTime('three members agree after the click', performance.now() - clickedMs, 15_000);
   await expect(app.page.getByRole('dialog')).toHaveCount(0);
-  await window.topology.inspector.getByText('Details').click();
+  await window.topology.show('Details');
+  await window.topology.inspector.getByText('Gossip and cluster ID').click();
   await expect(window.topology.inspector).toContainText('initialized');
   await expect(window.story).toContainText('All three members agree.');
 

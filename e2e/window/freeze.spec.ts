@@ -1,15 +1,16 @@
 /** Freezes a member. The app must show both the real state of its process and the status that other members report. */
 import { expect, test } from '../fixtures/window-test.ts';
 
-test('freeze and thaw from the menu change the badge, story line, countdown and views', async ({ lab }) => {
+test('freeze and thaw change the badge, story line, countdown and views', async ({ lab }) => {
   const { topology } = lab;
-  await topology.member('kapacitor-2').click();
+  await topology.member('kapacitor-2').press('Enter');
   await expect(topology.inspector.getByRole('heading', { name: 'kapacitor-2' })).toBeVisible();
   await topology.expectBelief('kapacitor-1', ['self', 'alive', 'alive']);
   await lab.keepStory();
 
-  await topology.act('kapacitor-2', 'Freeze');
-  await expect(lab.note('You froze kapacitor-2.')).toBeVisible();
+  await topology.flip('kapacitor-2', 'Freeze');
+  await topology.show('Details');
+  await expect(lab.ownFaults).toContainText('You froze kapacitor-2.');
   await expect(topology.inspector.getByText('frozen', { exact: true })).toBeVisible();
   await expect(lab.memberLink('kapacitor-2')).toContainText(/frozen|\d s/);
   await expect(lab.page.getByRole('button', { name: '1 fault, list' })).toBeVisible();
@@ -27,7 +28,7 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await lab.expectStory(/suspects? kapacitor-2\. It will be declared dead in \d.* unless it answers\.$/, 30_000);
   await lab.expectStory(/\. kapacitor-2 has been dead for \d+ s\.$/, 30_000);
 
-  await topology.inspector.getByRole('button', { name: 'Thaw' }).click();
+  await topology.inspector.getByRole('button', { name: 'Heal kapacitor-2' }).click();
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 30_000 });
   await topology.expectBelief('kapacitor-1', ['self', 'alive', 'alive'], 30_000);
   await topology.expectBelief('kapacitor-2', ['alive', 'self', 'alive'], 30_000);

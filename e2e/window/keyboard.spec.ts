@@ -121,9 +121,9 @@ test('a member is crashed and restarted, the past is shown, and a lesson begins'
   await keys.activate(lab.memberLink('kapacitor-2'));
   await keys.reach(topology.member('kapacitor-2'));
   await keys.press('f');
-  const menu = page.getByRole('menu', { name: 'Faults for kapacitor-2' });
-  await keys.choose(menu, menu.getByRole('menuitem', { name: 'Crash', exact: true }), 'ArrowDown');
-  await keys.press('Enter');
+  const crash = page.getByRole('group', { name: 'Faults for kapacitor-2' }).getByRole('switch', { name: 'Crash' });
+  await expect(crash).toBeFocused();
+  await keys.press('Space');
   await expect(lab.memberLink('kapacitor-2')).not.toHaveAccessibleName('kapacitor-2, alive');
   await keys.press('ControlOrMeta+z');
   await expect(lab.memberLink('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 40_000 });

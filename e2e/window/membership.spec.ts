@@ -35,7 +35,7 @@ test('a fourth member joins and is removed; all lists are updated within 5 s', a
   await topology.expectBelief('kapacitor-4', ['alive', 'alive', 'alive', 'self']);
   await topology.expectBelief('kapacitor-1', ['self', 'alive', 'alive', 'alive']);
 
-  await topology.act('kapacitor-4', 'Remove from cluster');
+  await topology.askToRemove('kapacitor-4');
   await lab.page.getByRole('button', { name: 'Remove kapacitor-4', exact: true }).click();
   await expect(lab.note('kapacitor-4 has been removed from the cluster.')).toBeVisible();
   await expect(topology.member('kapacitor-4')).toBeHidden();
@@ -71,7 +71,7 @@ test('with an InfluxDB, removing a member says what happens to its subscription'
   const app = await fresh(home);
   await new FirstStart(app.page).startLab();
   const window = new LabWindow(app.page, home);
-  await window.topology.act('kapacitor-3', 'Remove from cluster');
+  await window.topology.askToRemove('kapacitor-3');
   await app.page.getByRole('button', { name: 'Remove kapacitor-3', exact: true }).click();
   const note = window.note('kapacitor-3 has been removed from the cluster.');
   await expect(note).toContainText('InfluxDB keeps sending to kapacitor-3 until its subscription is dropped.');

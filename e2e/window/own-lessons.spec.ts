@@ -54,7 +54,7 @@ test('an own lesson is kept in the lab’s folder, travels in a profile, and let
   await player.expectFulfilled('Split', 120_000);
   await player.next.click();
   await expect(player.card).toContainText('Waiting for your crash');
-  await topology.act('kapacitor-1', 'Crash');
+  await topology.flip('kapacitor-1', 'Crash');
   await player.expectFulfilled('Crash kapacitor-1', 30_000);
   await expect(player.card).not.toContainText('You changed the lab');
 });

@@ -51,7 +51,7 @@ test('a chosen moment shows the map, the views of all members, the journal and t
   await expect(past.journal).toContainText(
     /Crash kapacitor-2[\s\S]*Suspects kapacitor-2[\s\S]*Declares kapacitor-2 dead/,
   );
-  for (const name of ['Add member', 'Run scenario', 'Heal all faults'])
+  for (const name of ['Add member', 'Raise an alert', 'Heal all faults'])
     await expect(lab.page.getByRole('button', { name })).toHaveCount(0);
 
   // Clicking a log line moves the playhead to the time of that line.

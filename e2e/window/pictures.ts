@@ -94,6 +94,7 @@ test('a lab, for the manual', async ({ fresh }) => {
   const lab = new LabWindow(page, home);
   await presented(lab, () => takeForManual(page, 'presenter'));
   await isCalm(lab);
+  await closeIfOpen(page, 'Close dock');
   await failover(lab, () => takeForManual(page, 'topology'));
   await isCalm(lab);
   await closeIfOpen(page, 'Close dock');
@@ -217,10 +218,8 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   }
   await narrow(lab);
   await isCalm(lab);
-  const owner = await firstOwner(lab);
-  await lab.topology.member(owner).click({ button: 'right' });
-  await takeBoth(page, 'topology-member-menu');
-  await page.keyboard.press('Escape');
+  await lab.topology.show('Details');
+  await takeBoth(page, 'topology-details');
   await page.getByRole('button', { name: 'Command palette' }).click();
   await page.getByRole('dialog').getByRole('combobox').fill('cra');
   await takeBoth(page, 'palette');
@@ -263,7 +262,7 @@ async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<vo
 async function failover(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
   await lab.topology.member(await firstOwner(lab)).click();
   await lab.page.getByRole('button', { name: 'Raise an alert', exact: true }).click();
-  await lab.topology.inspector.getByRole('button', { name: /^Crash/ }).click();
+  await lab.topology.inspector.getByRole('switch', { name: 'Crash' }).click();
   await expect(lab.story).toContainText(/took over and delivered.* has been dead/, { timeout: 60_000 });
   await expect(lab.topology.map.getByText('took over web-03')).toBeHidden();
   await lab.closeNotes();

@@ -44,9 +44,9 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await expect(cut).toBeVisible();
   await expect(player.card).toContainText('You changed the lab');
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
-  await expect(page.getByRole('menu', { name: 'Faults for kapacitor-3' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Faults for kapacitor-3' })).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(page.getByRole('switch')).toHaveCount(0);
 
   await page.keyboard.press('Space');
   await player.expectFulfilled('Crash the first owner', 90_000);

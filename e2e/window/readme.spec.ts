@@ -6,6 +6,7 @@ import { readmeSection } from '../fixtures/readme.ts';
 import { inboxOf, runningMembers } from '../fixtures/running-lab.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
+import { settled } from '../pages/topology.ts';
 
 test('the first steps lead to a first alert and a failover', async ({ fresh }) => {
   const [start = '', hot = '', crash = '', cool = '', scenario = ''] = readmeSection(
@@ -34,13 +35,14 @@ test('the first steps lead to a first alert and a failover', async ({ fresh }) =
   const press = (name: string) => app.page.getByRole('button', { name, exact: true }).click();
   await press(hot);
   const sender = (await nameOf(await senderOf('CRITICAL'))) ?? '';
-  await window.topology.member(sender).click();
-  await press(crash);
+  const toggle = app.page.getByRole('group', { name: `Faults for ${sender}` }).getByRole('switch', { name: crash });
+  await toggle.click();
+  await settled(toggle, true);
   await press(cool);
   const second = await nameOf(await senderOf('OK'));
   expect(second).toMatch(/^kapacitor-\d$/);
   expect(second).not.toBe(sender);
-  await expect(app.page.getByRole('button', { name: scenario })).toBeVisible();
+  await expect(window.sidebar.getByRole('link', { name: scenario })).toBeVisible();
 });
 
 for (const [title, file] of [

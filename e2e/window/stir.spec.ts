@@ -26,7 +26,7 @@ async function noteStatements(page: Page): Promise<() => Promise<Statement[]>> {
         ...each('[aria-label="What is happening"]', sentenceOf),
         ...each('[data-member][aria-label]', (ring) => ring.ariaLabel),
         ...each('[aria-label^="Side of"]', (side) => `${side.ariaLabel}: ${textOf(side)}`),
-        ...each('div:has(> [aria-label="Faults for the inbox"])', textOf),
+        ...each('[data-inbox]', textOf),
         ...each('dl.grid-cols-4', textOf),
       ];
       statements.push(...texts.map((text) => ({ at: Date.now(), text })));
@@ -48,6 +48,7 @@ async function stir({ page, home }: AppHost, seed: number, members: number): Pro
   await expect(lab.story).toContainText('members agree', { timeout: 90_000 });
   expect(labFolder(home)).toMatch(new RegExp(`seed-${seed}$`));
 
+  await lab.topology.show('Details');
   await lab.goTo('Scenarios');
   const watch = await watchStir(labFolder(home));
   const noted = await noteStatements(page);

@@ -1,8 +1,9 @@
-/** The calls that begin or end one fault, and a sentence that says what each has done. */
-import { inboxSentence } from './inbox-faults.ts';
-import { linkFaultKind } from './link-faults.ts';
-import { memberSentence } from './member-faults.ts';
+/** The calls that begin or end one fault, with the command line and the words for each. */
+import { inboxCommand, inboxSentence } from './inbox-faults.ts';
+import { linkCommands, linkFaultKind } from './link-faults.ts';
+import { memberCommand, memberSentence } from './member-faults.ts';
 import type { RequestInput } from './requests.ts';
+import { commandLine, inSequence } from './shell-word.ts';
 
 type Name =
   | `member.${'crash' | 'freeze' | 'thaw' | 'stop' | 'start'}`
@@ -25,6 +26,17 @@ export function changeSentence(change: FaultChange): string {
   if (change.name === 'faults.member') return memberSentence(change.input.member, change.input.change);
   if (change.name === 'link.fault') return linkSentence(change.input);
   return `${change.input.name} ${processWords[change.name]}.`;
+}
+
+export function changeCommand(changes: readonly FaultChange[]): string {
+  return inSequence(changes.map(commandOf));
+}
+
+function commandOf(change: FaultChange): string {
+  if (change.name === 'faults.inbox') return inboxCommand(change.input.fault, change.input.member);
+  if (change.name === 'faults.member') return memberCommand(change.input.member, change.input.change);
+  if (change.name === 'link.fault') return linkCommands(change.input.links, change.input.fault);
+  return commandLine('kapacitor-lab', 'fault', change.name.replace('member.', ''), change.input.name);
 }
 
 function linkSentence({ links, fault }: RequestInput<'link.fault'>): string {

@@ -1,5 +1,6 @@
 /** The kinds of faults that a link can have, and the command line for each. */
 import type { LinkSettings } from '../../member/api/link-settings.ts';
+import { inSequence } from './shell-word.ts';
 
 /** Ordered from most to least severe. If a link has several faults, only the most severe is shown. */
 export const linkFaultKinds = ['cut', 'loss', 'delay'] as const;
@@ -31,4 +32,22 @@ export function linkCommand(from: string, to: string, settings: LinkSettings | n
   const kind = linkFaultKind(settings);
   const value = settings === null || kind === null ? '' : values[kind](settings);
   return `kapacitor-lab fault ${kind ?? 'heal'} ${from} ${to}${value}${isOneWay ? ' --one-way' : ''}`;
+}
+
+/** One direction of a link. `from` and `to` are member names. */
+export interface Direction {
+  readonly from: string;
+  readonly to: string;
+}
+
+/**
+ * Returns the commands that reproduce the fault, one per link. If only one direction of a link is affected, its command
+ * is one-way too.
+ */
+export function linkCommands(links: readonly Direction[], settings: LinkSettings | null): string {
+  const isBack = (link: Direction) => (other: Direction) => other.from === link.to && other.to === link.from;
+  const lines = links
+    .filter((link, index) => !links.slice(0, index).some(isBack(link)))
+    .map((link) => linkCommand(link.from, link.to, settings, !links.some(isBack(link))));
+  return inSequence(lines);
 }

@@ -29,7 +29,7 @@ export function useDesktopMenu(): void {
     const { desktop } = window;
     if (desktop === undefined) return;
     const entries = (): readonly MenuEntry[] => {
-      const all = paletteEntries(paletteSources(lab, tabs));
+      const all = paletteEntries(paletteSources(lab, tabs), groups);
       const steady = all.filter((entry) => groups.includes(entry.group) && !isOfHost(entry));
       // Only a lab that can be stopped is running, and can follow a folder.
       return [palette, ...(all.some(({ id }) => id === 'stop') ? [folder] : []), ...steady];

@@ -9,9 +9,10 @@ import { Button } from '../ui/button.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Icon } from '../ui/icon.tsx';
 import { EmptyPanel } from '../ui/panels.tsx';
-import { useAreOriginals, useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
+import { useAreOriginals, useCanBreak, useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
 import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/app/session.ts';
 import { dockTabsFor } from './places.tsx';
+import { useFrame } from '../shared/app/frame-context.tsx';
 
 /**
  * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
@@ -25,6 +26,8 @@ const pastPx = 300;
 const screenPx = 244;
 /** Separate clusters also need room for their IDs, while the user joins them in the terminals. */
 const captionsPx = 76;
+/** With the fault panel beside the map, the reserved height must also hold a member's switches. */
+const switchesPx = 336;
 /** A student works in the terminals, so they get twelve lines before the map gets its room. */
 const exerciseTerminals = 'min(310px, 100% - 48px)';
 
@@ -37,6 +40,9 @@ function useDockTabs(): ReturnType<typeof dockTabsFor> {
 export function Dock(): ReactElement {
   const areSeparate = useHost((host) => host.lab.plan.isUnjoined === true || separateClusters(host).size > 0);
   const isExercise = useHost((host) => host.exercise !== undefined);
+  const { isNarrow } = useFrame();
+  const isInspectorOnMap = useSession(({ screen, panes }) => screen === 'topology' && panes.topology.isInspectorOpen);
+  const hasSwitches = useCanBreak() && isInspectorOnMap && !isNarrow;
   const dockTabs = useDockTabs();
   const isLeftOut =
     useSession(({ dockTab }) => dockTab === 'timeline') && dockTabs.every(({ id }) => id !== 'timeline');
@@ -54,7 +60,7 @@ export function Dock(): ReactElement {
       ? { flex: '1 1 0' }
       : {
           height: isPast && active === 'timeline' ? Math.max(height, pastPx) : height,
-          maxHeight: `calc(100% - ${screenPx + (areSeparate ? captionsPx : 0)}px)`,
+          maxHeight: `calc(100% - ${hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0)}px)`,
           minHeight: isExercise && active === 'terminals' ? exerciseTerminals : dockLimits.smallest,
         };
   return (

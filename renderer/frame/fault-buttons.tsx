@@ -1,19 +1,17 @@
-/** Undoes, lists and heals the active faults. They concern the whole lab, and a screen's header has no room for them. */
-import { Undo2, Zap } from 'lucide-react';
+/** Lists and heals the active faults. They concern the whole lab, and a screen's header has no room for them. */
+import { Zap } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { isInboxFault } from '../../electron/contract/inbox-faults.ts';
 import type { ActiveFault } from '../../electron/contract/state.ts';
-import { useFrame } from '../shared/app/frame-context.tsx';
 import { keyText } from '../shared/app/keys.ts';
 import { useHost } from '../shared/app/lab-context.tsx';
-import { goTo, select } from '../shared/app/session.ts';
+import { chooseTargets, openFaults, select } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
 import { faultIcons } from '../shared/icons/fault-icons.ts';
 import { faultWord } from '../state/selectors/link-faults.ts';
 import { shortLink } from '../state/selectors/links.ts';
 import { nameOf } from '../state/selectors/names.ts';
 import { age, counted } from '../state/selectors/words.ts';
-import { Button } from '../ui/button.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { ButtonMenu } from '../ui/menu.tsx';
 import { useNow } from '../ui/use-now.ts';
@@ -29,7 +27,6 @@ export function FaultButtons(): ReactElement | null {
   const faults = useHost((host) => host.faults);
   const members = useHost((host) => host.members);
   const actions = useActions();
-  const { isNarrow } = useFrame();
   const now = useNow(1000);
   if (faults.length === 0) return null;
   const items = faults.toReversed().map((fault) => {
@@ -40,24 +37,14 @@ export function FaultButtons(): ReactElement | null {
       detail: age(now - fault.since),
       isFault: true,
       run: () => {
-        goTo('topology');
-        if (a !== '') select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
+        if (isInboxFault(fault.kind)) chooseTargets({ sender: a === '' ? null : a });
+        else select(b === undefined ? { kind: 'member', name: a } : { kind: 'link', a, b });
+        openFaults(isInboxFault(fault.kind) ? 'receiver' : b === undefined ? 'member' : 'link');
       },
     };
   });
   return (
     <div className="mr-3 flex shrink-0 items-center gap-2">
-      <Button
-        look="ghost"
-        icon={Undo2}
-        iconSize={15}
-        bare={isNarrow}
-        aria-label="Undo last fault"
-        title={keyText('Ctrl Z')}
-        onClick={() => actions.undo()}
-      >
-        {isNarrow ? null : 'Undo'}
-      </Button>
       <span className="inline-flex h-7 shrink-0 rounded-sm bg-fault-soft font-medium text-fault shadow-fault">
         <ButtonMenu
           label="Active faults"

@@ -5,7 +5,7 @@ import { anAlert } from '../../electron/contract/testing/states.ts';
 import { renderLab } from '../testing/render-lab.tsx';
 
 test("the map shows a stir's owners until its verdict is closed, although its topic is gone by then", async () => {
-  const { host, links, user, pass } = await renderLab('topology');
+  const { host, links, user, pass } = await renderLab('topology', { inspectorTab: 'details' });
   const inspector = () => screen.getByRole('complementary', { name: 'Inspector' }).textContent;
   const [, , third] = host.cluster.state.members;
   const alert = anAlert({ topic: stirTopic, at: host.cluster.now, owners: [third?.id ?? ''] });

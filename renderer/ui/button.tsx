@@ -125,19 +125,34 @@ export function SwitchButton({
       className="inline-flex h-7 items-center gap-[7px] rounded-sm px-2 font-medium text-ink-2 not-aria-disabled:hover:text-ink-1"
     >
       {children}
+      <SwitchTrack position={on ? 'on' : 'off'} fill="bg-focus" />
+    </button>
+  );
+}
+
+const knobs = { off: 'left-0.5', pending: 'left-2', on: 'left-3.5 [[data-theme=dark]_&]:bg-ink-inv' } as const;
+
+/** The picture of a switch. `fill` is the class for its colour while it is on. */
+export function SwitchTrack({
+  position,
+  fill,
+}: {
+  readonly position: keyof typeof knobs;
+  readonly fill: string;
+}): ReactElement {
+  return (
+    <span
+      className={classes(
+        'relative h-4 w-7 shrink-0 rounded-full transition-colors duration-(--kl-t-quick)',
+        position === 'on' ? fill : 'bg-line-3',
+      )}
+    >
       <span
         className={classes(
-          'relative h-4 w-7 shrink-0 rounded-full transition-colors duration-(--kl-t-quick)',
-          on ? 'bg-focus' : 'bg-line-3',
+          'absolute top-0.5 size-3 rounded-full bg-white transition-[left] duration-(--kl-t-quick)',
+          knobs[position],
         )}
-      >
-        <span
-          className={classes(
-            'absolute top-0.5 size-3 rounded-full transition-[left] duration-(--kl-t-quick)',
-            on ? 'left-3.5 bg-white [[data-theme=dark]_&]:bg-ink-inv' : 'left-0.5 bg-white',
-          )}
-        />
-      </span>
-    </button>
+      />
+    </span>
   );
 }

@@ -2,7 +2,7 @@
  * Menus: lists of actions with icons and shortcut letters. A menu opens from a button or at given coordinates, as a
  * context menu does. Radix handles focus and keyboard input.
  */
-import { Check, ChevronRight, type LucideIcon } from 'lucide-react';
+import { Check, type LucideIcon } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import { classes } from './class-names.ts';
@@ -17,7 +17,6 @@ export interface MenuItem {
   readonly icon?: LucideIcon;
   /** The letter or key that runs the item while the menu is open. */
   readonly key?: string;
-  readonly keyLabel?: string;
   readonly detail?: string;
   readonly isOff?: boolean;
   /** If the user's login may not do this, the item is disabled and says why. */
@@ -29,11 +28,6 @@ export interface MenuItem {
   readonly run: () => void;
 }
 
-/** One entry that opens a list of choices. */
-export interface Submenu extends Pick<MenuItem, 'name' | 'icon' | 'isOff'> {
-  readonly choices: readonly MenuItem[];
-}
-
 export interface MenuPoint {
   readonly x: number;
   readonly y: number;
@@ -41,7 +35,7 @@ export interface MenuPoint {
 
 interface MenuProps {
   readonly label: string;
-  readonly groups: readonly (readonly (MenuItem | Submenu)[])[];
+  readonly groups: readonly (readonly MenuItem[])[];
   readonly head?: ReactNode;
   readonly width?: number;
   /** True if the menu may have more items than fit in the window. It then scrolls. */
@@ -111,7 +105,7 @@ function MenuContent({
   const place = useOverlayPlace();
   const byKey = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const item = itemsIn(groups).find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase());
+    const item = groups.flat().find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase());
     if (item === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -163,16 +157,12 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
       {groups.map((group, index) => (
         <Fragment key={group[0]?.name ?? index}>
           {index > 0 && <Line />}
-          {group.map((item) =>
-            'choices' in item ? (
-              <Choices key={item.name} of={item} onCopied={setCopied} />
-            ) : (
-              <Item key={item.name} item={item} onCopied={setCopied} />
-            ),
-          )}
+          {group.map((item) => (
+            <Item key={item.name} item={item} onCopied={setCopied} />
+          ))}
         </Fragment>
       ))}
-      {!isEnlarged && itemsIn(groups).some(({ command }) => command !== undefined) && (
+      {!isEnlarged && groups.flat().some(({ command }) => command !== undefined) && (
         <>
           <Line />
           <DropdownMenu.Label className="px-2 py-0.5 text-2xs text-ink-3">
@@ -184,39 +174,8 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
   );
 }
 
-const itemsIn = (groups: MenuProps['groups']): readonly MenuItem[] =>
-  groups.flat().flatMap((entry) => ('choices' in entry ? entry.choices : [entry]));
-
 const row =
   'flex h-7 w-full items-center gap-[9px] rounded-sm px-2 whitespace-nowrap outline-none data-[disabled]:opacity-55 [&_svg]:text-ink-2';
-
-function Choices({
-  of,
-  onCopied,
-}: {
-  readonly of: Submenu;
-  readonly onCopied: (isCopied: boolean) => void;
-}): ReactElement {
-  return (
-    <DropdownMenu.Sub>
-      <DropdownMenu.SubTrigger
-        disabled={of.isOff === true}
-        className={classes(row, 'data-[highlighted]:bg-press data-[state=open]:bg-press')}
-      >
-        {of.icon !== undefined && <Icon of={of.icon} />}
-        <span>{of.name}</span>
-        <Icon of={ChevronRight} size={14} className="ml-auto" />
-      </DropdownMenu.SubTrigger>
-      <DropdownMenu.Portal container={useOverlayPlace()}>
-        <DropdownMenu.SubContent collisionPadding={8} loop className={panel}>
-          {of.choices.map((item) => (
-            <Item key={item.name} item={item} onCopied={onCopied} />
-          ))}
-        </DropdownMenu.SubContent>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Sub>
-  );
-}
 
 function Item({
   item,
@@ -247,7 +206,7 @@ function Item({
       <span aria-hidden="true" className="ml-auto flex items-center gap-2 pl-3">
         {item.detail !== undefined && <span className="text-xs text-ink-3">{item.detail}</span>}
         {item.isChecked === true && <Icon of={Check} size={14} />}
-        {(item.keyLabel ?? item.key) !== undefined && <Kbd isHint>{item.keyLabel ?? item.key?.toUpperCase()}</Kbd>}
+        {item.key !== undefined && <Kbd isHint>{item.key.toUpperCase()}</Kbd>}
       </span>
     </DropdownMenu.Item>
   );

@@ -85,7 +85,7 @@ steps:
       hand.
     notes: >-
       In production, watch the backlog: /health and /metrics show each handler's waiting events and its last error. You
-      can also try 429 and slow in the menu of the inbox.
+      can also try 429 and slow under Faults.
     do:
       - heal: all
       - wait: { is: level, event: 'cpu_high:web-04', level: OK }

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { causeOf } from './duplicate-cause.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
-import { FaultBook, linkCommands } from './fault-book.ts';
+import { FaultBook } from './fault-book.ts';
 import { anAlert } from '../../contract/testing/states.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
+import { linkCommands } from '../../contract/link-faults.ts';
 
 const cut = { ...healthyLink, cut: true };
 const both = (a: string, b: string) => [

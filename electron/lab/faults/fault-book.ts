@@ -3,14 +3,11 @@ import { linkSettings, type LinkSettings } from '../../../member/api/link-settin
 import { healthyMember, type MemberFaults } from '../../../member/api/member-faults.ts';
 import { recordFaults, type FaultSpan } from '../../contract/fault-spans.ts';
 import type { InboxFault } from '../../contract/inbox-faults.ts';
-import { linkCommand, linkFaultKind } from '../../contract/link-faults.ts';
+import { linkFaultKind, type Direction } from '../../contract/link-faults.ts';
 import { memberFaultsOf, type MemberChange } from '../../contract/member-faults.ts';
-import { inSequence } from '../../contract/shell-word.ts';
 import type { ActiveFault, LinkFaultState } from '../../contract/state.ts';
 import { trueTime, type ClockSetting } from './true-time.ts';
 
-/** One direction of a link. `from` and `to` are member names. */
-export type Direction = Pick<LinkFaultState, 'from' | 'to'>;
 export type ProcessFault = 'crash' | 'freeze' | 'stop';
 
 /** The inbox's faults by member name. The key null stands for all members. */
@@ -191,18 +188,6 @@ export class FaultBook {
       faults.push({ ...fault, id: `${fault.kind}:${member ?? ''}`, members: member === null ? [] : [member] });
     return faults.sort((a, b) => a.since - b.since);
   }
-}
-
-/**
- * Returns the commands that reproduce the fault, one per link. If only one direction of a link is affected, its command
- * is one-way too.
- */
-export function linkCommands(links: readonly Direction[], settings: LinkSettings | null): string {
-  const isBack = (link: Direction) => (other: Direction) => other.from === link.to && other.to === link.from;
-  const lines = links
-    .filter((link, index) => !links.slice(0, index).some(isBack(link)))
-    .map((link) => linkCommand(link.from, link.to, settings, !links.some(isBack(link))));
-  return inSequence(lines);
 }
 
 function sameSettings(a: LinkSettings | null, b: LinkSettings | null): boolean {

@@ -8,13 +8,14 @@ import { commandLine, shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
-import { linkCommands, processAfter, restoredText, type Direction, type ProcessFault } from './fault-book.ts';
+import { processAfter, restoredText, type ProcessFault } from './fault-book.ts';
 import { causeFault } from './process-faults.ts';
 import { clientOf, showFaults } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { sendTestAlert } from '../test-alert.ts';
 import type { LabCore } from '../lab-core.ts';
+import { linkCommands, type Direction } from '../../contract/link-faults.ts';
 
 export class LabFaults {
   private readonly lab: LabCore;

@@ -7,11 +7,11 @@ import { withSharing } from '../../contract/script-sharing.ts';
 import type { ActiveFault } from '../../contract/state.ts';
 import { isIncidentRule, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
-import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
 import type { LabError } from '../lab-error.ts';
 import { AlertDeeds, inOrder, type Done } from './alert-deeds.ts';
 import type { Deed } from './scenario-machine.ts';
+import type { Direction } from '../../contract/link-faults.ts';
 
 const nothing = Promise.resolve(ok(undefined));
 

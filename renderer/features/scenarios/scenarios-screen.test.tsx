@@ -74,8 +74,7 @@ test('while a step waits, Next is disabled and the wait is shown; pausing stops 
 
 test('asks whether to heal active faults when the trainer leaves', async () => {
   const { user, pass, asked } = await renderLab('topology');
-  await user.click(screen.getByRole('button', { name: 'Run scenario' }));
-  await user.click(screen.getByRole('menuitem', { name: 'Failover' }));
+  await user.keyboard('{Control>}k{/Control}failover{Enter}');
   await pass(300);
   await user.click(next());
   await pass(300);
@@ -145,8 +144,7 @@ test('while a member starts, the player says so instead of calling the step done
 test('the inspector closes for a scenario and reopens after it', async () => {
   const { user, pass } = await renderLab('topology');
   const isOpen = () => session.getState().panes.topology.isInspectorOpen;
-  await user.click(screen.getByRole('button', { name: 'Run scenario' }));
-  await user.click(screen.getByRole('menuitem', { name: 'Failover' }));
+  await user.keyboard('{Control>}k{/Control}failover{Enter}');
   await pass(300);
   expect(isOpen()).toBe(false);
   await user.click(within(player()).getByRole('button', { name: 'Leave scenario' }));

@@ -12,6 +12,7 @@ test('Pause shows the past: the map of each moment, the journal, and nothing tha
   const { user, pass, asked } = await renderLab('failover');
   // Showing gossip is purely a display setting. No request goes to the lab, so the lab's timing is unaffected.
   const before = asked().length;
+  await user.click(screen.getByRole('button', { name: 'Legend' }));
   await user.click(screen.getByRole('switch', { name: 'Show gossip' }));
   expect(asked().length).toBe(before);
   await pass(3_000);
@@ -20,7 +21,8 @@ test('Pause shows the past: the map of each moment, the journal, and nothing tha
   expect(screen.getByRole('main', { name: 'Topology, past' })).toBeTruthy();
   expect(screen.getByRole('status', { name: 'What was happening' }).textContent).toMatch(/^14:36:0\d\.\d, .* ago\. /);
   expect(screen.getByRole('complementary', { name: 'Journal' }).textContent).toContain('Declares kapacitor-2 dead');
-  for (const name of ['Add member', 'Run scenario', 'Undo last fault', 'Heal all faults'])
+  expect(screen.queryByRole('switch', { name: 'Crash' })).toBeNull();
+  for (const name of ['Add member', 'Raise an alert', 'Heal all faults'])
     expect(screen.queryByRole('button', { name })).toBeNull();
 
   screen.getByRole('slider', { name: 'Moment' }).focus();

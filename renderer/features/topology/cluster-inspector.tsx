@@ -12,7 +12,7 @@ import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clusterSides, partedText, separateClusters } from '../../state/selectors/sides.ts';
-import { duration, figure, inWords, rankWord } from '../../state/selectors/words.ts';
+import { duration, figure, goDuration, inWords, rankWord } from '../../state/selectors/words.ts';
 import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -58,9 +58,24 @@ function LabSections(): ReactElement {
       <BeliefSection />
       <ProblemsSection />
       <TopicSection />
+      <SettingsSection />
       <CountsSection />
-      <Details hasGossip />
+      <Details title="Gossip and cluster ID" hasGossip />
     </>
+  );
+}
+
+function SettingsSection(): ReactElement {
+  const plan = useHost((host) => host.lab.plan);
+  return (
+    <Section title="In effect">
+      <dl className="grid grid-cols-[1fr_auto] gap-y-1.5 text-xs [&>dd]:text-right [&>dd]:font-[550]">
+        <dt>redundancy</dt>
+        <dd className="num">{plan.redundancy}</dd>
+        <dt>delay-per-member</dt>
+        <dd className="num">{goDuration(plan.delayPerMemberMs)}</dd>
+      </dl>
+    </Section>
   );
 }
 
@@ -82,13 +97,13 @@ function ConnectionSections(): ReactElement {
 }
 
 interface DetailsProps {
-  readonly title?: string;
+  readonly title: string;
   readonly hasGossip: boolean;
   readonly children?: ReactNode;
 }
 
 /** What a newcomer doesn't need. Its content is drawn only while it is open. */
-function Details({ title = 'Details', hasGossip, children }: DetailsProps): ReactElement | null {
+function Details({ title, hasGossip, children }: DetailsProps): ReactElement | null {
   const [isOpen, setOpen] = useState(false);
   const id = useHost((host) => clusterIdOf(host.members));
   const state = useHost((host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? null);

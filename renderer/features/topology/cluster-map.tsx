@@ -18,7 +18,6 @@ import { FeedLines, HealthyLinks, RowFaults, Sides } from './map-lines.tsx';
 import { MapLinks } from './map-links.tsx';
 import { MapMembers } from './map-members.tsx';
 import { MapOverlay } from './map-overlay.tsx';
-import { SplitButton } from './split-button.tsx';
 import { toMap, useBreaking } from './use-breaking.ts';
 import { useMapFocus } from './use-map-focus.ts';
 import { useMapMenu } from './map-menu.tsx';
@@ -37,12 +36,11 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { view, isMoved, zoom, fit } = useMapView(stage);
   const isGossipShown = useSession((state) => state.isGossipShown);
   const [hovered, setHovered] = useState<string | null>(null);
-  const { menu, openMenu, openAt } = useMapMenu(model);
+  const { menu, openMenu, openAt } = useMapMenu();
   const drag = useBreaking(model, (x, y) => toMap(layer.current, size, x, y));
   const { links, lit, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
   const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
-  const hasSplit = !model.isPast && model.places.inbox.y - model.places.card.height / 2 > 44;
   // If the map is not tall enough, the zoom buttons would cover the inbox, so they appear only after the user has
   // panned or zoomed.
   const hasZoom = isMoved || model.places.inbox.y + model.places.card.height / 2 < size.height - 44;
@@ -88,11 +86,6 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
         <MapOverlay model={model} lit={lit} height={size.height} />
       </div>
       <OutlookBanner topic={model.topic} />
-      {hasSplit && (
-        <div className="absolute top-3 left-5">
-          <SplitButton />
-        </div>
-      )}
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}
       {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}

@@ -1,5 +1,5 @@
 /** The inspector sections shown when the cluster has split or no member is running. */
-import { Check, Minus, Play, ScrollText, Undo2 } from 'lucide-react';
+import { Check, Minus, Play, ScrollText } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -60,22 +60,11 @@ export function HealSection(): ReactElement {
 const foot = 'sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised px-4 py-2.5';
 
 export function SplitFoot(): ReactElement | null {
-  const { healCuts } = useActions();
   const { doubled } = useTopicScene();
-  const hasCut = useHost((host) => host.links.some((link) => link.cut));
-  if (!hasCut && doubled === null) return null;
+  if (doubled === null) return null;
   return (
     <div className={foot}>
-      {hasCut && (
-        <Button icon={Undo2} onClick={healCuts}>
-          Heal the cut
-        </Button>
-      )}
-      {doubled !== null && (
-        <Button look="ghost" onClick={() => openAlert(doubled.key)}>
-          Show {inWords(doubled.from.length)} deliveries
-        </Button>
-      )}
+      <Button onClick={() => openAlert(doubled.key)}>Show {inWords(doubled.from.length)} deliveries</Button>
     </div>
   );
 }

@@ -1,18 +1,16 @@
-/** The lab's inbox on the map: what has arrived, what is waiting, and the menu that makes it fail. */
-import { Inbox, Zap } from 'lucide-react';
+/** The lab's inbox on the map: what has arrived, and what is waiting. */
+import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
-import { openDock } from '../../shared/app/session.ts';
+import { openDock, openFaults } from '../../shared/app/session.ts';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { mapCard } from '../../state/layout/map-places.ts';
 import type { TopicScene } from '../../state/selectors/deliveries.ts';
 import { inboxFaults, inboxLines } from '../../state/selectors/inbox.ts';
-import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { InboxFaultMenu } from './inbox-menu.tsx';
 
 const line = 'num block overflow-hidden text-xs text-ellipsis whitespace-nowrap';
 
@@ -32,7 +30,12 @@ export function LabInbox({ at, scene }: { readonly at: Point; readonly scene: To
     <div className="absolute -translate-y-1/2" style={{ left: at.x, top: at.y, width: mapCard.width }}>
       <button
         type="button"
+        data-inbox
         onClick={() => openDock('inbox')}
+        onContextMenu={(event) => {
+          event.preventDefault();
+          if (canBreak) openFaults('receiver');
+        }}
         className={classes(
           'block w-full rounded-md bg-raised py-2.5 pr-2 pl-3 hover:bg-overlay',
           inboxOutline(scene, hasFault),
@@ -55,20 +58,6 @@ export function LabInbox({ at, scene }: { readonly at: Point; readonly scene: To
           </span>
         ))}
       </button>
-      {canBreak && (
-        <InboxFaultMenu
-          trigger={
-            <Button
-              look="ghost"
-              bare
-              icon={Zap}
-              iconSize={14}
-              aria-label="Faults for the inbox"
-              className="absolute top-1.5 right-1"
-            />
-          }
-        />
-      )}
     </div>
   );
 }

@@ -2,9 +2,10 @@ import { Info, Minus, Plus, Scan } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useWorld } from '../../shared/app/lab-context.tsx';
 import { answers } from '../../state/selectors/sides.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button, SwitchButton } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { session, useSession } from '../../shared/app/session.ts';
 
 const shapes: readonly StatusShape[] = ['alive', 'suspect', 'dead', 'left', 'frozen', 'stopped'];
 
@@ -15,6 +16,7 @@ interface MapLegendProps {
 
 export function MapLegend(props: MapLegendProps): ReactElement {
   const [isShown, setShown] = useState(false);
+  const isGossipShown = useSession((state) => state.isGossipShown);
   return (
     <div className="pointer-events-none absolute right-28 bottom-2.5 left-3 flex items-end gap-1.5">
       <Button
@@ -27,6 +29,17 @@ export function MapLegend(props: MapLegendProps): ReactElement {
         className="pointer-events-auto"
         onClick={() => setShown(!isShown)}
       />
+      {isShown && (
+        <span className="pointer-events-auto flex text-xs">
+          <SwitchButton
+            label="Show gossip"
+            on={isGossipShown}
+            onChange={(on) => session.setState({ isGossipShown: on })}
+          >
+            Gossip
+          </SwitchButton>
+        </span>
+      )}
       {isShown && <Entries {...props} />}
     </div>
   );

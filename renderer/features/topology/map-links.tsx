@@ -45,6 +45,7 @@ export function MapLinks(props: MapLinksProps): ReactElement {
     <>
       {links.map((link) => {
         const key = `link:${link.key}`;
+        const item = { kind: 'link', a: link.a, b: link.b } as const;
         const isHovered = rested === key;
         return (
           <LinkLanes
@@ -64,10 +65,10 @@ export function MapLinks(props: MapLinksProps): ReactElement {
             onClick={(event) => {
               if (drag.wasDragged()) return;
               const isOnGrip = event.target instanceof Element && event.target.closest('[data-grip]') !== null;
-              if (isOnGrip) onMenu('link', link.key, event);
+              if (isOnGrip) onMenu(item, event);
               else onChoose(link, event);
             }}
-            onContextMenu={(event) => onMenu('link', link.key, event)}
+            onContextMenu={(event) => onMenu(item, event)}
             onGripDown={(event) => {
               if (event.button !== 0) return;
               event.stopPropagation();

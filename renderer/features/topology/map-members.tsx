@@ -6,6 +6,8 @@ import type { MapDrag } from './use-map-drag.ts';
 import type { OpenAt } from './map-menu.tsx';
 import { MapMember } from './map-member.tsx';
 import type { MapModel } from './use-map-model.ts';
+import { useAreSwitchesShown } from '../../shared/app/use-inspector.ts';
+import { useMarkedMember } from './faults/use-marked-member.ts';
 
 interface MapMembersProps {
   readonly model: MapModel;
@@ -18,6 +20,7 @@ interface MapMembersProps {
 /** Draws each member as a ring on the map. A dragged ring follows the pointer, and springs back when released. */
 export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersProps): ReactElement {
   const selection = useSession((state) => state.selection);
+  const marked = useMarkedMember(useAreSwitchesShown()) ?? (selection.kind === 'member' ? selection.name : null);
   const { members, places, spots, ranks, topic } = model;
   const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
   return (
@@ -41,14 +44,14 @@ export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersPr
             owner={owner}
             isSender={model.isSender(name)}
             hasRankInName={members.length > 3}
-            isSelected={selection.kind === 'member' && selection.name === name}
+            isSelected={name === marked}
             isStale={model.isPast}
             isHeld={dragged?.name === name}
             tabIndex={focus.isTabStop(`member:${name}`) ? 0 : -1}
             onClick={() => {
               if (!drag.wasDragged()) select({ kind: 'member', name });
             }}
-            onContextMenu={(event) => onMenu('member', name, event)}
+            onContextMenu={(event) => onMenu({ kind: 'member', name }, event)}
             onPointerDown={(event) => {
               if (event.button === 0 && members.length > 1) drag.beginMember(name, event.clientX, event.clientY);
             }}

@@ -7,6 +7,7 @@ import { renderLab } from '../../testing/render-lab.tsx';
 
 const map = () => screen.getByRole('application', { name: 'Cluster map' });
 const story = () => screen.getByRole('status', { name: 'What is happening' }).textContent;
+const onDetails = { inspectorTab: 'details' } as const;
 const inspector = () => screen.getByRole('complementary', { name: 'Inspector' });
 const members = () =>
   within(screen.getByRole('navigation', { name: 'Main' }))
@@ -15,7 +16,7 @@ const members = () =>
 
 describe('when all members have crashed', () => {
   test('does not claim that members agree: sentence, sidebar, status bar and inspector say that none runs', async () => {
-    await renderLab('down');
+    await renderLab('down', onDetails);
     expect(story()).toBe('No member is running. No alerts are raised or delivered until a member starts.');
     expect(screen.getByRole('link', { name: 'kapacitor-1, not running, crashed' })).toBeTruthy();
     expect(within(map()).getByRole('button', { name: 'kapacitor-1, not running' })).toBeTruthy();
@@ -48,7 +49,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
   });
 
   test('the inspector explains why the alert came twice, and heals the cut', async () => {
-    const { user, pass, host } = await renderLab('split-3');
+    const { user, pass, host } = await renderLab('split-3', onDetails);
     expect(inspector().textContent).toContain(
       'kapacitor-3 does not hear that 2 sent it, so it takes over and delivers the alert as well.',
     );
@@ -56,13 +57,14 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
     await host.bridge.request('link.fault', inside);
     await pass(300);
-    await user.click(screen.getByRole('button', { name: 'Heal the cut' }));
+    await user.click(screen.getByRole('tab', { name: 'Faults' }));
+    await user.click(screen.getByRole('switch', { name: 'Split the cluster' }));
     await pass(300);
     expect(host.cluster.state.links).toEqual([]);
   });
 
   test('the sample shows both cuts, fresh views and a second delivery without a wait', async () => {
-    const { host } = await renderLab('split-3');
+    const { host } = await renderLab('split-3', onDetails);
     expect(host.cluster.state.faults).toHaveLength(2);
     expect(map().textContent).not.toContain('as of');
     expect(inspector().textContent).toContain('0.05 skapacitor-3');
@@ -79,7 +81,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
 
 describe('when the first owner is silent', () => {
   test('the second owner shows which event it holds and for how much longer', async () => {
-    await renderLab('takeover-waiting', { selection: { kind: 'member', name: 'kapacitor-2' } });
+    await renderLab('takeover-waiting', { ...onDetails, selection: { kind: 'member', name: 'kapacitor-2' } });
     expect(within(map()).getByRole('button', { name: /^kapacitor-2, alive, holds web-03 for 0\.\d s$/ })).toBeTruthy();
     expect(map().textContent).toMatch(/delivers web-03 in 0\.\d s/);
     expect(inspector().textContent).toContain('Topic cpu-alerts1stkapacitor-1silent2ndkapacitor-2waits 2 s');
@@ -115,18 +117,18 @@ test('the inbox names the member that made the last delivery, not the current fi
 });
 
 test('the inspector sums up the links of a large cluster', async () => {
-  await renderLab('many-7');
-  const details = present(within(inspector()).getByText('Details').closest('details'), 'the details');
-  expect(details.textContent).toBe('Details');
+  await renderLab('many-7', onDetails);
+  const details = present(within(inspector()).getByText('Gossip and cluster ID').closest('details'), 'the details');
+  expect(details.textContent).toBe('Gossip and cluster ID');
   details.open = true;
   fireEvent(details, new Event('toggle'));
   expect(inspector().textContent).toMatch(/Links20 of 21 healthy.*\. 1 slow 200 ms\./);
 });
 
-test('a low, narrow map marks a faulty link and offers to open the inspector', async () => {
+test('a low, narrow map marks a faulty link and offers the switches', async () => {
   await renderLab('many-7', {}, { width: 1000, height: 280 });
   expect(map().querySelector('[data-faulty-link="kapacitor-4~kapacitor-6"]')).not.toBeNull();
-  expect(screen.getByRole('button', { name: 'Open inspector' })).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'Faults' })).toBeTruthy();
 });
 
 test('does not claim that an unreachable cluster has stopped, and shows where each probe fails', async () => {
@@ -152,7 +154,10 @@ test.each(['down', 'remote-down'])('the legend does not call the dotted lines lo
 });
 
 test('the inspector of a link calls the measured time a round trip', async () => {
-  const { pass } = await renderLab('links', { selection: { kind: 'link', a: 'kapacitor-1', b: 'kapacitor-2' } });
+  const { pass } = await renderLab('links', {
+    ...onDetails,
+    selection: { kind: 'link', a: 'kapacitor-1', b: 'kapacitor-2' },
+  });
   await pass(3_000);
   expect(inspector().textContent).toMatch(/200\sms set, 40\d\sms round trip/);
 });
@@ -185,12 +190,12 @@ test('the timeline is not live while no member of a remote cluster responds', as
 });
 
 test('the matrix numbers its columns in a large cluster', async () => {
-  await renderLab('many-12');
+  await renderLab('many-12', onDetails);
   expect(screen.getByRole('columnheader', { name: 'kapacitor-12' }).textContent).toBe('kapacitor-1212');
 });
 
 test('during a flood, the counts do not claim to cover 15 minutes', async () => {
-  const { feed, host } = await renderLab('topology');
+  const { feed, host } = await renderLab('topology', onDetails);
   expect(within(inspector()).getByRole('heading', { name: 'Last 15 minutes' })).toBeTruthy();
   const world = feed.live.getState();
   const { state } = host.cluster;
@@ -200,13 +205,13 @@ test('during a flood, the counts do not claim to cover 15 minutes', async () => 
   expect(within(inspector()).getByRole('heading', { name: /^Last 1\s000 events$/ })).toBeTruthy();
 });
 
-test('a member’s menu cuts off its data, and the map says who still gets some', async () => {
+test('a member’s switch cuts off its data, and the map says who still gets some', async () => {
   const { user, pass } = await renderLab('topology');
   await user.pointer({
     keys: '[MouseRight]',
     target: within(map()).getByRole('button', { name: 'kapacitor-2, alive' }),
   });
-  await user.click(screen.getByRole('menuitem', { name: /^No data/ }));
+  await user.click(screen.getByRole('switch', { name: 'No data' }));
   await pass(200);
   expect(within(map()).getByRole('button', { name: 'kapacitor-2, alive, no data' })).toBeTruthy();
   expect(screen.getByRole('group', { name: 'Data source' }).textContent).toContain('to 2 of 3');

@@ -1,9 +1,9 @@
-import { Ellipsis, Play, Route, ScrollText, SquareTerminal, Zap } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import { LogOut, Route, ScrollText, SquareTerminal, Undo2 } from 'lucide-react';
+import type { ReactElement } from 'react';
 import type { LabMember, TopicOwners } from '../../../electron/contract/state.ts';
 import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
 import { badgeIcons } from '../../shared/map/member-ring.tsx';
-import { openAlert, openLog, openTerminal, useSession } from '../../shared/app/session.ts';
+import { openAlert, openLog, openTerminal } from '../../shared/app/session.ts';
 import { Time } from '../../shared/text/time.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
@@ -12,7 +12,7 @@ import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts'
 import { memberOf } from '../../state/selectors/names.ts';
 import { allWaits } from '../../state/selectors/deliveries.ts';
 import { releaseOf } from '../../state/selectors/releases.ts';
-import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
+import { ranksOf } from '../../state/selectors/topics.ts';
 import {
   age,
   bytes,
@@ -28,11 +28,9 @@ import { Button } from '../../ui/button.tsx';
 import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import type { MenuPoint } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { OutlookButton } from './failover/outlook-menu.tsx';
-import { MemberFaultMenu } from './fault-menus.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
 import { MemberProblems } from './status-sections.tsx';
@@ -237,73 +235,32 @@ function AddressSection({
   );
 }
 
-function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
+function Foot({ facts: { name, process, badge } }: { readonly facts: MemberFacts }): ReactElement {
   const actions = useActions();
-  const [menuAt, setMenuAt] = useState<MenuPoint | null>(null);
-  const [from, setFrom] = useState<HTMLElement | null>(null);
-  const wanted = useSession((state) => state.topic);
-  const topic = useHost((host) => shownTopic(host, wanted)?.topic ?? null);
-  const rank = useHost((host) => ranksOf(host, shownTopic(host, wanted))[facts.name] ?? null);
-  const held = useHeldAlert(facts.name);
+  const held = useHeldAlert(name);
   const isLab = useIsLab();
-  const isDown = facts.process === 'crashed' || facts.process === 'stopped' || facts.process === 'failed';
-  const isCrowded = isDown || held !== null;
+  const hasOthers = useHost((host) => host.members.length > 1);
+  const hasFault = useHost((host) => host.faults.some(({ members }) => members.includes(name)));
   return (
     <div className="sticky bottom-0 mt-auto flex flex-wrap items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
-      {isDown && (
-        <Button look="primary" icon={Play} onClick={() => actions.process('start', facts.name)}>
-          Start again
+      {isLab && process !== 'starting' && (hasFault || badge !== null) && (
+        <Button look="primary" icon={Undo2} spokenName={`Heal ${name}`} onClick={() => actions.healMember(name)}>
+          Heal
         </Button>
       )}
-      {facts.process === 'frozen' && (
-        <Button look="primary" icon={Play} onClick={() => actions.process('thaw', facts.name)}>
-          Thaw
-        </Button>
-      )}
-      {isLab && facts.process === 'running' && (
-        <Button look="fault" icon={Zap} onClick={() => actions.process('crash', facts.name)}>
-          Crash
-        </Button>
-      )}
-      {!isLab && <OutlookButton name={facts.name} />}
-      {!isLab && <Button icon={SquareTerminal} bare aria-label="Terminal" onClick={() => openTerminal(facts.name)} />}
+      {!isLab && <OutlookButton name={name} />}
+      {isLab && <Button icon={ScrollText} bare aria-label="Log" title="Log" onClick={() => openLog(name)} />}
+      <Button icon={SquareTerminal} bare aria-label="Terminal" title="Terminal" onClick={() => openTerminal(name)} />
       {held !== null && (
         <Button icon={Route} onClick={() => openAlert(held.key)}>
           Follow this alert
         </Button>
       )}
-      {isLab && (
-        <>
-          <Button icon={ScrollText} onClick={() => openLog(facts.name)}>
-            Log
-          </Button>
-          <Button icon={SquareTerminal} bare={isCrowded} aria-label="Terminal" onClick={() => openTerminal(facts.name)}>
-            {isCrowded ? null : 'Terminal'}
-          </Button>
-          <Button
-            look="ghost"
-            bare
-            icon={Ellipsis}
-            iconSize={16}
-            aria-label={`More for ${facts.name}`}
-            aria-haspopup="menu"
-            className="ml-auto"
-            onClick={(event) => {
-              const box = event.currentTarget.getBoundingClientRect();
-              setFrom(event.currentTarget);
-              setMenuAt({ x: box.left, y: box.bottom });
-            }}
-          />
-        </>
+      {isLab && hasOthers && (
+        <Button look="ghost" icon={LogOut} className="ml-auto" onClick={() => actions.removeMember(name)}>
+          Remove from cluster
+        </Button>
       )}
-      <MemberFaultMenu
-        facts={facts}
-        rank={rank}
-        topic={topic}
-        at={menuAt}
-        returnFocus={from}
-        onClose={() => setMenuAt(null)}
-      />
     </div>
   );
 }

@@ -52,6 +52,7 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
     Promise.all([...hosts.map((one) => actions.incident(one.host, null)), ...incidents.open.map(incidents.end)]);
   return (
     <Button
+      look={isLarge ? 'plain' : 'primary'}
       large={isLarge}
       icon={count === 0 ? BellRing : BellOff}
       onClick={async () => void (await (count === 0 ? raise() : end()))}

@@ -11,7 +11,7 @@ const ring = (name: RegExp | string) =>
 
 describe('given three members that agree', () => {
   test('map, sidebar, story and matrix agree', async () => {
-    await renderLab('topology');
+    await renderLab('topology', { inspectorTab: 'details' });
     const map = screen.getByRole('application', { name: 'Cluster map' });
     expect(
       within(map)
@@ -31,53 +31,19 @@ describe('given three members that agree', () => {
       'kapacitor-3alivealiveself',
     ]);
   });
-
-  test("a right click opens a member's fault menu; items that do not apply are disabled, so letters never change", async () => {
-    const { user } = await renderLab('topology');
-    fireEvent.contextMenu(ring('kapacitor-2, alive'));
-    const menu = screen.getByRole('menu', { name: 'Faults for kapacitor-2' });
-    const items = within(menu).getAllByRole('menuitem');
-    expect(items.map((item) => [item.querySelector('span')?.textContent, item.getAttribute('aria-disabled')])).toEqual([
-      ['Crash', null],
-      ['Freeze', null],
-      ['Stop', null],
-      ['Isolate', null],
-      ['No data', null],
-      ['Clock 5 min ahead', null],
-      ['Clock 5 min behind', null],
-      ['Delivery fault', null],
-      ['Start', 'true'],
-      ['Heal this', 'true'],
-      ['Remove from cluster', null],
-    ]);
-    const written = vi.spyOn(navigator.clipboard, 'writeText');
-    await user.keyboard('{ArrowDown}{Control>}c{/Control}');
-    expect(written).toHaveBeenCalledWith('kapacitor-lab fault crash kapacitor-2');
-    await user.click(screen.getByRole('menuitem', { name: 'Delivery fault' }));
-    const choices = within(screen.getByRole('menu', { name: 'Delivery fault' })).getAllByRole('menuitem');
-    expect(choices.map((item) => item.textContent)).toEqual([
-      'Inbox is down',
-      'Inbox answers 503',
-      'Inbox answers 429',
-      'Inbox is slow',
-    ]);
-  });
 });
 
 describe('when the user crashes the first owner by its shortcut letter', () => {
   async function crashed() {
     const lab = await renderLab('topology');
     fireEvent.contextMenu(ring('kapacitor-2, alive'));
-    fireEvent.keyDown(screen.getByRole('menu'), { key: 'x' });
+    fireEvent.keyDown(document.activeElement, { key: 'x' });
     await lab.pass(300);
     return lab;
   }
 
-  test('a note reports the crash and offers Undo; no other member has noticed yet', async () => {
+  test('the crash is reported; no other member has noticed yet', async () => {
     await crashed();
-    expect(
-      within(screen.getByRole('region', { name: /^Notifications/ })).getByText('You crashed kapacitor-2.'),
-    ).toBeTruthy();
     expect(story()).toBe(
       'Alerts can still get through. kapacitor-2 is not responding. No other member has noticed yet.',
     );
@@ -91,6 +57,7 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
       /^Alerts can still get through\. kapacitor-1 and kapacitor-3 suspect kapacitor-2\. It will be declared dead in \d\.\d s unless it answers\.$/,
     );
     await user.click(ring(/^kapacitor-2, suspect, dead in \d\.\d s$/));
+    await user.click(screen.getByRole('tab', { name: 'Details' }));
     const inspector = screen.getByRole('complementary', { name: 'Inspector' });
     expect(within(inspector).getByRole('progressbar', { name: 'Suspicion time left' })).toBeTruthy();
     expect(within(inspector).getByRole('list', { name: 'Why suspect' }).textContent).toContain('suspects it');
@@ -99,11 +66,11 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
     expect(ring('kapacitor-2, dead')).toBeTruthy();
   });
 
-  test('Start again brings it back', async () => {
+  test('switching Crash off brings it back', async () => {
     const { pass, user } = await crashed();
     await pass(8_000);
     await user.click(ring('kapacitor-2, dead'));
-    await user.click(screen.getByRole('button', { name: 'Start again' }));
+    await user.click(screen.getByRole('switch', { name: 'Crash' }));
     await pass(2_000);
     expect(ring('kapacitor-2, alive')).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Heal all faults' })).toBeNull();
@@ -122,12 +89,7 @@ describe('links', () => {
   test('a cut is drawn, named, described and healed', async () => {
     const { pass, user } = await renderLab('topology');
     fireEvent.contextMenu(ring('Link kapacitor-1 to kapacitor-3, healthy'));
-    await user.click(
-      within(screen.getByRole('menu', { name: 'Faults for the link between kapacitor-1 and kapacitor-3' })).getByRole(
-        'menuitem',
-        { name: 'Cut both ways' },
-      ),
-    );
+    await user.click(screen.getByRole('switch', { name: 'Cut' }));
     await pass(200);
     expect(ring('Link kapacitor-1 to kapacitor-3, cut both ways')).toBeTruthy();
     expect(ownFaults()).toBe('The link between 1 and 3 is cut, so kapacitor-2 relays the probes.');
@@ -139,29 +101,14 @@ describe('links', () => {
   test("cuts a single direction, chosen by the member's number", async () => {
     const { pass } = await renderLab('topology');
     fireEvent.contextMenu(ring('Link kapacitor-1 to kapacitor-3, healthy'));
-    fireEvent.keyDown(screen.getByRole('menu'), { key: '3' });
+    fireEvent.keyDown(document.activeElement, { key: '3' });
     await pass(200);
     expect(ring('Link kapacitor-1 to kapacitor-3, cut towards kapacitor-3')).toBeTruthy();
-  });
-
-  test('sets custom values from the inspector', async () => {
-    const { pass, user, host } = await renderLab('topology');
-    await user.click(ring('Link kapacitor-1 to kapacitor-2, healthy'));
-    const delay = screen.getByRole('spinbutton', { name: 'Delay in ms' });
-    await user.clear(delay);
-    await user.type(delay, '350');
-    await user.click(screen.getByRole('button', { name: 'Slow' }));
-    await pass(200);
-    expect(host.cluster.state.links.map((link) => [link.from, link.to, link.delayMs])).toEqual([
-      ['kapacitor-1', 'kapacitor-2', 350],
-      ['kapacitor-2', 'kapacitor-1', 350],
-    ]);
-    expect(ring('Link kapacitor-1 to kapacitor-2, slow 350 ms')).toBeTruthy();
   });
 });
 
 describe('without a mouse', () => {
-  test('arrow keys move between members and links, F opens the fault menu, Escape deselects', async () => {
+  test('arrow keys move between members and links, F goes to the switches, Escape returns, Enter opens Details', async () => {
     const { user } = await renderLab('topology');
     ring('kapacitor-1, alive').focus();
     await user.keyboard('{ArrowDown}');
@@ -169,11 +116,11 @@ describe('without a mouse', () => {
     await user.keyboard('{ArrowDown}');
     expect(document.activeElement).toBe(ring('kapacitor-3, alive'));
     await user.keyboard('f');
-    expect(screen.getByRole('menu', { name: 'Faults for kapacitor-3' })).toBeTruthy();
+    expect(screen.getByRole('group', { name: 'Faults for kapacitor-3' }).contains(document.activeElement)).toBe(true);
     await user.keyboard('{Escape}');
-    expect(screen.queryByRole('menu')).toBeNull();
+    expect(document.activeElement).toBe(ring('kapacitor-3, alive'));
     await user.keyboard('{Enter}');
-    expect(screen.getByRole('complementary', { name: 'Inspector' }).textContent).toContain('kapacitor-3');
+    expect(screen.getByRole('tabpanel', { name: 'Details' }).textContent).toMatch(/^kapacitor-3/);
   });
 
   test('Tab reaches the member that was selected in the sidebar', async () => {
@@ -191,7 +138,7 @@ describe("the cluster's size", () => {
     await pass(1_500);
     expect(ring('kapacitor-4, alive')).toBeTruthy();
     fireEvent.contextMenu(ring('kapacitor-4, alive'));
-    await user.click(screen.getByRole('menuitem', { name: 'Remove from cluster' }));
+    await user.keyboard('{Delete}');
     await user.click(screen.getByRole('button', { name: 'Remove kapacitor-4' }));
     await pass(300);
     expect(
@@ -223,7 +170,7 @@ describe('the selected topic', () => {
   });
 
   test('without handlers, has no delivery line, and the map says why', async () => {
-    const { pass, user, host } = await renderLab('topology');
+    const { pass, user, host } = await renderLab('topology', { inspectorTab: 'details' });
     host.cluster.set({ part: 'topics', value: [aTopic({ handlers: 0 })] });
     await pass(1_000);
     const map = screen.getByRole('application', { name: 'Cluster map' });
@@ -256,9 +203,8 @@ test('the status bar does not count members that are known to be down, nor point
 });
 
 test("shows the host's original text when it refuses a request", async () => {
-  const { pass } = await renderLab('refused');
-  fireEvent.contextMenu(ring('kapacitor-2, alive'));
-  fireEvent.keyDown(screen.getByRole('menu'), { key: 'x' });
+  const { pass, user } = await renderLab('refused');
+  await user.keyboard('{Control>}k{/Control}crash 2{Enter}');
   await pass(200);
   const note = screen.getByRole('alert');
   expect(note.textContent).toBe(

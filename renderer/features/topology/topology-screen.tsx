@@ -1,15 +1,15 @@
-import { PanelRightOpen, Play, Plus } from 'lucide-react';
+import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useAreOriginals, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { session, useSession } from '../../shared/app/session.ts';
+import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { openFaults } from '../../shared/app/session.ts';
 import { StoryLine } from '../../shared/screen/story-line.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { clusterSides } from '../../state/selectors/sides.ts';
-import { goDuration, inWords } from '../../state/selectors/words.ts';
-import { Button, SwitchButton } from '../../ui/button.tsx';
+import { inWords } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
 import { useSize } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
@@ -18,7 +18,6 @@ import { ServersScreen } from './servers/servers-screen.tsx';
 import { StirCard } from './stir-card.tsx';
 import { TopicChoice } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
-import { RunScenario } from '../../shared/player/run-scenario.tsx';
 
 /** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
 const lowBelow = 220;
@@ -38,9 +37,10 @@ function ClusterScreen(): ReactElement {
   const { isNarrow, isSlim } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < (isSlim ? slimLowBelow : lowBelow);
-  // A short map needs its full width, so the inspector is hidden. In a narrow window, the inspector is a drawer that
-  // overlays the map, so it can always open.
-  const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);
+  const canBreak = useCanBreak();
+  // A short map needs its full width, so the inspector is hidden, unless it has the fault switches. In a narrow window,
+  // the inspector is a drawer that overlays the map, so it can always open.
+  const isInspectorShown = isInspectorOpen && (isNarrow || canBreak || !isLow);
   const cards = !isLow && (
     <>
       <PlayerCard />
@@ -49,7 +49,7 @@ function ClusterScreen(): ReactElement {
   );
   return (
     <>
-      <ScreenHeader title="Topology" facts={<TopologyFacts />} actions={<TopologyActions isLow={isLow} />} />
+      <ScreenHeader title="Topology" facts={<TopicChoice />} actions={<TopologyActions isLow={isLow} />} />
       <StoryLine />
       <div className="relative flex min-h-31 flex-1 overflow-hidden">
         <div ref={area} className="relative flex min-w-0 flex-1 flex-col">
@@ -78,43 +78,15 @@ function ClusterScreen(): ReactElement {
   );
 }
 
-function TopologyFacts(): ReactElement {
-  const plan = useHost((host) => host.lab.plan);
-  const { isNarrow } = useFrame();
-  const isLab = useIsLab();
-  return (
-    <>
-      <TopicChoice />
-      {isLab && !isNarrow && (
-        <>
-          <Fact>
-            redundancy <b className="num">{plan.redundancy}</b>
-          </Fact>
-          <Fact>
-            delay-per-member <b className="num">{goDuration(plan.delayPerMemberMs)}</b>
-          </Fact>
-        </>
-      )}
-    </>
-  );
-}
-
 function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
-  const isGossipShown = useSession((state) => state.isGossipShown);
   const isInspectorOpen = useInspectorOpen();
-  const isExercise = useHost((host) => host.exercise !== undefined);
+  const canBreak = useCanBreak();
   const isDown = useHost((host) => host.members.length > 0 && clusterSides(host).sides.length === 0);
   const { isNarrow } = useFrame();
   const isLab = useIsLab();
   const actions = useActions();
   return (
     <>
-      {!isLow && !isNarrow && (
-        <SwitchButton label="Show gossip" on={isGossipShown} onChange={(on) => session.setState({ isGossipShown: on })}>
-          Gossip
-        </SwitchButton>
-      )}
-      <RaiseButton />
       {isLab && (
         <Button
           icon={Plus}
@@ -127,8 +99,13 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
           {isNarrow ? null : 'Add member'}
         </Button>
       )}
-      {isLab && !isExercise && (isDown ? <StartAll /> : <RunScenario />)}
-      {!isInspectorOpen && (isNarrow || !isLow) && (
+      {canBreak && isDown ? <StartAll /> : <RaiseButton />}
+      {!isInspectorOpen && canBreak && (
+        <Button icon={Zap} onClick={() => openFaults('member')}>
+          Faults
+        </Button>
+      )}
+      {!isInspectorOpen && !canBreak && (isNarrow || !isLow) && (
         <Button bare icon={PanelRightOpen} aria-label="Open inspector" onClick={() => setInspector(true, isNarrow)} />
       )}
     </>

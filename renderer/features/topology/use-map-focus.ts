@@ -1,16 +1,16 @@
 import { useMemo, useState, type KeyboardEvent, type RefObject } from 'react';
-import { select, useSession, type Selection } from '../../shared/app/session.ts';
+import { openDetails, select, useSession, type Selection } from '../../shared/app/session.ts';
 import { linkKey, type LinkFacts } from '../../state/selectors/links.ts';
 import { nearestTowards, type Point } from '../../state/layout/map-geometry.ts';
-import type { MenuPoint } from '../../ui/menu.tsx';
 import type { MapModel } from './use-map-model.ts';
+import type { MapItem, MapMenu } from './map-menu.tsx';
 
 interface FocusOptions {
   readonly model: MapModel;
   /** The links that are drawn. */
   readonly links: readonly LinkFacts[];
   readonly stage: RefObject<HTMLElement | null>;
-  readonly onMenu: (kind: 'member' | 'link', key: string, at: MenuPoint, from: SVGElement) => void;
+  readonly onMenu: MapMenu['openMenu'];
 }
 
 export interface MapFocus {
@@ -25,6 +25,7 @@ export interface MapFocus {
 
 interface Spot extends Point {
   readonly key: string;
+  readonly selection: MapItem;
 }
 
 const arrows: Readonly<Record<string, Point>> = {
@@ -35,8 +36,8 @@ const arrows: Readonly<Record<string, Point>> = {
 };
 
 /**
- * Keyboard control of the map: arrows go to the nearest member or link, Enter inspects, F opens the fault menu, Escape
- * deselects.
+ * Keyboard control of the map: arrows go to the nearest member or link, Enter opens Details, F goes to the fault
+ * switches, Escape deselects.
  */
 export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapFocus {
   const [wanted, setKey] = useState<string | null>(null);
@@ -58,10 +59,6 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
     const focused = event.target instanceof SVGElement ? event.target : null;
     const item = focused === null ? undefined : items.find((each) => each.key === keyOf(focused));
     if (focused === null || item === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    const [kind, key] = [
-      item.key.startsWith('member:') ? ('member' as const) : ('link' as const),
-      item.key.slice(item.key.indexOf(':') + 1),
-    ];
     const towards = arrows[event.key];
     if (towards !== undefined) {
       event.preventDefault();
@@ -73,11 +70,11 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
       if (next !== null) elementOf(stage.current, next.key)?.focus();
     } else if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
-      choose(kind, key);
+      (event.key === 'Enter' ? openDetails : select)(item.selection);
     } else if (event.key === 'f' || event.key === 'F' || event.key === 'ContextMenu') {
       event.preventDefault();
       const box = focused.getBoundingClientRect();
-      onMenu(kind, key, { x: box.left + box.width / 2, y: box.top + box.height / 2 }, focused);
+      onMenu(item.selection, { x: box.left + box.width / 2, y: box.top + box.height / 2 }, focused);
     }
   };
   return { isTabStop: (key) => stops.includes(key), setKey, onKey };
@@ -88,18 +85,18 @@ function itemOf(selection: Selection): string | null {
   return selection.kind === 'link' ? `link:${linkKey(selection.a, selection.b)}` : null;
 }
 
-function choose(kind: 'member' | 'link', key: string): void {
-  if (kind === 'member') select({ kind: 'member', name: key });
-  else {
-    const [a = '', b = ''] = key.split('~');
-    select({ kind: 'link', a, b });
-  }
-}
-
 function spotsOf({ members, spots, places, middleOf }: MapModel, links: readonly LinkFacts[]): readonly Spot[] {
   return [
-    ...members.map((member) => ({ key: `member:${member.name}`, ...(spots.get(member.name) ?? places.center) })),
-    ...links.map((link) => ({ key: `link:${link.key}`, ...middleOf(link) })),
+    ...members.map((member) => ({
+      key: `member:${member.name}`,
+      selection: { kind: 'member', name: member.name } as const,
+      ...(spots.get(member.name) ?? places.center),
+    })),
+    ...links.map((link) => ({
+      key: `link:${link.key}`,
+      selection: { kind: 'link', a: link.a, b: link.b } as const,
+      ...middleOf(link),
+    })),
   ];
 }
 

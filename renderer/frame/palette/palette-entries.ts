@@ -4,39 +4,26 @@ import {
   Clapperboard,
   Flame,
   FlaskConical,
-  LogOut,
   Pause,
   Play,
   Plus,
   Radio,
   Save,
   ScrollText,
-  Snowflake,
   Split,
   Square,
   SquareTerminal,
   Undo2,
-  Unlink,
   Waypoints,
   Wind,
-  Zap,
   type LucideIcon,
 } from 'lucide-react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { HostState, ScenarioRun } from '../../../electron/contract/state.ts';
-import {
-  healAllCommand,
-  processCommand,
-  removeCommand,
-  scenarioCommand,
-  showTopicCommand,
-  startCommand,
-} from '../../state/selectors/commands.ts';
-import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
-import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
-import { shortLink } from '../../state/selectors/links.ts';
+import { healAllCommand, scenarioCommand, showTopicCommand, startCommand } from '../../state/selectors/commands.ts';
+import { allMembers } from '../../state/selectors/members.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import { clock, counted, duration, measured, rankWord } from '../../state/selectors/words.ts';
+import { clock, counted, duration, measured } from '../../state/selectors/words.ts';
 import {
   connectTo,
   goTo,
@@ -50,15 +37,15 @@ import {
 } from '../../shared/app/session.ts';
 import type { Replay } from '../../state/replay.ts';
 import type { ClusterTabs } from '../../shared/app/cluster-tabs.ts';
-import { linkCommand } from '../../../electron/contract/link-faults.ts';
 import { chooseFile } from '../../shared/files/open-file.ts';
 import { showNotes } from '../../shared/player/notes-button.tsx';
-import { actionsOf, cutFault, type Actions } from '../../shared/app/use-actions.tsx';
+import { actionsOf, type Actions } from '../../shared/app/use-actions.tsx';
 import { presentHost, type LabHandle } from '../../shared/app/lab-context.tsx';
 import { dockTabsFor, mainScreens, screensFor, viewsOf } from '../places.tsx';
 import { exerciseEntries, saveExerciseEntry } from './exercise-entries.ts';
 import { helpEntries, linkEntries, settingEntries, windowEntries } from './window-entries.ts';
 import { workEntries } from './work-entries.ts';
+import { faultEntries, memberFaultEntries } from './fault-entries.ts';
 
 export type PaletteGroup =
   | 'Selection'
@@ -123,7 +110,8 @@ export function paletteSources(lab: LabHandle, tabs: ClusterTabs): Sources {
 /** The palette lists only the newest alerts. History has the rest. */
 const alertRows = 20;
 
-export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
+/** A large lab has hundreds of faults, so they are listed only if `groups` asks for them. */
+export function paletteEntries(sources: Sources, groups = groupOrder): readonly PaletteEntry[] {
   const always = [...exerciseEntries(sources.tabs), ...tabEntries(sources), ...settingEntries(), ...helpEntries()];
   if (session.getState().isListShown) return always;
   if (sources.replay.isPast) return [...pastEntries(sources), ...always];
@@ -144,7 +132,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
     ...selectionEntries(sources),
     ...labEntries(sources),
     ...memberEntries(sources),
-    ...(sources.host.exercise === undefined ? faultEntries(sources) : []),
+    ...(sources.host.exercise === undefined && groups.includes('Faults') ? faultEntries(sources) : []),
     ...screenEntries(isLab),
     ...windowEntries(),
     ...workEntries(sources),
@@ -205,12 +193,13 @@ function startEntries({ host, actions }: Sources): readonly PaletteEntry[] {
 }
 
 function selectionEntries(sources: Sources): readonly PaletteEntry[] {
-  const { selection, host } = sources;
+  const { selection } = sources;
   if (selection.kind !== 'member') return [];
-  const facts = allMembers(host).find((member) => member.name === selection.name);
-  return facts === undefined
-    ? []
-    : memberActions(facts, sources).map((entry) => ({ ...entry, id: `selected.${entry.id}`, group: 'Selection' }));
+  return memberFaultEntries(sources, selection.name).map((entry) => ({
+    ...entry,
+    id: `selected.${entry.id}`,
+    group: 'Selection',
+  }));
 }
 
 function labEntries({ host, actions }: Sources): readonly PaletteEntry[] {
@@ -345,88 +334,6 @@ function memberEntries({ host }: Sources): readonly PaletteEntry[] {
 
 function withoutTerminals(entries: readonly PaletteEntry[]): readonly PaletteEntry[] {
   return entries.filter(({ id }) => !id.startsWith('term.'));
-}
-
-function memberActions(facts: MemberFacts, { host, topic, actions }: Sources): readonly PaletteEntry[] {
-  const { name } = facts;
-  const rank = ranksOf(host, shownTopic(host, topic))[name];
-  const part =
-    rank === undefined ? 'publishes only' : `${rankWord(rank)} owner of ${shownTopic(host, topic)?.topic ?? ''}`;
-  const member = host.members.find((each) => each.name === name);
-  const row = (
-    action: 'crash' | 'freeze' | 'thaw' | 'stop' | 'start',
-    title: string,
-    icon: LucideIcon,
-    detail: string,
-  ): PaletteEntry => ({
-    id: `${action}.${name}`,
-    group: 'Faults',
-    icon,
-    title: `${title} ${name}`,
-    detail,
-    isFault: action !== 'start' && action !== 'thaw',
-    command: processCommand(action, name),
-    run: () => void actions.process(action, name),
-  });
-  const isUp = facts.process === 'running';
-  return [
-    ...(isUp
-      ? [
-          row('crash', 'Crash', Zap, part),
-          row('freeze', 'Freeze', Snowflake, part),
-          row('stop', 'Stop', Square, 'leaves the cluster cleanly'),
-        ]
-      : []),
-    ...(facts.process === 'frozen' ? [row('thaw', 'Thaw', Play, 'resumes where it left off')] : []),
-    ...(facts.badge !== null && facts.process !== 'frozen' ? [row('start', 'Start', Play, 'keeps its data')] : []),
-    {
-      id: `isolate.${name}`,
-      group: 'Faults',
-      icon: Unlink,
-      title: `Isolate ${name}`,
-      detail: 'cuts all its links',
-      isFault: true,
-      run: () => void actions.isolate(name),
-    },
-    ...(member === undefined || host.members.length < 2
-      ? []
-      : [
-          {
-            id: `remove.${name}`,
-            group: 'Faults' as const,
-            icon: LogOut,
-            title: `Remove ${name} from cluster`,
-            command: removeCommand(
-              member,
-              host.members.find((other) => other.name !== name && other.process === 'running'),
-            ),
-            run: () => actions.removeMember(name),
-          },
-        ]),
-  ];
-}
-
-function faultEntries(sources: Sources): readonly PaletteEntry[] {
-  const { host, actions } = sources;
-  const members = allMembers(host);
-  const cuts = members.flatMap((a, index) =>
-    members.slice(index + 1).map((b): PaletteEntry => ({
-      id: `cut.${a.name}.${b.name}`,
-      group: 'Faults',
-      icon: Unlink,
-      title: `Cut ${a.name} and ${b.name}`,
-      detail: `both ways, ${shortLink(a.name, b.name)}`,
-      isFault: true,
-      command: linkCommand(a.name, b.name, cutFault),
-      run: () => void actions.faultLink(a.name, b.name, cutFault),
-    })),
-  );
-  const each = members.flatMap((member) => memberActions(member, sources));
-  const order = ['crash', 'freeze', 'stop', 'thaw', 'start', 'isolate', 'remove'];
-  return [
-    ...each.toSorted((a, b) => order.indexOf(a.id.split('.')[0] ?? '') - order.indexOf(b.id.split('.')[0] ?? '')),
-    ...cuts,
-  ];
 }
 
 function screenEntries(isLab: boolean): readonly PaletteEntry[] {

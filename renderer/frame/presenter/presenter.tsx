@@ -2,12 +2,11 @@
  * Presenter mode: large text for an audience, and a single key press to advance. Shows the running scenario, or else
  * one sentence that says what is happening now.
  */
-import { Check, Pause, Play, Presentation, RotateCcw, StepBack, X } from 'lucide-react';
+import { Check, Pause, Play, RotateCcw, StepBack, X } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { stoppageOf } from '../../../electron/contract/stoppage.ts';
 import { RaiseButton } from '../../features/topology/raise-button.tsx';
-import { SplitButton } from '../../features/topology/split-button.tsx';
 import { OwnFaults } from '../../shared/verdict/own-faults.tsx';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { StirCard, useStir } from '../../features/topology/stir-card.tsx';
@@ -21,7 +20,7 @@ import { useSize } from '../../ui/use-size.ts';
 import { RemedyButton } from '../../shared/alerts/remedy.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { LostBanner } from '../../shared/screen/lost-banner.tsx';
-import { session } from '../../shared/app/session.ts';
+import { session, useSession } from '../../shared/app/session.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
 import { useStory } from '../../shared/screen/story-line.tsx';
 import { LastPage, Racks } from '../../shared/player/host-scene.tsx';
@@ -33,6 +32,8 @@ import { OwnerSettings } from './owner-settings.tsx';
 import { StageMap } from './stage-map.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
 import { Notes } from '../../ui/toasts.tsx';
+import { FaultsButton, StageFaults } from './stage-faults.tsx';
+import { isOnSwitch } from '../../shared/app/keys.ts';
 
 export function Presenter(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -112,13 +113,13 @@ function useWakeLock(): void {
 }
 
 /**
- * On the stage, Space means Next or nothing, whatever has the focus. It must never press a button or choose a fault
- * from a menu. Enter does that. Only a dialog keeps the key.
+ * On the stage, Space means Next or nothing, whatever has the focus. It must never press a button or choose from a
+ * menu. Enter does that. Only a dialog and a fault switch keep the key.
  */
 function useSpace(next: (() => Promise<void>) | null): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== ' ' || document.querySelector('[role="dialog"]') !== null) return;
+      if (event.key !== ' ' || isOnSwitch(event.target) || document.querySelector('[role="dialog"]') !== null) return;
       event.preventDefault();
       event.stopPropagation();
       if (event.type === 'keyup' || event.repeat) return;
@@ -174,6 +175,7 @@ interface ScenarioStageProps extends StageProps {
 
 function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): ReactElement {
   const look = stageLook({ isSmall, isTall });
+  const hasSwitches = useSession((state) => state.areFaultsOnStage);
   const player = usePlayer(run);
   const { title, text } = captionOf(run);
   const { isAboutHosts = false } = run;
@@ -192,7 +194,8 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
         <StepBars run={run} />
       </div>
       <div className="flex min-h-0 flex-1">
-        <div className={`shrink-0 overflow-y-auto ${look.text}`}>
+        {hasSwitches && <StageFaults className={look.text} />}
+        <div hidden={hasSwitches} className={`shrink-0 overflow-y-auto ${look.text}`}>
           <h1 className={`text-balance ${look.title}`}>
             <Unbroken text={title} />
           </h1>
@@ -215,7 +218,8 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
         </div>
       </div>
       <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
-        <WaitLine run={run} isLarge />
+        <FaultsButton key={run.current} />
+        {hasSwitches ? <RaiseButton isLarge /> : <WaitLine run={run} isLarge />}
         <LiveRemedy />
         <span className="ml-auto" />
         <Button
@@ -343,6 +347,7 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
   const stir = useStir();
   useSpace(null);
   const look = stageLook({ isSmall, isTall });
+  const hasSwitches = useSession((state) => state.areFaultsOnStage);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (
@@ -365,7 +370,8 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
         <OwnerSettings isOff={stir !== null} />
       </div>
       <div className="flex min-h-0 flex-1">
-        <div className={`flex shrink-0 flex-col gap-4 pb-4 ${look.text}`}>
+        {hasSwitches && <StageFaults className={look.text} />}
+        <div hidden={hasSwitches} className={`flex shrink-0 flex-col gap-4 pb-4 ${look.text}`}>
           <div
             role="status"
             aria-label="What is happening"
@@ -384,15 +390,12 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
         <StageMap isSmall={isSmall} />
       </div>
       <div className="flex items-center gap-3 rounded-[14px] bg-raised px-[22px] py-3.5 shadow-line">
-        <Icon of={Presentation} size={18} className="text-ink-3" />
-        <span className="text-ink-2">
-          Presenter mode. Press Ctrl K to inject a fault or switch screens, Esc to leave.
-        </span>
+        <FaultsButton />
+        <RaiseButton isLarge />
+        <span className="text-ink-2">Presenter mode. Press Esc to leave.</span>
         <span className="ml-auto flex gap-2">
           <LiveRemedy />
-          <RaiseButton isLarge />
-          <SplitButton isLarge />
-          <RunScenario isLarge />
+          <RunScenario />
           <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave presenter mode" onClick={leave} />
         </span>
       </div>

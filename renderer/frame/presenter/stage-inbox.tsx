@@ -2,8 +2,7 @@
 import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { inboxOutline } from '../../features/topology/inbox-card.tsx';
-import { InboxFaultMenu } from '../../features/topology/inbox-menu.tsx';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
 import type { MapPlaces } from '../../state/layout/map-places.ts';
 import type { TopicScene } from '../../state/selectors/deliveries.ts';
 import { arrivedText, backlogLines, inboxFaultLabel, lastArrivals } from '../../state/selectors/inbox.ts';
@@ -12,6 +11,7 @@ import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { openFaults } from '../../shared/app/session.ts';
 
 interface StageInboxProps {
   readonly places: MapPlaces;
@@ -26,10 +26,12 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
   const arrivals = lastArrivals(host, waiting.length === 0 ? 3 : 2);
   const fault = inboxFaultLabel(host);
   const head = isSmall ? 17 : 20;
-  const trigger = (
+  const canBreak = useCanBreak();
+  return (
     <button
       type="button"
       data-stage-inbox
+      onClick={canBreak ? () => openFaults('receiver') : undefined}
       className={classes(
         'absolute flex flex-col justify-center gap-1 rounded-[14px] bg-raised pr-2 pl-3.5 [&>*]:max-w-full',
         isSmall ? 'text-[17px] leading-5' : 'text-[20px] leading-6',
@@ -68,5 +70,4 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
       )}
     </button>
   );
-  return <InboxFaultMenu trigger={trigger} />;
 }

@@ -30,6 +30,7 @@ import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { StageInbox } from './stage-inbox.tsx';
+import { useMarkedMember } from '../../features/topology/faults/use-marked-member.ts';
 
 export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -46,7 +47,8 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
   const model = useStageModel(size, isSmall);
   const [hovered, setHovered] = useState<string | null>(null);
   const drag = useBreaking(model, (x, y) => toMap(layer.current, size, x, y));
-  const { menu, openAt } = useMapMenu(model);
+  const { menu, openAt } = useMapMenu();
+  const marked = useMarkedMember(useSession((state) => state.areFaultsOnStage));
   const { members, links, places, scene } = model;
   const isFew = members.length <= 3;
   const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
@@ -74,7 +76,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
           isTabStop={() => false}
           onHover={setHovered}
           onMenu={openAt}
-          onChoose={(link, event) => openAt('link', link.key, event)}
+          onChoose={({ a, b }, event) => openAt({ kind: 'link', a, b }, event)}
           isLarge
         />
         <DeliveryLines
@@ -87,6 +89,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
             key={member.name}
             facts={member}
             at={dragged?.name === member.name ? dragged.at : (places.spots.get(member.name) ?? places.center)}
+            isSelected={member.name === marked}
             isHeld={dragged?.name === member.name}
             radius={places.radius}
             owner={scene.owners.find((owner) => owner.name === member.name)}
@@ -94,9 +97,9 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
               if (event.button === 0 && members.length > 1) drag.beginMember(member.name, event.clientX, event.clientY);
             }}
             onClick={(event) => {
-              if (!drag.wasDragged()) openAt('member', member.name, event);
+              if (!drag.wasDragged()) openAt({ kind: 'member', name: member.name }, event);
             }}
-            onContextMenu={(event) => openAt('member', member.name, event)}
+            onContextMenu={(event) => openAt({ kind: 'member', name: member.name }, event)}
           />
         ))}
         {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
@@ -127,7 +130,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
   );
 }
 
-/** The data that the map, its menus and its drag gestures need. */
+/** The data that the map and its drag gestures need. */
 function useStageModel(size: Size, isSmall: boolean) {
   const host = useHost((state) => state);
   const facts = useWorld((world) => world.facts);
@@ -157,6 +160,7 @@ function useStageModel(size: Size, isSmall: boolean) {
 interface StageRingProps extends RingHandlers {
   readonly facts: MemberFacts;
   readonly at: Point;
+  readonly isSelected: boolean;
   readonly isHeld: boolean;
   readonly radius: number;
   readonly owner: Owner | undefined;

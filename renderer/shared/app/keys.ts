@@ -32,7 +32,11 @@ export const keyTable: readonly KeyLine[] = [
   { keys: 'F6, Shift F6', does: 'next or previous part of the window' },
   { keys: 'Alt Left, Alt Right', does: 'previous or next screen, except in a text field' },
   { keys: 'arrows on the map', does: 'go to the nearest member or link' },
-  { keys: 'Enter, F, Esc', does: 'inspect, open the fault menu, deselect' },
+  { keys: 'Enter, F, Esc', does: 'on the map: open Details, go to the fault switches, deselect' },
+  { keys: 'arrows on a switch', does: 'Up and Down choose the fault, Left and Right its target' },
+  { keys: 'Space, Enter, Ctrl C', does: 'on a switch: flip it, edit its value, copy its command' },
+  { keys: 'X, Z, P, D, A, B', does: 'in Faults: crash, freeze, stop, no data, clock ahead, clock behind' },
+  { keys: 'C, S, L, I, R, H', does: 'in Faults: cut, slow, lossy, split off the member, restart it, heal' },
   { keys: 'Ctrl S', does: 'define the script that is being edited' },
   { keys: 'Ctrl Shift O', does: 'open a folder of scripts' },
   { keys: 'Ctrl .', does: 'apply the fix for the nearest warning' },
@@ -60,4 +64,8 @@ export function isTyping(target: EventTarget | null): boolean {
 
 export function isInTerminal(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('.xterm') !== null;
+}
+
+export function isOnSwitch(target: EventTarget | null): boolean {
+  return target instanceof Element && target.matches('[role="switch"]');
 }

@@ -7,6 +7,8 @@ import type { ConnectionSettings } from '../../../electron/contract/connections.
 import { useStore } from 'zustand';
 import { chooseUtc, clockParts } from '../../state/selectors/words.ts';
 import { setClockFace } from '../../ui/clock.ts';
+import { defaultValues, type FaultValues } from '../../state/selectors/fault-switches.ts';
+import type { FaultTargets } from '../../state/selectors/fault-targets.ts';
 
 export type Screen =
   | 'topology'
@@ -63,6 +65,15 @@ export interface Session {
   readonly isDrawerOpen: boolean;
   /** True if a scenario has closed the inspector. The inspector reopens when the scenario ends. */
   readonly isInspectorAside: boolean;
+  /** The tab beside a lab's map. */
+  readonly inspectorTab: 'faults' | 'details';
+  /** What the user has chosen for the fault switches. */
+  readonly faultTargets: Partial<FaultTargets>;
+  readonly faultValues: FaultValues;
+  /** The fault switches that should take the focus next. */
+  readonly wantedSwitches: 'member' | 'link' | 'receiver' | null;
+  /** Whether a presentation shows the fault switches instead of its text. */
+  readonly areFaultsOnStage: boolean;
   readonly isGossipShown: boolean;
   readonly theme: ThemeChoice;
   readonly textSize: TextSize;
@@ -123,6 +134,11 @@ export const freshSession: Session = {
   },
   isDrawerOpen: false,
   isInspectorAside: false,
+  inspectorTab: 'faults',
+  faultTargets: {},
+  faultValues: defaultValues,
+  wantedSwitches: null,
+  areFaultsOnStage: false,
   isGossipShown: true,
   theme: 'system',
   textSize: 100,
@@ -192,10 +208,30 @@ export function togglePresenter(): void {
   session.setState({ isPresenting: !session.getState().isPresenting });
 }
 
-/** Shows the selection in the inspector (a drawer in a narrow window). */
+/** Shows the selection in the inspector (a drawer in a narrow window), and aims the fault switches at it. */
 export function select(selection: Selection): void {
+  if (selection.kind === 'member') chooseTargets({ member: selection.name });
+  if (selection.kind === 'link') chooseTargets({ link: [selection.a, selection.b] });
+  if (session.getState().isPresenting) return;
   session.setState({ selection, isDrawerOpen: selection.kind !== 'cluster' });
   if (session.getState().screen === 'topology') setPane({ isInspectorOpen: true });
+}
+
+export function openDetails(selection: Selection): void {
+  session.setState({ inspectorTab: 'details' });
+  select(selection);
+}
+
+export function chooseTargets(targets: Partial<FaultTargets>): void {
+  session.setState(({ faultTargets }) => ({ faultTargets: { ...faultTargets, ...targets } }));
+}
+
+/** Shows the fault switches, and moves the focus to one group of them. */
+export function openFaults(wantedSwitches: NonNullable<Session['wantedSwitches']>): void {
+  if (session.getState().isPresenting) return session.setState({ wantedSwitches, areFaultsOnStage: true });
+  goTo('topology');
+  session.setState({ wantedSwitches, inspectorTab: 'faults', isDrawerOpen: true });
+  setPane({ isInspectorOpen: true });
 }
 
 /** Opens the given tab in the current screen's dock. */
@@ -253,6 +289,8 @@ const tabKeys = [
   'panes',
   'isDrawerOpen',
   'isInspectorAside',
+  'inspectorTab',
+  'faultTargets',
   'isPresenting',
   'wantedTerminal',
   'wantedHandler',

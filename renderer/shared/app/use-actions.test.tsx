@@ -5,9 +5,10 @@ import { renderLab } from '../../testing/render-lab.tsx';
 const notes = () =>
   screen.getAllByRole('status').filter((note) => note.querySelector('[aria-label="Close notification"]'));
 
-async function chooseFor(member: string, action: string): Promise<void> {
-  fireEvent.contextMenu(screen.getByRole('button', { name: new RegExp(`^${member}, alive`) }));
-  fireEvent.click(within(screen.getByRole('menu')).getByRole('menuitem', { name: action }));
+function fromPalette(title: string): void {
+  fireEvent.click(screen.getByRole('button', { name: 'Command palette' }));
+  fireEvent.change(screen.getByRole('combobox'), { target: { value: title } });
+  fireEvent.click(screen.getByRole('option'));
 }
 
 test('a double click adds one member, and the button waits until it has joined', async () => {
@@ -38,7 +39,7 @@ test('a double click adds one member, and the button waits until it has joined',
 
 test('isolating a member is one call, so one undo reverts it', async () => {
   const { pass, host } = await renderLab('topology');
-  await chooseFor('kapacitor-3', 'Isolate');
+  fromPalette('kapacitor-3 alone');
   await pass(100);
   const faults = host.asked.filter(({ name }) => name === 'link.fault');
   expect(faults).toMatchObject([{ input: { links: { length: 4 }, fault: { cut: true } } }]);
@@ -46,12 +47,12 @@ test('isolating a member is one call, so one undo reverts it', async () => {
 
 test('removing a member asks first', async () => {
   const { pass, user, asked } = await renderLab('topology');
-  await chooseFor('kapacitor-3', 'Remove from cluster');
+  fromPalette('Remove kapacitor-3');
   const dialog = screen.getByRole('dialog', { name: 'Remove kapacitor-3 from the cluster?' });
   expect(dialog.textContent).toContain("This can't be undone");
   await user.click(within(dialog).getByRole('button', { name: 'Cancel' }));
   expect([screen.queryByRole('dialog'), asked().includes('member.remove')]).toEqual([null, false]);
-  await chooseFor('kapacitor-3', 'Remove from cluster');
+  fromPalette('Remove kapacitor-3');
   await user.click(screen.getByRole('button', { name: 'Remove kapacitor-3' }));
   await pass(100);
   expect([screen.queryByRole('dialog'), asked().includes('member.remove')]).toEqual([null, true]);
@@ -59,9 +60,9 @@ test('removing a member asks first', async () => {
 
 test('several faults share one note, and a single Undo reverts them all', async () => {
   const { pass, user, host } = await renderLab('topology');
-  await chooseFor('kapacitor-2', 'Crash');
+  fromPalette('Crash kapacitor-2');
   await pass(500);
-  await chooseFor('kapacitor-3', 'Crash');
+  fromPalette('Crash kapacitor-3');
   await pass(500);
   expect(notes().map((note) => note.querySelector('b')?.textContent)).toEqual(['You crashed 2 members.']);
   await user.click(within(notes()[0] ?? document.body).getByRole('button', { name: /^Undo/ }));

@@ -20,20 +20,14 @@ import {
 import type { Exercise } from '../../../electron/contract/exercise.ts';
 import type { HostError, RequestInput, RequestName, RequestOutput } from '../../../electron/contract/requests.ts';
 import { incidentText, type Incident, type Shape } from '../../../electron/contract/sample-data.ts';
-import { inboxSentence, isInboxFault, type InboxFault } from '../../../electron/contract/inbox-faults.ts';
+import { isInboxFault } from '../../../electron/contract/inbox-faults.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
-import {
-  healingOf,
-  memberFaultsOf,
-  memberSentence,
-  type MemberChange,
-} from '../../../electron/contract/member-faults.ts';
+import { healingOf, memberFaultsOf } from '../../../electron/contract/member-faults.ts';
 import { stoppageOf, stoppageText } from '../../../electron/contract/stoppage.ts';
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkFaultWords } from '../../state/selectors/link-faults.ts';
 import { faultIcons } from '../icons/fault-icons.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
-import type { ProcessAction } from '../../state/selectors/commands.ts';
 import { counted, numberOf } from '../../state/selectors/words.ts';
 import { Kbd } from '../../ui/chip.tsx';
 import { wallNow } from '../../ui/clock.ts';
@@ -43,8 +37,13 @@ import { readAgain } from '../api/read-again.ts';
 import { download } from '../files/download.ts';
 import { goTo, session } from './session.ts';
 import { keyText } from './keys.ts';
+import { changeSentence } from '../../../electron/contract/fault-changes.ts';
+import { flipOf, type FaultSwitch } from '../../state/selectors/fault-switches.ts';
 
 export const cutFault: LinkSettings = { ...healthyLink, cut: true };
+
+const processActions = ['crash', 'freeze', 'thaw', 'stop', 'start'] as const;
+type ProcessAction = (typeof processActions)[number];
 
 export interface Actions {
   /** Resolves with false if the request failed. */
@@ -65,13 +64,8 @@ export interface Actions {
   /** Sets a fault in both directions, or only from `a` to `b` if `isOneWay` is true. */
   readonly faultLink: (a: string, b: string, fault: LinkSettings, isOneWay?: boolean) => Promise<void>;
   readonly faultLinks: (pairs: readonly (readonly [string, string])[], fault: LinkSettings) => Promise<void>;
-  readonly healLink: (a: string, b: string) => Promise<void>;
-  /** Restores every link that is cut. Slow and lossy links stay as they are. */
-  readonly healCuts: () => Promise<void>;
-  /** Makes the inbox fail for one member, or for all if `member` is null. A null `fault` heals it. */
-  readonly faultInbox: (member: string | null, fault: InboxFault | null) => Promise<void>;
-  /** Makes a member's clock wrong, or cuts off its data. */
-  readonly faultMember: (member: string, change: MemberChange) => Promise<void>;
+  /** Flips a switch that the user may not see, so a toast says what has happened. */
+  readonly flip: (fault: FaultSwitch) => Promise<void>;
   /** Resolves when the stir is over. Without a seed, a random one is used. */
   readonly stir: (seed?: number) => Promise<void>;
   readonly stopStir: () => Promise<void>;
@@ -153,14 +147,14 @@ export function actionsOf(lab: LabHandle): Actions {
 
 function makeActions(lab: LabHandle): Actions {
   const tools = makeTools(lab);
+  const { process } = memberActions(tools);
   return {
     ...labActions(tools),
-    ...memberActions(tools),
+    process,
     ...linkActions(tools),
     ...scenarioActions(tools),
     ...stirActions(tools),
-    faultInbox: (member, fault) => faultInbox(tools, member, fault),
-    faultMember: (member, change) => faultMember(tools, member, change),
+    flip: (fault) => flip(tools, process, fault),
     healMember: (name) => healMember(tools, name),
     saveProfile: async () => void (await saveProfile(tools, null)),
     saveExercise: (exercise) => saveProfile(tools, exercise),
@@ -377,10 +371,10 @@ function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'
   };
 }
 
-type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks' | 'healLink' | 'healCuts'>;
+type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks'>;
 
 function linkActions({ host, ask, faultNote }: Tools): LinkActions {
-  const setLinks = async (links: Directions, fault: LinkSettings | null, failure: string): Promise<boolean> =>
+  const setLinks = async (links: Directions, fault: LinkSettings, failure: string): Promise<boolean> =>
     (await ask('link.fault', { links: [...links], fault }, failure)) !== null;
   const unchanged = (a: string, b: string): string =>
     `Could not change the link between ${numberOf(a)} and ${numberOf(b)}.`;
@@ -405,16 +399,6 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
         pairs.length === 1 ? linkSentence(...first, fault, false) : `You cut ${counted(pairs.length, 'link')}.`;
       faultNote(title, faultIcons[kindOf(fault)]);
     },
-    healCuts: async () => {
-      const cut = host().links.flatMap(({ from, to, cut: isCut }) => (isCut ? { from, to } : []));
-      if (await setLinks(cut, null, 'Could not restore the cut links.'))
-        showNote({ title: 'All cut links are restored.', icon: Undo2, durationMs: shortNoteMs });
-    },
-    healLink: async (a, b) => {
-      if (!(await setLinks(bothWays(a, b), null, unchanged(a, b)))) return;
-      const title = `The link between ${numberOf(a)} and ${numberOf(b)} is restored.`;
-      showNote({ title, icon: Undo2, durationMs: shortNoteMs });
-    },
   };
 }
 
@@ -427,16 +411,14 @@ function bothWays(a: string, b: string): Directions {
   ];
 }
 
-async function faultInbox({ ask, faultNote }: Tools, member: string | null, fault: InboxFault | null): Promise<void> {
-  if ((await ask('faults.inbox', { member, fault }, 'Could not change the inbox.')) === null) return;
-  const title = inboxSentence(fault, member);
-  if (fault === null) showNote({ title, icon: Undo2, durationMs: shortNoteMs });
-  else faultNote(title, faultIcons[fault.kind]);
-}
-
-async function faultMember({ ask, faultNote }: Tools, member: string, change: MemberChange): Promise<void> {
-  if ((await ask('faults.member', { member, change }, `Could not change ${member}.`)) !== null)
-    faultNote(memberSentence(member, change), faultIcons['isDataCut' in change ? 'no-data' : 'clock']);
+async function flip({ ask, faultNote }: Tools, process: Actions['process'], fault: FaultSwitch): Promise<void> {
+  for (const change of flipOf(fault)) {
+    const action = processActions.find((name) => change.name === `member.${name}`);
+    if (action !== undefined && 'name' in change.input) await process(action, change.input.name);
+    else if ((await ask(change.name, change.input, 'Could not change the fault.')) === null) return;
+    else if (fault.isOn) showNote({ title: changeSentence(change), icon: Undo2, durationMs: shortNoteMs });
+    else faultNote(changeSentence(change), faultIcons[fault.id]);
+  }
 }
 
 function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {

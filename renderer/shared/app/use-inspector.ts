@@ -1,10 +1,18 @@
 import { narrowBelow, useFrame } from './frame-context.tsx';
 import { session, setPane, useSession } from './session.ts';
+import { useCanBreak } from './lab-context.tsx';
 
 /** True if the inspector is open, either as a side panel (if there is room) or as a drawer. */
 export function useInspectorOpen(): boolean {
   const { isNarrow } = useFrame();
   return useSession((state) => (isNarrow ? state.isDrawerOpen : state.panes[state.screen].isInspectorOpen));
+}
+
+/** True if the fault switches are beside the map. */
+export function useAreSwitchesShown(): boolean {
+  const isOpen = useInspectorOpen();
+  const canBreak = useCanBreak();
+  return useSession((state) => state.inspectorTab === 'faults') && isOpen && canBreak;
 }
 
 export function setInspector(isOpen: boolean, isNarrow: boolean): void {

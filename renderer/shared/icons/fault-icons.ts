@@ -6,6 +6,7 @@ import {
   Hourglass,
   MailWarning,
   MailX,
+  Scissors,
   Snowflake,
   Square,
   Timer,
@@ -15,13 +16,14 @@ import {
 } from 'lucide-react';
 import type { ActiveFault } from '../../../electron/contract/state.ts';
 
-export const faultIcons: Readonly<Record<ActiveFault['kind'], LucideIcon>> = {
+export const faultIcons: Readonly<Record<ActiveFault['kind'] | 'split', LucideIcon>> = {
   crash: Zap,
   freeze: Snowflake,
   stop: Square,
   clock: ClockAlert,
   'no-data': DatabaseZap,
   cut: Unlink,
+  split: Scissors,
   delay: Timer,
   loss: CircleDotDashed,
   'inbox-down': MailX,

@@ -13,7 +13,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useFrame } from '../app/frame-context.tsx';
-import { isTyping } from '../app/keys.ts';
+import { isOnSwitch, isTyping } from '../app/keys.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { session, useSession } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
@@ -294,6 +294,7 @@ export function usePlayer(run: ScenarioRun): Player {
         // just closed.
         event.defaultPrevented ||
         isTyping(event.target) ||
+        isOnSwitch(event.target) ||
         event.ctrlKey ||
         event.metaKey ||
         event.altKey ||

@@ -7,7 +7,7 @@ import { goTo, session } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
 
 /** If there is only one scenario, starts it immediately. Otherwise the user chooses one. */
-export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
+export function RunScenario(): ReactElement | null {
   const scenarios = useHost((host) => host.scenarios);
   const running = useHost((host) => host.scenario !== null || (host.stir?.phase ?? 'over') !== 'over');
   const actions = useActions();
@@ -15,7 +15,7 @@ export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean })
   const [first] = scenarios;
   if (scenarios.length === 1 && first !== undefined) {
     return (
-      <Button look="primary" large={isLarge} icon={Play} onClick={() => actions.startScenario(first.name)}>
+      <Button look="primary" large icon={Play} onClick={() => actions.startScenario(first.name)}>
         Run scenario
       </Button>
     );
@@ -36,7 +36,7 @@ export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean })
         ],
       ]}
       trigger={
-        <Button look="primary" large={isLarge} icon={Play}>
+        <Button look="primary" large icon={Play}>
           Run scenario
         </Button>
       }

@@ -5,6 +5,7 @@ import { setInspector } from '../app/use-inspector.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
+import { useCanBreak } from '../app/lab-context.tsx';
 
 export function InspectorHead({
   title,
@@ -15,21 +16,14 @@ export function InspectorHead({
   readonly chips?: ReactNode;
   readonly id?: string | null;
 }): ReactElement {
-  const { isNarrow } = useFrame();
+  // In a lab, the tabs above have the button.
+  const hasTabs = useCanBreak();
   return (
     <div className="border-b border-line-1 px-4 pt-2.5 pb-[9px]">
       <div className="flex items-center gap-2">
         <h2 className="min-w-0 overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">{title}</h2>
         {chips}
-        <Button
-          look="ghost"
-          bare
-          icon={PanelRightClose}
-          iconSize={16}
-          aria-label="Close inspector"
-          onClick={() => setInspector(false, isNarrow)}
-          className="ml-auto"
-        />
+        {!hasTabs && <CloseInspector />}
       </div>
       {id !== undefined && id !== null && (
         <div className="mt-0.5 flex items-center gap-1 text-xs text-ink-3">
@@ -38,6 +32,21 @@ export function InspectorHead({
         </div>
       )}
     </div>
+  );
+}
+
+export function CloseInspector(): ReactElement {
+  const { isNarrow } = useFrame();
+  return (
+    <Button
+      look="ghost"
+      bare
+      icon={PanelRightClose}
+      iconSize={16}
+      aria-label="Close inspector"
+      onClick={() => setInspector(false, isNarrow)}
+      className="ml-auto"
+    />
   );
 }
 

@@ -1,16 +1,6 @@
 /** The equivalent command line for each button. The Commands tab shows it, and menus and the palette copy it. */
-import { inSequence, commandLine, curl } from '../../../electron/contract/shell-word.ts';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../../electron/contract/state.ts';
-
-export type ProcessAction = 'crash' | 'freeze' | 'thaw' | 'stop' | 'start';
-
-export function processCommand(action: ProcessAction, member: string): string {
-  return commandLine('kapacitor-lab', 'fault', action, member);
-}
-
-export function isolateCommand(member: string, others: readonly string[]): string {
-  return inSequence(others.map((other) => commandLine('kapacitor-lab', 'fault', 'cut', member, other)));
-}
 
 export const healAllCommand = 'kapacitor-lab fault heal';
 

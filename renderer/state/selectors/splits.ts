@@ -1,46 +1,58 @@
-/** The ways to split a cluster with one action. */
-import { numberOf } from './words.ts';
+/** The ways to split a cluster with one action, and the sides that its cut links make. */
+import type { LinkFaultState } from '../../../electron/contract/state.ts';
+import { inWords, listed, numberOf } from './words.ts';
+
+/** Groups of member names. Every member is in exactly one. */
+export type Division = readonly (readonly string[])[];
 
 export interface Split {
+  readonly id: 'member' | 'owners-apart' | 'owners-together' | 'halves' | 'all';
   readonly name: string;
-  /** For example, `1 2 3 | 4 5`. Empty if it would be too long. */
-  readonly detail: string;
-  /** The links to cut. */
-  readonly pairs: readonly (readonly [string, string])[];
+  readonly sides: Division;
 }
 
 /** `owners` are those of the topic on the map, by rank. Each division of the members is offered only once. */
-export function splitsOf(members: readonly string[], owners: readonly string[]): readonly Split[] {
+export function splitsOf(members: readonly string[], owners: readonly string[], chosen: string): readonly Split[] {
   const others = members.filter((name) => !owners.includes(name));
   const dealt = [...owners, ...others].filter((_, index) => index % 2 === 0);
-  const two = (side: readonly string[]): readonly (readonly string[])[] => [
+  const two = (side: readonly string[]): Division => [
     members.filter((name) => side.includes(name)),
     members.filter((name) => !side.includes(name)),
   ];
-  const all = [
-    { name: 'An owner on each side', sides: owners.length > 1 ? two(dealt) : [] },
-    { name: 'All owners on one side', sides: two(owners) },
-    { name: 'In halves', sides: two(members.slice(0, Math.ceil(members.length / 2))) },
-    { name: 'Every member alone', sides: members.map((name) => [name]) },
-  ].filter(({ sides }) => sides.length > 1 && sides.every(({ length }) => length > 0));
-  const keyOf = ({ sides }: (typeof all)[number]): string =>
-    sides
-      .map((side) => side.join())
-      .toSorted()
-      .join(' ');
-  return all
-    .filter((split, index) => all.findIndex((other) => keyOf(other) === keyOf(split)) === index)
-    .map(({ name, sides }) => ({
-      name,
-      detail:
-        members.length > 8 || sides.length > 3 ? '' : sides.map((side) => side.map(numberOf).join(' ')).join(' | '),
-      pairs: sides.flatMap((side, index) =>
-        side.flatMap((a) =>
-          sides
-            .slice(index + 1)
-            .flat()
-            .map((b) => [a, b] as const),
-        ),
-      ),
-    }));
+  const splits: readonly Split[] = [
+    { id: 'member', name: `${chosen} alone`, sides: two([chosen]) },
+    { id: 'owners-apart', name: 'An owner on each side', sides: owners.length > 1 ? two(dealt) : [] },
+    { id: 'owners-together', name: 'All owners on one side', sides: two(owners) },
+    { id: 'halves', name: 'In halves', sides: two(members.slice(0, Math.ceil(members.length / 2))) },
+    { id: 'all', name: 'Every member alone', sides: members.map((name) => [name]) },
+  ];
+  return splits
+    .filter((split) => splits.find((other) => isSameDivision(other.sides, split.sides)) === split)
+    .filter(({ sides }) => sides.length > 1 && sides.every(({ length }) => length > 0));
+}
+
+export function isSameDivision(a: Division, b: Division): boolean {
+  return a.length === b.length && a.every((side) => b.some((other) => other.join() === side.join()));
+}
+
+/** A link that is cut in one direction connects nobody, because every probe and every call needs its answer. */
+export function cutSides(members: readonly string[], links: readonly LinkFaultState[]): Division {
+  const cuts = new Set(links.flatMap(({ from, to, cut }) => (cut ? [`${from} ${to}`, `${to} ${from}`] : [])));
+  const sides: (readonly string[])[] = [];
+  for (const first of members) {
+    if (sides.some((side) => side.includes(first))) continue;
+    const reached = new Set([first]);
+    // The loop also visits the members that it adds.
+    for (const from of reached) for (const to of members) if (!cuts.has(`${from} ${to}`)) reached.add(to);
+    sides.push(members.filter((name) => reached.has(name)));
+  }
+  return sides;
+}
+
+/** For example, `2 from 1 and 3`. */
+export function divisionText(sides: Division): string {
+  if (sides.length > 2) return `${inWords(sides.length)} sides`;
+  const [small = [], large = []] = sides.toSorted((a, b) => a.length - b.length).map((side) => side.map(numberOf));
+  if (small.length > 3) return `${small.length} and ${large.length} members`;
+  return `${small.join(', ')} from ${large.length > 2 ? 'the rest' : listed(large)}`;
 }

@@ -6,7 +6,7 @@ import { filmMs } from '../../../../electron/contract/film.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import { useHost, useLab, useWorld } from '../../../shared/app/lab-context.tsx';
 import { Sentence } from '../../../shared/text/sentence.tsx';
-import { goTo, select, session } from '../../../shared/app/session.ts';
+import { goTo, openDetails, session } from '../../../shared/app/session.ts';
 import { usePresent } from '../../../shared/playback/use-present.ts';
 import {
   alertAsText,
@@ -132,7 +132,7 @@ function DidTable({ rows }: { readonly rows: readonly AlertRow[] }): ReactElemen
                 className="font-[550] hover:underline"
                 onClick={() => {
                   goTo('topology');
-                  select({ kind: 'member', name: row.member });
+                  openDetails({ kind: 'member', name: row.member });
                 }}
               >
                 {row.member}

@@ -1,0 +1,73 @@
+/** The fault switches, beside the map and in a presentation. */
+import { memo, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../../shared/app/session.ts';
+import { useActions } from '../../../shared/app/use-actions.tsx';
+import { faultState, type FaultState } from '../../../state/selectors/fault-switches.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import { FaultRow } from './fault-row.tsx';
+import { onPanelKey } from './panel-keys.ts';
+import { LinkChooser, MemberChooser, SenderChooser } from './target-choosers.tsx';
+import { useSwitchboard, type SwitchGroup } from './use-switchboard.ts';
+
+export function FaultPanel(): ReactElement {
+  const topic = useSession((state) => state.topic);
+  const host = useHost((state) => state);
+  return <Switches state={useStable(faultState(host, topic))} />;
+}
+
+const Switches = memo(function Switches({ state }: { readonly state: FaultState }): ReactElement {
+  const board = useSwitchboard(state);
+  const actions = useActions();
+  const panel = useRef<HTMLDivElement>(null);
+  const wanted = useSession((current) => current.wantedSwitches);
+  useEffect(() => {
+    if (wanted === null) return;
+    const group = panel.current?.querySelector<HTMLElement>(`[data-group="${wanted}"]`);
+    // In a presentation, Space must go on meaning Next until the presenter picks a switch.
+    (session.getState().isPresenting ? group : group?.querySelector<HTMLElement>('[role="switch"]'))?.focus();
+    session.setState({ wantedSwitches: null });
+  }, [wanted]);
+
+  const { member, link, sender } = board.targets;
+  const group = (id: SwitchGroup, label: string, title?: ReactNode, chooser?: ReactNode): ReactElement => (
+    <div
+      role="group"
+      aria-label={label}
+      data-group={id}
+      tabIndex={-1}
+      className="border-b border-line-1 px-2 py-[5px] outline-none last:border-b-0"
+    >
+      {title !== undefined && (
+        <div className="flex h-[33px] items-center gap-2 px-2">
+          <h2 className="mr-auto font-semibold whitespace-nowrap">{title}</h2>
+          {link !== null && chooser}
+        </div>
+      )}
+      {board.rows[id].map((row) => (
+        <FaultRow key={row.id} row={row} board={board} />
+      ))}
+    </div>
+  );
+  return (
+    <div ref={panel} onKeyDown={(event) => onPanelKey(event, board, actions)} className="text-sm">
+      {group('member', `Faults for ${member}`, 'Member', <MemberChooser board={board} />)}
+      {link !== null &&
+        group(
+          'link',
+          `Faults for the link between ${link.join(' and ')}`,
+          'Link',
+          <LinkChooser board={board} link={link} />,
+        )}
+      {link !== null && group('split', 'Faults for the cluster')}
+      {group(
+        'receiver',
+        `Faults for the inbox${sender === null ? '' : `, when ${sender} sends`}`,
+        <>
+          Receiver <span className="ml-1 text-xs font-normal text-ink-3">Inbox</span>
+        </>,
+        <SenderChooser board={board} />,
+      )}
+    </div>
+  );
+});

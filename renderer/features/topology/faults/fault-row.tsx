@@ -1,0 +1,113 @@
+/** One fault: its name, its value with the editor for it, and its switch. */
+import { ChevronDown } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import { useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { changeCommand } from '../../../../electron/contract/fault-changes.ts';
+import { hasMod } from '../../../shared/app/keys.ts';
+import { faultIcons } from '../../../shared/icons/fault-icons.ts';
+import { flipOf } from '../../../state/selectors/fault-switches.ts';
+import { SwitchTrack } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { copyText } from '../../../ui/clipboard.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { useOverlayPlace } from '../../../ui/overlays.tsx';
+import { showNote } from '../../../ui/toasts.tsx';
+import { letterOf } from './panel-keys.ts';
+import type { Switchboard, SwitchRow } from './use-switchboard.ts';
+import { ValueFields } from './value-fields.tsx';
+
+export function FaultRow({ row, board }: { readonly row: SwitchRow; readonly board: Switchboard }): ReactElement {
+  const { name, isOn, refusal, pending, error, valueText } = row;
+  const id = useId();
+  const toggle = useRef<HTMLButtonElement>(null);
+  const [isEditing, setEditing] = useState(false);
+  const place = useOverlayPlace();
+  const letter = letterOf(row.id);
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter' && valueText !== null) setEditing(refusal === null);
+    else if (hasMod(event) && event.key === 'c') void copyCommand(row);
+    else return;
+    event.preventDefault();
+  };
+  const quietInk = isOn ? 'text-fault' : 'text-ink-3';
+  return (
+    <>
+      <div
+        title={refusal ?? undefined}
+        className={classes(
+          'flex h-7 items-center rounded-sm',
+          isOn ? 'bg-fault-soft text-fault' : refusal === null ? 'hover:bg-hover' : 'text-ink-3',
+        )}
+      >
+        <label
+          htmlFor={id}
+          className={classes('flex h-full flex-1 items-center gap-[9px] px-2 whitespace-nowrap', isOn && 'font-[550]')}
+        >
+          <Icon of={faultIcons[row.id]} className={classes(quietInk, refusal !== null && 'opacity-50')} />
+          {name}
+        </label>
+        {valueText === null ? (
+          <span className={classes('px-1.5 text-xs', quietInk)}>{pending}</span>
+        ) : (
+          <Popover.Root open={isEditing} onOpenChange={setEditing}>
+            <Popover.Trigger
+              aria-label={`${name}: ${valueText}`}
+              disabled={refusal !== null}
+              className={classes(
+                'flex h-6 min-w-0 items-center gap-1 rounded-sm px-1.5 text-xs',
+                isOn ? 'text-fault' : 'text-ink-2',
+              )}
+            >
+              <span className="num truncate">{valueText}</span>
+              <Icon of={ChevronDown} size={12} />
+            </Popover.Trigger>
+            <Popover.Portal container={place}>
+              <Popover.Content
+                aria-label={name}
+                align="end"
+                sideOffset={4}
+                collisionPadding={8}
+                // A field takes its value when it loses the focus, which it would not notice once it is gone.
+                onPointerDownOutside={() => toggle.current?.focus()}
+                onCloseAutoFocus={(event) => {
+                  event.preventDefault();
+                  if (document.activeElement === document.body) toggle.current?.focus();
+                }}
+                className="rezoomed appear z-50 grid w-[290px] gap-2.5 rounded-md bg-overlay p-3 text-sm shadow-menu outline-none"
+              >
+                <ValueFields row={row} board={board} onDone={() => setEditing(false)} />
+              </Popover.Content>
+            </Popover.Portal>
+          </Popover.Root>
+        )}
+        <button
+          ref={toggle}
+          id={id}
+          type="button"
+          role="switch"
+          aria-checked={isOn}
+          aria-busy={pending !== null || undefined}
+          aria-disabled={refusal !== null || pending !== null || undefined}
+          aria-keyshortcuts={letter}
+          title={refusal ?? (letter === undefined ? undefined : `Key: ${letter}`)}
+          onClick={row.flip}
+          onKeyDown={onKey}
+          className={classes('flex h-7 shrink-0 items-center rounded-sm px-2', refusal !== null && 'opacity-35')}
+        >
+          <SwitchTrack position={pending !== null ? 'pending' : isOn ? 'on' : 'off'} fill="bg-fault" />
+        </button>
+      </div>
+      {error !== null && (
+        <p role="alert" className="py-1 pr-2 pl-8 text-xs break-words text-dead">
+          {error}
+        </p>
+      )}
+    </>
+  );
+}
+
+async function copyCommand(row: SwitchRow): Promise<void> {
+  const command = changeCommand(flipOf(row));
+  const isCopied = await copyText(command);
+  showNote({ title: isCopied ? 'Command copied.' : 'Could not copy the command.', text: command });
+}

@@ -1,0 +1,111 @@
+/** The palette's rows for faults: one for each switch of each target. */
+import { LogOut, Undo2 } from 'lucide-react';
+import { changeCommand } from '../../../electron/contract/fault-changes.ts';
+import { session } from '../../shared/app/session.ts';
+import { faultIcons } from '../../shared/icons/fault-icons.ts';
+import { removeCommand } from '../../state/selectors/commands.ts';
+import {
+  faultState,
+  flipOf,
+  linkSwitches,
+  memberSwitches,
+  receiverSwitches,
+  splitSwitch,
+  type FaultSwitch,
+  type SwitchId,
+} from '../../state/selectors/fault-switches.ts';
+import { pairsOf } from '../../state/selectors/fault-targets.ts';
+import { splitsOf } from '../../state/selectors/splits.ts';
+import { shownTopic } from '../../state/selectors/topics.ts';
+import { rankWord } from '../../state/selectors/words.ts';
+import type { PaletteEntry, Sources } from './palette-entries.ts';
+
+/** The words before the target's name. */
+const titles: Readonly<Record<SwitchId, readonly [cause: string, heal: string]>> = {
+  crash: ['Crash', 'Start'],
+  freeze: ['Freeze', 'Thaw'],
+  stop: ['Stop', 'Start'],
+  'no-data': ['No data for', 'Restore the data for'],
+  clock: ['Wrong clock on', 'Correct the clock on'],
+  cut: ['Cut', 'Heal the cut between'],
+  delay: ['Slow link between', 'Heal the slow link between'],
+  loss: ['Lossy link between', 'Heal the lossy link between'],
+  split: ['Split the cluster:', 'Heal the split of'],
+  'inbox-down': ['Receiver down for', 'Heal the receiver for'],
+  'inbox-503': ['Receiver error for', 'Heal the receiver for'],
+  'inbox-slow': ['Receiver slow for', 'Heal the receiver for'],
+};
+
+function entriesOf(
+  { actions }: Sources,
+  target: string,
+  switches: readonly FaultSwitch[],
+  detail = '',
+): readonly PaletteEntry[] {
+  return switches
+    .filter(({ refusal }) => refusal === null)
+    .map((fault) => {
+      const changes = flipOf(fault);
+      const [cause, heal] = titles[fault.id];
+      return {
+        id: `${fault.id}.${target}`,
+        group: 'Faults',
+        icon: fault.isOn ? Undo2 : faultIcons[fault.id],
+        title: `${fault.isOn ? heal : cause} ${target}`,
+        detail: fault.valueText ?? detail,
+        isFault: !fault.isOn,
+        command: changeCommand(changes),
+        run: () => void actions.flip(fault),
+      };
+    });
+}
+
+export function memberFaultEntries(sources: Sources, name: string): readonly PaletteEntry[] {
+  const { host, topic, actions } = sources;
+  const member = host.members.find((each) => each.name === name);
+  if (member === undefined) return [];
+  const state = faultState(host, topic);
+  const rank = state.owners.indexOf(name);
+  const role = rank < 0 ? 'publishes only' : `${rankWord(rank)} owner of ${shownTopic(host, topic)?.topic ?? ''}`;
+  const faults = entriesOf(sources, name, memberSwitches(state, name, session.getState().faultValues), role);
+  const through = host.members.find((other) => other.name !== name && other.process === 'running');
+  const removal: PaletteEntry = {
+    id: `remove.${name}`,
+    group: 'Faults',
+    icon: LogOut,
+    title: `Remove ${name} from cluster`,
+    command: removeCommand(member, through),
+    run: () => actions.removeMember(name),
+  };
+  return host.members.length < 2 ? faults : [...faults, removal];
+}
+
+function splitEntries(sources: Sources): readonly PaletteEntry[] {
+  const state = faultState(sources.host, sources.topic);
+  const { faultValues } = session.getState();
+  const current = splitSwitch(state, '', faultValues);
+  if (current.isOn) return entriesOf(sources, 'the cluster', [current]);
+  // Each member alone comes first, and then the presets, which need no member.
+  return [...state.members, ''].flatMap((member) =>
+    splitsOf(state.members, state.owners, member)
+      .filter(({ id }) => member === '' || id === 'member')
+      .flatMap(({ id, name }) =>
+        entriesOf(sources, name.toLowerCase(), [splitSwitch(state, member, { ...faultValues, split: id })]),
+      ),
+  );
+}
+
+export function faultEntries(sources: Sources): readonly PaletteEntry[] {
+  const state = faultState(sources.host, sources.topic);
+  const { faultValues } = session.getState();
+  return [
+    ...state.members.flatMap((name) => memberFaultEntries(sources, name)),
+    ...splitEntries(sources),
+    ...[null, ...state.members].flatMap((sender) =>
+      entriesOf(sources, sender ?? 'all members', receiverSwitches(state, sender, faultValues)),
+    ),
+    ...pairsOf(state.members).flatMap((pair) =>
+      entriesOf(sources, pair.join(' and '), linkSwitches(state, pair, faultValues)),
+    ),
+  ];
+}
