@@ -13,6 +13,7 @@ import { classes } from '../ui/class-names.ts';
 import { ReturnToLive } from '../shared/playback/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
 import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
+import { SlowStart } from '../shared/screen/slow-start.tsx';
 
 /**
  * The screens that can show the past. The rest get their data from the members, which report only their current state.
@@ -53,6 +54,7 @@ export function LabFrame(): ReactElement {
       className={classes('flex min-h-0 min-w-0 flex-col border-l border-line-1 bg-canvas', isPast && pastFrame)}
     >
       <Assignment />
+      <SlowStart />
       {isSavingExercise && <SaveExercise />}
       <div className="flex min-h-0 flex-1 flex-col">
         {shown !== 'topology' && <LostBanner />}

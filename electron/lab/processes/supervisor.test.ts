@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { spawn } from 'node:child_process';
-import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
 import { freePorts } from '../../../member/shell/testing/free-ports.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
@@ -194,4 +194,20 @@ describe('ports', () => {
     expect(await isPortFree(port, true)).toBe(true);
     expect(await portHolder(port, true)).toBe('unknown process');
   });
+});
+
+test('waits for a process that is slow to start, and gives up only after five minutes', async () => {
+  const now = vi.spyOn(Date, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  const silent = { ...(await memberSpec('kapacitor-1', ['-e', 'setInterval(() => {}, 1000)'])), hasChannel: false };
+  const minutes = [1, 4, 6];
+  const isServing = async (): Promise<boolean> => {
+    now.mockReturnValue(minutes.shift() * 60_000);
+    return false;
+  };
+  expect(await supervisor.start({ ...silent, isServing })).toEqual({
+    ok: false,
+    error: 'it did not listen within 5 minutes',
+  });
+  expect(minutes).toEqual([]);
 });

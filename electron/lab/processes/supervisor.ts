@@ -44,7 +44,8 @@ export type ProcessEvent =
   | { readonly kind: 'log'; readonly name: string; readonly line: KeptLine }
   | { readonly kind: 'listening'; readonly name: string; readonly message: Extract<FromMember, { kind: 'listening' }> };
 
-const startLimitMs = 20_000;
+/** A busy laptop can need minutes. The limit exists only so that a command ends if the process hangs. */
+const startLimitMs = 300_000;
 const stopLimitMs = 10_000;
 
 interface Entry {
@@ -212,7 +213,7 @@ export class Supervisor {
       if (entry.child !== child || entry.info.state !== 'starting') return;
       if (!entry.spec.hasChannel && (await entry.spec.isServing())) return this.serves(entry);
       if (Date.now() > deadline) {
-        entry.failure = `it did not listen within ${startLimitMs / 1000} s`;
+        entry.failure = `it did not listen within ${startLimitMs / 60_000} minutes`;
         platform.kill({ process: child, hasChannel: entry.spec.hasChannel });
         return;
       }

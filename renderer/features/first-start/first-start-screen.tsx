@@ -28,6 +28,7 @@ import { LabOptions } from './lab-options.tsx';
 import { StepLog } from './step-log.tsx';
 import { WatchScenario } from './watch-scenario.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
+import { SlowStart } from '../../shared/screen/slow-start.tsx';
 
 export function FirstStartScreen(): ReactElement {
   const status = useHost((host) => host.lab.status);
@@ -238,6 +239,9 @@ function Progress(): ReactElement {
           ))}
         </ol>
       )}
+      <div className="mt-3 overflow-hidden rounded-md empty:hidden">
+        <SlowStart />
+      </div>
       {isFailed && lab.error !== null && lab.error.log.length > 0 && (
         <StepLog title={`Last log lines from ${lab.error.step}`} lines={lab.error.log} />
       )}

@@ -221,3 +221,17 @@ test('when the host is lost, the last state stays and shows its age', async () =
   );
   expect(ring('kapacitor-2, was alive')).toBeTruthy();
 });
+
+test('a member that is slow to start is named, and can be stopped', async () => {
+  const { host, user, pass } = await renderLab('topology');
+  const [member] = host.cluster.state.members;
+  host.cluster.set({
+    part: 'member',
+    value: { ...member, process: 'starting', processSince: host.cluster.now - 19_500 },
+  });
+  await pass(50);
+  expect(screen.queryByText(/slow to start/)).toBeNull();
+  await pass(1_500);
+  await user.click(within(screen.getByText(/^kapacitor-1 is slow to start/)).getByRole('button'));
+  expect(host.asked).toContainEqual({ name: 'member.stop', input: { name: 'kapacitor-1' } });
+});

@@ -34,6 +34,7 @@ import { Overlays } from '../../ui/overlays.tsx';
 import { Notes } from '../../ui/toasts.tsx';
 import { FaultsButton, StageFaults } from './stage-faults.tsx';
 import { isOnSwitch } from '../../shared/app/keys.ts';
+import { SlowStart } from '../../shared/screen/slow-start.tsx';
 
 export function Presenter(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -56,6 +57,7 @@ export function Presenter(): ReactElement {
         className="relative flex h-full min-h-0 flex-col bg-backdrop [--halo:var(--kl-backdrop)]"
       >
         <LostBanner />
+        <SlowStart />
         {run === null ? (
           <StoryStage isSmall={isSmall} isTall={isTall} />
         ) : (
