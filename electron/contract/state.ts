@@ -217,6 +217,12 @@ export const labPlan = z.object({
   /** While the lab runs, these two are the values in force: the largest that any member has (rule D6). */
   redundancy: z.number(),
   delayPerMemberMs: z.number(),
+  /** Present if a value in force is not the one that was chosen for the lab. `by` are the members that have it. */
+  overruled: z
+    .array(
+      z.object({ setting: z.enum(['redundancy', 'delayPerMemberMs']), chosen: z.number(), by: z.array(z.string()) }),
+    )
+    .exactOptional(),
   data: z.enum(['generator', 'none', 'url', 'spawn']),
   /**
    * True if the members run the kapacitord that ships with this app. Other builds can't redirect their alerts to the

@@ -33,11 +33,19 @@ type ClusterSettings = Pick<Plan, 'redundancy' | 'delayPerMemberMs'>;
 /** Shows the plan with the settings that are in force: the largest that any member has (rule D6). */
 export function showPlan(context: Pick<LabContext, 'store' | 'plan' | 'settings'>): void {
   const { plan } = context;
-  const all = plan.members.map(({ name }) => context.settings.get(name) ?? plan);
+  const all = plan.members.map(({ name }) => ({ ...(context.settings.get(name) ?? plan), name }));
   const redundancies = all.map(({ redundancy }) => redundancy);
   const redundancy = redundancies.includes(0) ? 0 : Math.max(...redundancies);
   const delayPerMemberMs = Math.max(...all.map((settings) => settings.delayPerMemberMs));
-  updateLab(context, { plan: { ...planShown(plan), redundancy, delayPerMemberMs } });
+  const inForce = { redundancy, delayPerMemberMs };
+  const overruled = (['redundancy', 'delayPerMemberMs'] as const)
+    .filter((setting) => inForce[setting] !== plan[setting])
+    .map((setting) => ({
+      setting,
+      chosen: plan[setting],
+      by: all.filter((member) => member[setting] === inForce[setting]).map(({ name }) => name),
+    }));
+  updateLab(context, { plan: { ...planShown(plan), ...inForce, ...(overruled.length > 0 && { overruled }) } });
 }
 
 /** Null if the member would refuse this configuration. */

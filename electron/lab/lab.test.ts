@@ -385,6 +385,16 @@ describe('a lab with fake members', () => {
     expect([lab.plan.redundancy, lab.store.state.lab.plan.redundancy]).toEqual([2, 3]);
   });
 
+  test('names the crashed member whose redundancy stays in force, until it runs again', async () => {
+    await lab.start();
+    const shown = () => [lab.store.state.lab.plan.redundancy, lab.store.state.lab.plan.overruled];
+    await lab.faults.crash('kapacitor-2');
+    await lab.config.setOwners({ redundancy: 1 });
+    expect(shown()).toEqual([2, [{ setting: 'redundancy', chosen: 1, by: ['kapacitor-2'] }]]);
+    await lab.faults.startMember('kapacitor-2');
+    expect(shown()).toEqual([1, undefined]);
+  });
+
   test('refuses an invalid value, or a change to a setting the lab manages, before writing any file', async () => {
     await lab.start();
     const file = readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');

@@ -487,9 +487,11 @@ export class RunningLab {
     const file = (await readMemberConfig(plan, member.name)) ?? '';
     this.startedWith.set(member.name, { file, environment });
     await writeWhole(labFiles.memberUrls(plan.dir), plan.members.map(({ api }) => `${shownUrl(plan, api)}\n`).join(''));
-    this.context.settings.set(member.name, clusterSettingsIn(file, environment) ?? plan);
+    const started = await this.context.supervisor.start(spec.value);
+    // Until the member runs, the others go by the settings that it had before.
+    if (started.ok) this.context.settings.set(member.name, clusterSettingsIn(file, environment) ?? plan);
     showPlan(this.context);
-    return this.context.supervisor.start(spec.value);
+    return started;
   }
 
   /**

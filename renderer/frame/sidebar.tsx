@@ -27,6 +27,7 @@ import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-contex
 import { goTo, select, session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
 import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
+import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
@@ -98,6 +99,7 @@ function ConnectionHead(): ReactElement {
 
 function LabHead(): ReactElement {
   const plan = useHost((host) => host.lab.plan);
+  const redundancy = useHost(redundancyInEffect);
   const state = useHost(
     (host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? 'not started',
   );
@@ -127,7 +129,7 @@ function LabHead(): ReactElement {
             </span>
             <span className="block overflow-hidden text-xs text-ellipsis text-ink-3">
               {state === 'initialized'
-                ? `${plan.redundancy === 1 ? 'one owner' : `${plan.redundancy} owners`} for each topic`
+                ? `${redundancy === 1 ? 'one owner' : `${redundancy} owners`} for each topic`
                 : state}
             </span>
           </Spoken>

@@ -10,7 +10,7 @@ import { Generator } from './generator.ts';
 import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { savePlan } from '../storage/lab-files.ts';
-import { planShown, updateLab, type LabContext } from '../lab-context.ts';
+import { showPlan, type LabContext } from '../lab-context.ts';
 import { LabPoints } from './lab-points.ts';
 import { ProductionData } from './production-data.ts';
 import { RuleTasks } from './rule-tasks.ts';
@@ -173,7 +173,7 @@ export class LabData {
     this.context.plan = plan;
     this.show({ ...this.context.store.state.data, ...dataShown(plan) });
     this.begin();
-    updateLab(this.context, { plan: planShown(plan) });
+    showPlan(this.context);
     await savePlan(plan);
   }
 

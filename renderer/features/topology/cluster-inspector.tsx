@@ -22,6 +22,7 @@ import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { FiringSection, LossesSection, MembersSection, ProblemsSection } from './status-sections.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
+import { redundancyInEffect, settingsNote } from '../../state/selectors/owner-settings.ts';
 
 export function ClusterInspector(): ReactElement {
   const sides = useHost((host) => clusterSides(host).sides.length);
@@ -67,14 +68,17 @@ function LabSections(): ReactElement {
 
 function SettingsSection(): ReactElement {
   const plan = useHost((host) => host.lab.plan);
+  const redundancy = useHost(redundancyInEffect);
+  const note = useHost((host) => (host.exercise === undefined ? settingsNote(host) : ''));
   return (
     <Section title="In effect">
       <dl className="grid grid-cols-[1fr_auto] gap-y-1.5 text-xs [&>dd]:text-right [&>dd]:font-[550]">
         <dt>redundancy</dt>
-        <dd className="num">{plan.redundancy}</dd>
+        <dd className="num">{redundancy}</dd>
         <dt>delay-per-member</dt>
         <dd className="num">{goDuration(plan.delayPerMemberMs)}</dd>
       </dl>
+      {note !== '' && <p className="mt-1.5 text-xs text-suspect">{note}</p>}
     </Section>
   );
 }

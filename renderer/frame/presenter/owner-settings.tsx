@@ -8,12 +8,14 @@ import { goDuration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
+import { redundancyInEffect, settingsNote } from '../../state/selectors/owner-settings.ts';
 
 /** The last is Kapacitor's default. */
 const delaysMs = [1_000, 2_000, 5_000, 10_000];
 
 export function OwnerSettings({ isOff = false }: { readonly isOff?: boolean }): ReactElement | null {
   const plan = useHost((host) => host.lab.plan);
+  const inEffect = { ...plan, redundancy: useHost(redundancyInEffect) };
   const { setOwners } = useActions();
   const [isRestarting, restart] = useTransition();
   if (!useCanBreak()) return null;
@@ -30,14 +32,14 @@ export function OwnerSettings({ isOff = false }: { readonly isOff?: boolean }): 
       groups={[
         values.map((value) => ({
           name: textOf(value),
-          isChecked: value === plan[key],
+          isChecked: value === inEffect[key],
           isOff: isOff || isRestarting,
           run: () => restart(() => setOwners({ [key]: value })),
         })),
       ]}
       trigger={
         <Button look="ghost">
-          {label} <b className="num text-ink-1">{textOf(plan[key])}</b>
+          {label} <b className="num text-ink-1">{textOf(inEffect[key])}</b>
           <Icon of={ChevronDown} size={14} />
         </Button>
       }
@@ -53,5 +55,15 @@ export function OwnerSettings({ isOff = false }: { readonly isOff?: boolean }): 
       )}
       {menu('delay-per-member', 'delayPerMemberMs', delaysMs, goDuration)}
     </span>
+  );
+}
+
+export function OwnerSettingsNote(): ReactElement | null {
+  const note = useHost((host) => (host.connection === null && host.exercise === undefined ? settingsNote(host) : ''));
+  if (note === '') return null;
+  return (
+    <p role="note" className="text-right text-lg text-suspect">
+      {note}
+    </p>
   );
 }

@@ -28,7 +28,7 @@ import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { NotesButton } from '../../shared/player/notes-button.tsx';
 import { captionOf, Explanation, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
-import { OwnerSettings } from './owner-settings.tsx';
+import { OwnerSettings, OwnerSettingsNote } from './owner-settings.tsx';
 import { StageMap } from './stage-map.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
 import { Notes } from '../../ui/toasts.tsx';
@@ -195,6 +195,7 @@ function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): Rea
         <OwnerSettings isOff={!player.canGoOn} />
         <StepBars run={run} />
       </div>
+      <OwnerSettingsNote />
       <div className="flex min-h-0 flex-1">
         {hasSwitches && <StageFaults className={look.text} />}
         <div hidden={hasSwitches} className={`shrink-0 overflow-y-auto ${look.text}`}>
@@ -371,6 +372,7 @@ function StoryStage({ isSmall, isTall }: StageProps): ReactElement {
         <h1 className="font-semibold">Live</h1>
         <OwnerSettings isOff={stir !== null} />
       </div>
+      <OwnerSettingsNote />
       <div className="flex min-h-0 flex-1">
         {hasSwitches && <StageFaults className={look.text} />}
         <div hidden={hasSwitches} className={`flex shrink-0 flex-col gap-4 pb-4 ${look.text}`}>
