@@ -17,7 +17,7 @@ test('member list, typed into the terminal of kapacitor-2, prints the layout sho
   await lab.terminals.front('kapacitor-2');
   await lab.terminals.expectPrompt('kapacitor-2');
 
-  const printed = await lab.terminals.type('kapacitor-2', 'kapacitorctl member list');
+  const printed = await lab.terminals.type('kapacitor-2', 'kapacitorctl member list | cat');
   expect(printed[0]).toBe('State: initialized');
   expect(printed[1]).toMatch(/^Cluster ID: [0-9a-f-]{36}$/);
   expect(printed[2]).toBe(`Local Member ID: ${second.id}`);
@@ -27,6 +27,11 @@ test('member list, typed into the terminal of kapacitor-2, prints the layout sho
     members
       .map(({ id, gossip, rpc, api }) => [id, gossip, rpc, new URL(api).host, 'worker', 'alive'].join(' '))
       .toSorted(),
+  );
+
+  // Only a person gets the names too.
+  expect(await lab.terminals.type('kapacitor-2', 'kapacitorctl member list')).toContainEqual(
+    expect.stringMatching(new RegExp(`^${second.id} .* alive +kapacitor-2$`)),
   );
 
   const found = await lab.terminals.type(

@@ -47,9 +47,17 @@ test('member remove says how many alerts were not sent', () => {
 
 test('-releases adds a last column', () => {
   const members = [{ ...member('a', 'k1'), release: '0.5.0' }, member('b', 'k2')];
-  expect(memberList({ members }, true).split('\n').slice(3, -1)).toEqual([
+  expect(memberList({ members }, { hasReleases: true }).split('\n').slice(3, -1)).toEqual([
     expect.stringMatching(/Roles  Status Release$/),
     expect.stringMatching(/worker alive  0.5.0$/),
     expect.stringMatching(/worker alive  unknown$/),
   ]);
+});
+
+test("a lab's members are named, in the table and in a narrow terminal", () => {
+  const view = { members: [member('m', 'k')] };
+  const names = new Map([['k:9091', 'kapacitor-2']]);
+  expect(memberList(view, { names })).toMatch(/Status Name\nm .* alive {2}kapacitor-2\n$/);
+  expect(memberList(view, { names, width: 40 })).toContain('\nm worker alive kapacitor-2\n');
+  expect(memberList(view, { names: new Map([['other:9091', 'kapacitor-2']]) })).toBe(memberList(view));
 });

@@ -3,7 +3,7 @@ import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';
 import { fitted, table } from './client/format.ts';
-import { labAddress } from './client/lab-terminal.ts';
+import { labAddress, labNames } from './client/lab-terminal.ts';
 import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
 import { warn } from './client/warn.ts';
 
@@ -28,11 +28,12 @@ export const memberCommand: Command = {
       case 'list':
         if (operand !== undefined) throw badArguments('member list takes no argument');
         context.out(
-          memberList(
-            await context.connection.json('GET', '/cluster'),
-            flags.bool.has('releases'),
-            process.stdout.columns || Infinity,
-          ),
+          memberList(await context.connection.json('GET', '/cluster'), {
+            hasReleases: flags.bool.has('releases'),
+            width: process.stdout.columns || Infinity,
+            // A program that reads the list gets only the vendor's columns.
+            names: process.stdout.isTTY ? labNames(process.env) : new Map(),
+          }),
         );
         return;
       case 'add':
@@ -92,19 +93,34 @@ const columns = {
   'RPC Address': fitted({ gap: 3 }),
   'API Address': fitted({ gap: 3 }),
   Roles: fitted(),
-  Status: 0,
 };
 
+interface ListLayout {
+  readonly hasReleases?: boolean;
+  readonly width?: number;
+  /** Members' names by their RPC address, for a last column. */
+  readonly names?: ReadonlyMap<string, string>;
+}
+
 /** In a terminal with too few columns for the table, each member gets several lines. */
-export function memberList(view: JsonObject, hasReleases = false, width = Infinity): string {
-  const rows = objectsOf(view['members']).map((member) => [
+export function memberList(
+  view: JsonObject,
+  { hasReleases = false, width = Infinity, names }: ListLayout = {},
+): string {
+  const members = objectsOf(view['members']);
+  const nameOf = (member: JsonObject): string => names?.get(textOf(member, 'rpc')) ?? '';
+  const hasNames = members.some((member) => nameOf(member) !== '');
+  const rows = members.map((member) => [
     ...textsOf(member, 'id', 'gossip', 'rpc', 'api'),
     Array.isArray(member['roles']) ? member['roles'].join(',') : '',
     textOf(member, 'status'),
     // A member before 0.5.0 doesn't say.
     ...(hasReleases ? [textOf(member, 'release') || 'unknown'] : []),
+    ...(hasNames ? [nameOf(member)] : []),
   ]);
-  const wide = table(hasReleases ? { ...columns, Status: fitted(), Release: 0 } : columns, rows);
+  const last = ['Status', ...(hasReleases ? ['Release'] : []), ...(hasNames ? ['Name'] : [])];
+  const lastColumns = Object.fromEntries(last.map((title) => [title, title === last.at(-1) ? 0 : fitted()]));
+  const wide = table({ ...columns, ...lastColumns }, rows);
   return [
     `State: ${textOf(view, 'state')}\n`,
     `Cluster ID: ${textOf(view, 'cluster-id')}\n`,
@@ -115,5 +131,6 @@ export function memberList(view: JsonObject, hasReleases = false, width = Infini
 
 function stacked([id, gossip, rpc, api, ...rest]: readonly string[], width: number): string {
   const addresses = [`  Gossip ${gossip}`, `  RPC ${rpc}`, `  API ${api}`];
-  return `${[id, ...rest].join(' ')}\n${addresses.join(addresses.join('').length <= width ? '' : '\n')}\n`;
+  const head = [id, ...rest].join(' ');
+  return `${head.length <= width ? head : `${id}\n  ${rest.join(' ')}`}\n${addresses.join(addresses.join('').length <= width ? '' : '\n')}\n`;
 }

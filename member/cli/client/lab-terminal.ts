@@ -46,6 +46,12 @@ export function startInLab(config: string | undefined, { KAPACITOR_LAB_DIR: dir 
   return status ?? 1;
 }
 
+/** The names of the lab's members, by their RPC address. Empty outside a lab's terminal. */
+export function labNames({ KAPACITOR_LAB_DIR: dir }: Variables): ReadonlyMap<string, string> {
+  const members = dir !== undefined && existsSync(join(dir, 'plan.json')) ? membersOf(dir) : [];
+  return new Map(members.map((member) => [`127.0.0.1:${numberOf(member, 'rpc')}`, textOf(member, 'name')]));
+}
+
 function membersOf(dir: string): readonly JsonObject[] {
   try {
     return objectsOf(objectOf(JSON.parse(readFileSync(join(dir, 'plan.json'), 'utf8')))['members']);
