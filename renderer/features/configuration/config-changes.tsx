@@ -35,6 +35,7 @@ export function ConfigChanges({
 }): ReactElement | null {
   const { added, removed } = useMemo(() => textDiff(running, text), [running, text]);
   const changes = useMemo(() => tomlChanges(running, text), [running, text]);
+  const wait = progress?.wait;
   if (running === text && progress === null) return null;
   return (
     <section
@@ -49,14 +50,14 @@ export function ConfigChanges({
           {progress !== null ? (
             <>
               <StatusGlyph of="starting" size={12} />
-              Restarting {progress.name}
+              {wait === undefined ? 'Restarting' : 'Next is'} {progress.name}
               {progress.count > 1 && `, ${progress.done + 1} of ${progress.count}`}
             </>
           ) : (
             problem !== null && (
               <>
                 <Icon of={CircleX} size={13} className="text-dead" />
-                Fix the error before applying
+                Fix the error before saving
                 {onShowProblem !== null && (
                   <Button look="ghost" className="h-6 text-xs" onClick={onShowProblem}>
                     Show error
@@ -67,6 +68,13 @@ export function ConfigChanges({
           )}
         </span>
       </div>
+      {wait !== undefined && (
+        <div className="flex shrink-0 flex-wrap items-center gap-2 pr-3.5 pb-2.5 pl-5">
+          <span className="mr-auto text-ink-2">Waiting until {wait.member} is ready.</span>
+          <Button onClick={() => wait.end(true)}>Don’t wait</Button>
+          <Button onClick={() => wait.end(false)}>Stop here</Button>
+        </div>
+      )}
       <TextDiffView
         before={running}
         after={text}

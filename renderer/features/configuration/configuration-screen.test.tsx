@@ -1,5 +1,5 @@
 import { EditorView } from '@codemirror/view';
-import { act, screen, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // The app lazy-loads this screen. Importing it here makes it open immediately.
 import './configuration-screen.tsx';
@@ -60,6 +60,26 @@ test('applying to all members makes the same change in each file, and keeps what
   expect(commands(lab).slice(-3)).toEqual(
     [1, 2, 3].map((number) => `kapacitor-lab config kapacitor-${number} alert.redundancy=3`),
   );
+});
+
+test('the next member restarts only when the previous one is ready, and the user can stop there', async () => {
+  const lab = await configuration();
+  const setReady = (index: number, isReady: boolean): void => {
+    const member = lab.feed.live.getState().host.members[index];
+    lab.host.cluster.set({ part: 'member', value: { ...member, report: { ...member.report, isReady } } });
+  };
+  const restarted = async () => (await lab.pass(100), lab.asked().filter((name) => name === 'config.apply').length);
+  await write(lab, 'redundancy = 2', 'redundancy = 3');
+  setReady(0, false);
+  setReady(1, false);
+  await lab.pass(50);
+  fireEvent.click(screen.getByText('Apply to all three'));
+  expect(await restarted()).toBe(1);
+  setReady(0, true);
+  expect(await restarted()).toBe(2);
+  fireEvent.click(screen.getByText('Stop here'));
+  expect(await restarted()).toBe(2);
+  expect(screen.getByText('Saved only on kapacitor-1 and kapacitor-2.')).toBeTruthy();
 });
 
 test('a change that was made through the API is shown at its key and can be taken back', async () => {

@@ -1,24 +1,38 @@
 /**
- * Applies new configurations to members one at a time. Each member must be alive again before the next one restarts.
+ * Applies new configurations to members one at a time. Each member must be ready again before the next one restarts.
  */
 import { CircleX, RotateCw } from 'lucide-react';
-import { useState } from 'react';
+import { create } from 'zustand';
 import { tomlChanges, withTomlChange } from '../../../member/base/toml-text.ts';
 import { configFile } from './use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { draftSaved } from '../../shared/app/drafts.ts';
-import { useLab } from '../../shared/app/lab-context.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { inWords, listed } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
+import type { Feed } from '../../state/store.ts';
+import { hasAnswered } from '../../state/selectors/sides.ts';
 
 export interface NewConfig {
   readonly name: string;
   readonly text: string;
 }
 
+interface Progress {
+  /** The member that is restarting, or whose turn is next. */
+  readonly name: string;
+  readonly done: number;
+  readonly count: number;
+  /** Present while the previous member is not ready. A long window can take hours to fill, so the user may end the wait. */
+  readonly wait?: { readonly member: string; readonly end: (goesOn: boolean) => void };
+}
+
+/** By lab. The restarts go on while another screen is shown. */
+const useProgress = create<Readonly<Record<string, Progress | null>>>(() => ({}));
+
 export interface Apply {
-  /** The member that is restarting, how many are done, and the total. Null while nothing is being applied. */
-  readonly progress: { readonly name: string; readonly done: number; readonly count: number } | null;
+  /** Null while nothing is being applied. */
+  readonly progress: Progress | null;
   /**
    * Applies the configurations, stopping at the first failure. Returns the members that now run with their new file.
    */
@@ -26,15 +40,23 @@ export interface Apply {
 }
 
 export function useApply(): Apply {
-  const { bridge } = useLab();
-  const [progress, setProgress] = useState<Apply['progress']>(null);
+  const { bridge, feed } = useLab();
+  const lab = useHost((host) => host.lab.plan.name);
+  const progress = useProgress((labs) => labs[lab] ?? null);
+  const setProgress = (next: Progress | null): void => useProgress.setState({ [lab]: next });
   return {
     progress,
     async run(configs) {
       const done: string[] = [];
       const stopped: string[] = [];
       for (const { name, text } of configs) {
-        setProgress({ name, done: done.length, count: configs.length });
+        const turn = { name, done: done.length, count: configs.length };
+        const previous = done.findLast((member) => !stopped.includes(member));
+        if (previous !== undefined && !(await untilReady(feed, previous, (wait) => setProgress({ ...turn, wait })))) {
+          showNote({ title: `Saved only on ${listed(done)}.`, text: 'The other members keep their old settings.' });
+          break;
+        }
+        setProgress(turn);
         const answer = await bridge.request('config.apply', { name, text });
         readAgain();
         if (!answer.ok) {
@@ -61,6 +83,29 @@ export function useApply(): Apply {
       return done;
     },
   };
+}
+
+/** Resolves with false if the member goes down, or if the user gives up. */
+function untilReady(
+  { live }: Feed,
+  member: string,
+  show: (wait: NonNullable<Progress['wait']>) => void,
+): Promise<boolean> {
+  return new Promise((resolve) => {
+    const end = (goesOn: boolean): void => {
+      unsubscribe();
+      resolve(goesOn);
+    };
+    const look = (): void => {
+      const shown = live.getState().host?.members.find(({ name }) => name === member);
+      if (shown?.process !== 'running' && shown?.process !== 'starting') end(false);
+      // An original never gives a report, and has nothing to catch up on.
+      else if (hasAnswered(shown) && shown.report !== null && shown.report?.isReady !== false) end(true);
+    };
+    const unsubscribe = live.subscribe(look);
+    show({ member, end });
+    look();
+  });
 }
 
 function appliedWords(names: readonly string[], stopped: readonly string[]): string {
