@@ -35,7 +35,7 @@ export interface RenderedLab {
   readonly pass: (ms: number) => Promise<void>;
   readonly asked: () => readonly string[];
   /** These calls still take effect, but their answers wait until the returned function is called. */
-  readonly holdAnswers: (name: RequestName) => () => void;
+  readonly holdAnswers: (name: RequestName, member?: string) => () => void;
 }
 
 export async function renderLab(scene: string, part: Partial<Session> = {}, size?: WindowSize): Promise<RenderedLab> {
@@ -72,7 +72,7 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
     pass,
     user: userEvent.setup({ delay: null, advanceTimers: (ms) => vi.advanceTimersByTime(ms) }),
     asked: () => host.asked.map((each) => each.name),
-    holdAnswers: (name) => holdAnswers(host, name),
+    holdAnswers: (name, member) => holdAnswers(host, name, member),
   };
 }
 
@@ -81,13 +81,13 @@ export function offeredCommands(): string {
   return Array.from(useCommandOffers.getState().values(), ({ line }) => line).join('\n');
 }
 
-function holdAnswers({ bridge }: FakeHost, held: RequestName): () => void {
+function holdAnswers({ bridge }: FakeHost, held: RequestName, member?: string): () => void {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   const request = bridge.request.bind(bridge);
   bridge.request = async (name, input) => {
     const answer = await request(name, input);
-    if (name === held) await released;
+    if (name === held && (member === undefined || Reflect.get(Object(input), 'member') === member)) await released;
     return answer;
   };
   return release;

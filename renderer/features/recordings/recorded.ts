@@ -1,9 +1,10 @@
 /** The recordings of all members. */
 import { useMemo } from 'react';
 import { z } from 'zod';
-import { useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
+import { useAnswering, useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { duration } from '../../state/selectors/words.ts';
+import { isUnread } from '../../shared/api/poll.ts';
 
 const recording = z.object({
   id: z.string(),
@@ -31,6 +32,7 @@ export interface AllRecorded {
 
 export function useRecorded(): AllRecorded {
   const members = useMemberNames();
+  const answering = useAnswering();
   const lives = useEachLive(members, '/recordings?limit=-1', recordingList);
   return useMemo(() => {
     const all = [...lives];
@@ -38,11 +40,13 @@ export function useRecorded(): AllRecorded {
     const recordings = all.flatMap(([member, { value }]) =>
       (value?.recordings ?? []).map((one) => ({ ...one, member, at: Date.parse(one.date) })),
     );
+    // "No recordings" is true only once every running member has said so.
+    const isKnown = recordings.length > 0 || (isRead && !answering.some((member) => isUnread(lives.get(member))));
     return {
-      recordings: isRead ? recordings.toSorted((a, b) => b.at - a.at) : null,
+      recordings: isKnown ? recordings.toSorted((a, b) => b.at - a.at) : null,
       error: all.find(([, live]) => live.error !== null)?.[1].error?.message ?? null,
     };
-  }, [lives]);
+  }, [lives, answering]);
 }
 
 /** The response from `/recordings/ID/data`. */

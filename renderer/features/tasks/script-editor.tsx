@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import type { DraftState } from '../../shared/app/drafts.ts';
+import { useUnreadCatalogs } from '../../shared/api/catalog.ts';
 
 type Figures = Pick<ComponentProps<typeof TickEditor>, 'notes' | 'marked' | 'vars' | 'isTemplate' | 'isReadOnly'>;
 
@@ -44,8 +45,11 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const canChange = useCanChange();
   const define = useDefine();
   const order = { content, status, base, onDefined: () => onSaved(script) };
-  const run = (): Promise<void> => define.run(order, holders);
+  const [unread] = useUnreadCatalogs();
+  const run = async (): Promise<void> =>
+    unread === undefined ? define.run(order, holders) : define.choose(order, holders);
   const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
+  const label = unread === undefined ? `Define on ${where}` : `Reading ${unread}…`;
   const look = script === saved ? 'plain' : 'primary';
   return (
     <section
@@ -97,11 +101,12 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
               <Button
                 needs="change"
                 look={look}
-                spokenName={`Define on ${where}`}
+                spokenName={label}
+                isOff={unread !== undefined}
                 onClick={run}
                 className="rounded-r-none"
               >
-                Define on {where}
+                {label}
                 <span className="inline-flex @max-[640px]:hidden">
                   <Kbd isHint>{keyText('Ctrl S')}</Kbd>
                 </span>

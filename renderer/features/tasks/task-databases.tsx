@@ -10,6 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import type { TaskRow } from './task-rows.ts';
+import { useUnreadCatalogs } from '../../shared/api/catalog.ts';
 
 interface TaskDatabasesProps {
   readonly row: TaskRow;
@@ -24,6 +25,7 @@ export function TaskDatabases({ row, templateId, shown }: TaskDatabasesProps): R
   const { id, script, vars, status } = row.model;
   const [isOpen, setOpen] = useState(false);
   const [define, canChange] = [useDefine(), useCanChange()];
+  const isLoading = useUnreadCatalogs().length > 0;
   const isDeclared = hasOwnDbrps(script);
   const change = (dbrps: readonly Dbrp[]): Promise<void> => {
     setOpen(false);
@@ -33,7 +35,7 @@ export function TaskDatabases({ row, templateId, shown }: TaskDatabasesProps): R
     <>
       <button
         type="button"
-        disabled={!canChange || isDeclared}
+        disabled={!canChange || isDeclared || isLoading}
         title={isDeclared ? 'The script’s dbrp lines set the databases' : 'Change the databases'}
         onClick={() => setOpen(true)}
         className="mono h-6 truncate rounded-sm px-1.5 text-2xs text-ink-2 decoration-dotted shadow-line enabled:underline enabled:hover:text-ink-1"

@@ -10,6 +10,7 @@ import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import type { TaskRow, TemplateRow } from './task-rows.ts';
 import { useTaskActions } from './use-task-actions.ts';
 import { openBacktest } from '../../shared/backtest/backtest-run.ts';
+import { useUnreadCatalogs } from '../../shared/api/catalog.ts';
 
 /**
  * Builds `kapacitor` command lines for the first member that has the task. The commands for the other members would
@@ -102,11 +103,13 @@ function Menu({
   readonly id: string;
   readonly groups: readonly (readonly MenuItem[])[];
 }): ReactElement {
+  const isLoading = useUnreadCatalogs().length > 0;
+  const usable = (item: MenuItem): MenuItem => (isLoading && item.needs === 'change' ? { ...item, isOff: true } : item);
   return (
     <ButtonMenu
       label={`Actions for ${id}`}
       width={300}
-      groups={groups}
+      groups={groups.map((group) => group.map(usable))}
       trigger={<Button look="ghost" bare icon={Ellipsis} aria-label={`Actions for ${id}`} />}
     />
   );

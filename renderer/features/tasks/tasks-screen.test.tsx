@@ -207,3 +207,17 @@ test('the list names a task’s problem, also above its script, and widens to a 
   await lab.pass(100);
   expect(screen.getByLabelText('Task health').textContent).toContain('kapacitor-3 has another version.');
 });
+
+test('while one member is slow to list its tasks, nothing offers a change that would skip it', async () => {
+  const lab = await renderLab('topology', { screen: 'settings', isTaskTable: false });
+  const answer = lab.holdAnswers('api.read', 'kapacitor-2');
+  fireEvent.click(screen.getByRole('link', { name: 'Tasks' }));
+  await lab.pass(500);
+  expect(screen.getByText('still reading 1 member')).toBeTruthy();
+  click('Reading kapacitor-2…');
+  await act(lab, 'cpu_high', 'Disable');
+  expect(lab.asked()).not.toContain('api.change');
+  answer();
+  await lab.pass(100);
+  expect(screen.getAllByText('Define on 3 members')).not.toEqual([]);
+});

@@ -3,7 +3,7 @@ import { ChevronDown, FileCode2, Plus } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { catalogs, useCatalogs } from '../../shared/api/catalog.ts';
+import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
@@ -15,7 +15,7 @@ import { goTo, session, templateKey, useSession } from '../../shared/app/session
 import { TableToggle, useIsTaskTable } from '../../shared/tasks/table-toggle.tsx';
 import { RowlessProblems } from './health/task-problems.tsx';
 import { RunTests } from './project/run-tests.tsx';
-import { figure } from '../../state/selectors/words.ts';
+import { counted, figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
@@ -41,6 +41,8 @@ export default function TasksScreen(): ReactElement {
   const members = isTable && !areOriginals && answering.length > 0 ? answering : all;
   const rows = useHealth(members);
   const read = useCatalogs(members);
+  const unread = useUnreadCatalogs();
+  const known = useMemo(() => members.filter((name) => !unread.includes(name)), [members, unread]);
   const templates = useMemo(
     () => templateRows(new Map(Array.from(read, ([name, one]) => [name, one.templates]))),
     [read],
@@ -56,7 +58,7 @@ export default function TasksScreen(): ReactElement {
   const clear = (): void => setFilter(noFilter);
   const body = (tasks: readonly HealthRow[]): ReactElement => {
     const wanted = templates.filter(({ id }) => id.toLowerCase().includes(filter.text.trim().toLowerCase()));
-    if (!isTable) return <TaskBody rows={shown} templates={wanted} members={all} onClear={clear} />;
+    if (!isTable) return <TaskBody rows={shown} templates={wanted} members={known} onClear={clear} />;
     return (
       <>
         <Summary rows={tasks} away={all.filter((name) => !answering.includes(name))} />
@@ -66,7 +68,7 @@ export default function TasksScreen(): ReactElement {
         {shown.length === 0 ? (
           <NoMatches what="tasks" onClear={clear} />
         ) : (
-          <HealthTable rows={shown} members={members} chosen={chosen} onChoose={(task) => session.setState({ task })} />
+          <HealthTable rows={shown} members={known} chosen={chosen} onChoose={(task) => session.setState({ task })} />
         )}
       </>
     );
@@ -75,7 +77,14 @@ export default function TasksScreen(): ReactElement {
     <div className={classes('flex min-h-0 flex-1 flex-col', greyWhenStale)}>
       <ScreenHeader
         title="Tasks"
-        facts={rows !== null && <TaskFacts rows={rows} />}
+        facts={
+          rows !== null &&
+          (unread.length > 0 ? (
+            <Fact>still reading {counted(unread.length, 'member')}</Fact>
+          ) : (
+            <TaskFacts rows={rows} />
+          ))
+        }
         actions={
           <>
             {isEmpty ? (
@@ -93,8 +102,8 @@ export default function TasksScreen(): ReactElement {
           </>
         }
       />
-      {rows === null ? (
-        <TasksUnread members={members} />
+      {rows === null || (isEmpty && unread.length > 0) ? (
+        <TasksUnread members={unread.length > 0 ? unread : members} />
       ) : isEmpty ? (
         <NoTasks />
       ) : (

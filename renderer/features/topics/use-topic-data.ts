@@ -78,7 +78,7 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
     for (const { value } of lists.values())
       for (const { id, collected: count } of value?.topics ?? [])
         collected.set(id, Math.max(count, collected.get(id) ?? 0));
-    const isCounted = [...lists.values()].some(({ value }) => value !== null);
+    const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
     const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
     const rows = withNames(named, [...handlers.values()].flat().flatMap(fedTopics)).map((topic) => {
       const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], handlers);
@@ -91,7 +91,7 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
       };
     });
     return { rows: rows.sort((a, b) => (a.name < b.name ? -1 : 1)), handlers, member };
-  }, [named, alerts, names, states, lists, tasks, publishers, member, nameOf, firing, isPaced]);
+  }, [named, alerts, names, states, lists, answering, tasks, publishers, member, nameOf, firing, isPaced]);
 }
 
 /** Adds the topics that are missing. */

@@ -8,7 +8,8 @@ import type { Reading } from '../../../electron/contract/firing.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { listedTask, listedTemplate, noLimit, type ListedTask, type ListedTemplate } from './tasks.ts';
-import { SharedSource, useValues } from './use-source.ts';
+import { SharedSource, useUnread, useValues } from './use-source.ts';
+import { useAnswering } from './use-live.ts';
 
 export interface Catalog {
   readonly tasks: readonly ListedTask[];
@@ -107,6 +108,11 @@ export const catalogs = new SharedSource<Catalog>({
 
 export function useCatalogs(members: readonly string[]): ReadonlyMap<string, Catalog> {
   return useValues(catalogs, members);
+}
+
+/** The running members whose tasks are still being read. A change to "all that have the task" would skip them. */
+export function useUnreadCatalogs(): readonly string[] {
+  return useUnread(catalogs, useAnswering());
 }
 
 /** Null until the member has been read, or if `member` is null. */

@@ -20,6 +20,10 @@ export interface Live<T> {
 
 export const nothingYet: Live<never> = { value: null, readAt: null, error: null };
 
+export function isUnread({ value, error }: Live<unknown> = nothingYet): boolean {
+  return value === null && error === null;
+}
+
 /** Something that is read from a member, with one request or with several. */
 export interface Source<T> {
   /** Returns `before` itself if nothing has changed. */

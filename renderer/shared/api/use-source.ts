@@ -9,7 +9,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useLab } from '../app/lab-context.tsx';
-import { nothingYet, poll, type Live, type Source } from './poll.ts';
+import { isUnread, nothingYet, poll, type Live, type Source } from './poll.ts';
 
 export class SharedSource<T> {
   private readonly source: Source<T>;
@@ -63,6 +63,15 @@ export function useLives<T>(source: SharedSource<T>, members: readonly string[])
   const { store, wanted } = useFollowed(source, members);
   const lives = useStore(store);
   return useMemo(() => new Map(wanted.map((member) => [member, lives.get(member) ?? nothingYet])), [lives, wanted]);
+}
+
+/** The members whose first reading has neither come nor failed. Nothing may be claimed about them yet. */
+export function useUnread<T>(source: SharedSource<T>, members: readonly string[]): readonly string[] {
+  const { store, wanted } = useFollowed(source, members);
+  return useStore(
+    store,
+    useShallow((lives) => wanted.filter((member) => isUnread(lives.get(member)))),
+  );
 }
 
 /** The values of the members that have been read. The component renders only when one of them has changed. */
