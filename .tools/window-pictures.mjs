@@ -190,7 +190,7 @@ const shots = {
     'scene=define-refused&still&screen=tasks',
     async (page) => {
       await misspell(page);
-      await page.getByRole('button', { name: 'Define on 3 members' }).click();
+      await page.getByRole('button', { name: 'Save on 3 members' }).click();
       await page.getByRole('dialog').waitFor();
     },
   ],
@@ -255,7 +255,7 @@ function startLab(ms) {
 
 function tryScript(view, lines) {
   return async (page) => {
-    const region = page.getByRole('region', { name: 'Try before define' });
+    const region = page.getByRole('region', { name: 'Try before saving' });
     if (lines !== undefined) {
       await region.getByRole('radio', { name: 'Pasted lines' }).click();
       await region.getByRole('textbox').fill(lines);
@@ -274,7 +274,7 @@ async function misspell(page) {
 }
 
 async function ownLines(page) {
-  await page.getByRole('tab', { name: 'Own lines' }).click();
+  await page.getByRole('tab', { name: 'Write points' }).click();
   const line = (idle) => `cpu,host=web-07,cpu=cpu-total usage_idle=${idle},usage_user=${95 - idle}`;
   const lines = [64.2, 18.4, 6.1, 5.2, 4.9].map(line);
   lines.splice(3, 0, 'cpu,host=web-07 cpu=cpu-total,usage_idle=5.8');
@@ -305,7 +305,7 @@ async function createHandler(page) {
   await page.getByRole('textbox', { name: 'Name' }).fill('phone-lead');
   await page.getByRole('combobox', { name: 'Type' }).selectOption('pushover');
   await page.getByRole('textbox', { name: 'Device' }).fill('phone');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await page.getByRole('alert').waitFor();
 }
 

@@ -146,7 +146,7 @@ test('data with each of its sources, and troubleshooting with its report', async
   await lab.goTo('Data');
   await expect(page.getByRole('table', { name: 'Latest points' }).getByRole('row').nth(3)).toBeVisible();
   await expectNoViolation(page, 'generator');
-  await page.getByRole('tab', { name: 'Own lines' }).click();
+  await page.getByRole('tab', { name: 'Write points' }).click();
   await page.getByRole('textbox', { name: 'Line protocol' }).fill('cpu,host=a idle=high\ncpu,host=a idle=3');
   await expect(page.getByRole('alert')).toBeVisible();
   await expectNoViolation(page, 'own lines');

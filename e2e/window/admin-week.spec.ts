@@ -54,7 +54,7 @@ async function changeKey(page, members) {
   const tryKey = async (key) => {
     await page.getByLabel('routing-key', { exact: true }).fill(key);
     await press(page, 'Review 1 change');
-    for (const button of [`Apply to ${first}`, 'Send a test message'])
+    for (const button of [`Save on ${first}`, 'Send a test message'])
       await press(page, button).then(() => confirm(page));
   };
   await page.getByRole('link', { name: 'Configuration' }).click();
@@ -65,7 +65,7 @@ async function changeKey(page, members) {
   await tryKey(secrets.key);
   await expect(dialog).toContainText('The receiver has accepted it.');
   expect(await works()).toEqual([true, false, false]);
-  await press(page, 'Apply to 2 other members').then(() => confirm(page));
+  await press(page, 'Save on 2 other members').then(() => confirm(page));
   await expect(dialog.getByText('has the change.')).toHaveCount(3);
   await press(page, 'Done');
   expect(await works()).toEqual([true, true, true]);

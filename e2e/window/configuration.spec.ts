@@ -42,7 +42,7 @@ test("a wrong value is refused with the member's own message, a right one applie
   const before = readFileSync(file, 'utf8');
   await lab.goTo('Configuration');
   await page.getByRole('tab', { name: 'kapacitor-2' }).click();
-  const apply = page.getByRole('button', { name: 'Apply and restart kapacitor-2' });
+  const apply = page.getByRole('button', { name: 'Save and restart kapacitor-2' });
   await writeLine(lab, 'kapacitor-2', 'delay-per-member', 'delay-per-member = "3"');
   await expect(page.getByRole('alert')).toContainText(
     '[alert] delay-per-member = "3": must be a duration such as "10s" or "1m30s"',
@@ -79,7 +79,7 @@ test('a file with which the member does not start is taken back', async ({ lab }
   await lab.goTo('Configuration');
   await page.getByRole('tab', { name: 'kapacitor-2' }).click();
   await writeLine(lab, 'kapacitor-2', '[rpc]', '[rpc]\nssl-ca = "/none"\nssl-cert = "/none"\nssl-key = "/none"');
-  await page.getByRole('button', { name: 'Apply and restart kapacitor-2' }).click();
+  await page.getByRole('button', { name: 'Save and restart kapacitor-2' }).click();
   await expect(lab.note(/kapacitor-2 is running with its old file again/)).toBeVisible({ timeout: 60_000 });
   expect(readFileSync(file, 'utf8')).toBe(before);
   await page.getByRole('button', { name: 'Discard' }).click();

@@ -38,7 +38,7 @@ test('own lines are checked while typing, tried without sending, and then reach 
 }) => {
   const { page } = lab;
   await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Own lines' }).click();
+  await page.getByRole('tab', { name: 'Write points' }).click();
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
   await editor.fill('cpu,host=web-77 cpu=cpu-total,usage_idle=3');
   await expect(page.getByRole('alert')).toContainText('cpu-total is not a number.');

@@ -27,7 +27,7 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await keys.reach(tasks.editor(id));
   await keys.press('ControlOrMeta+End');
   await page.keyboard.insertText('// typed\n');
-  await keys.activate(page.getByRole('button', { name: 'Define on 3 members' }));
+  await keys.activate(page.getByRole('button', { name: 'Save on 3 members' }));
   await expect(tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
 
   await keys.runFromPalette('raise web-04', 'Raise an alert for web-04');
@@ -51,7 +51,7 @@ test('a handler is created, tested, deleted and restored', async ({ lab }) => {
   await keys.activate(page.getByRole('button', { name: 'New handler' }));
   await keys.write(page.getByRole('textbox', { name: 'Name' }), 'by-keys');
   await keys.write(page.getByRole('textbox', { name: 'Channel' }), '#ops');
-  await keys.activate(page.getByRole('button', { name: 'Create handler' }));
+  await keys.activate(page.getByRole('button', { name: 'Save handler' }));
   await keys.activate(page.getByRole('button', { name: 'Send test alert' }));
   await expect(page.getByRole('status', { name: 'Outcome of the test' })).toContainText('The inbox responded in');
   const remove = page.getByRole('button', { name: 'Delete by-keys' });
@@ -80,7 +80,7 @@ test('a setting of one member is changed', async ({ lab }) => {
   await keys.press('Home');
   await keys.press('Shift+End');
   await page.keyboard.insertText('delay-per-member = "3s"');
-  await keys.activate(page.getByRole('button', { name: 'Apply and restart kapacitor-2' }));
+  await keys.activate(page.getByRole('button', { name: 'Save and restart kapacitor-2' }));
   await expect(lab.note('kapacitor-2 is running with the new settings.')).toBeVisible({ timeout: 40_000 });
   await labCommand(lab.home, 'config', 'kapacitor-2', 'alert.delay-per-member=2s');
 });
@@ -94,7 +94,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await expect(page.getByRole('row', { name: /^web-04, silent, / })).toBeVisible();
   await keys.activate(page.getByRole('button', { name: 'Reset all hosts' }));
 
-  await open(page, keys, 5, 'Own lines');
+  await open(page, keys, 5, 'Write points');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
   await keys.write(editor, 'cpu,host=web-88,cpu=cpu-total usage_idle=50');
   // The test before this one ends by restarting that member.

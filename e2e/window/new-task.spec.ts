@@ -42,7 +42,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('button', { name: 'Back to form' }).click();
   await expect(script).toContainText('var crit = 12.0');
 
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
   await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
   for (const { api } of await runningMembers(lab.home))
     expect((await kapacitor(api, 'show', id)).stdout).toContain('var crit = 12.0');
@@ -73,7 +73,7 @@ test('members accept what the form writes for relative and deadman rules', async
     await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
     await page.getByRole('radio', { name: kind }).click();
     await page.getByRole('textbox', { name: 'Task name' }).fill(id);
-    await page.getByRole('button', { name: 'Define on 3 members' }).click();
+    await page.getByRole('button', { name: 'Save on 3 members' }).click();
     await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
     const { stdout } = await kapacitor(member?.api ?? '', 'show', id);
     expect(stdout).toContain(`|${node}(`);
@@ -112,7 +112,7 @@ stream
   await page.getByRole('combobox', { name: 'Template' }).selectOption(template.id);
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await expect(page.getByRole('status', { name: 'What is missing' })).toHaveText('One value is missing: crit.');
-  const define = page.getByRole('button', { name: 'Define on 3 members' });
+  const define = page.getByRole('button', { name: 'Save on 3 members' });
   await expect(define).toHaveAttribute('aria-disabled', 'true');
   await page.getByRole('textbox', { name: 'crit' }).fill('12.5');
   await define.click();
@@ -136,10 +136,10 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   await page.getByLabel('Field', { exact: true }).fill('length');
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('100');
   await page.getByRole('button', { name: 'Make up data' }).click();
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
   await page.getByRole('button', { name: 'Add a handler' }).click();
   await page.getByRole('textbox', { name: 'Channel' }).fill('#queues');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await lab.openDock('Inbox');
   const paged = page.getByRole('row', { name: /CRITICAL queue_length_high:made-up .*Slack, #queues/ });
   await expect(paged.first()).toBeVisible({ timeout: 90_000 });

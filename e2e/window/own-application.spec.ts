@@ -43,7 +43,7 @@ test('a percentile for each endpoint reaches the inbox', async ({ lab }) => {
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
   await page.getByRole('button', { name: 'Route to the inbox' }).click();
   await expect(page.getByRole('button', { name: 'Route to the inbox' })).toBeHidden();
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
   await expect(lab.tasks.task('latency_ms_high')).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);
   await write([15, 10, 5, 0].map((ago) => `latency,endpoint=/pay ms=900 ${now - ago}`).join('\n'));
@@ -59,7 +59,7 @@ test('a pasted script gets what it needs, and Try does not deny what went straig
   await page.getByRole('textbox', { name: 'Task name' }).fill('e2e_orders');
   const alert = `var trigger = stream|from().measurement('orders')|alert().crit(lambda: "n" > 9).topic('cpu-alerts')`;
   await lab.tasks.write('e2e_orders', `${alert}\ntrigger|influxDBOut().create().database('chronograf')`);
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
 
   await page.getByRole('button', { name: 'telegraf.autogen' }).click();
   await page.getByRole('textbox', { name: 'Database' }).fill('shop');
@@ -67,7 +67,7 @@ test('a pasted script gets what it needs, and Try does not deny what went straig
   const task = async () => (await labFetch(`${api}/kapacitor/v1/tasks/e2e_orders`)).json();
   await expect.poll(task).toMatchObject({ executing: true, dbrps: [{ db: 'shop', rp: 'autogen' }] });
 
-  const trial = page.getByRole('region', { name: 'Try before define' });
+  const trial = page.getByRole('region', { name: 'Try before saving' });
   await trial.getByRole('radio', { name: 'Last 5 min' }).click();
   await labFetch(`${api}/write?db=shop`, { method: 'POST', body: 'orders n=1' });
   await expect(trial).toContainText('orders has arrived without a retention policy');
@@ -93,7 +93,7 @@ test('a new rule reaches Slack through the handler form alone, and is saved as a
   await page.getByRole('button', { name: 'New rule for latency' }).click();
   await expect(page.getByRole('status', { name: 'The rule in words' })).toContainText(' ms ');
   await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
   await expect(lab.tasks.task('latency_ms_high')).toBeVisible();
   const file = info.outputPath('saved.tick');
   await page.getByRole('button', { name: 'Actions for latency_ms_high' }).click();
@@ -110,7 +110,7 @@ test('a new rule reaches Slack through the handler form alone, and is saved as a
   expect(await setup.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   await setup.getByRole('button', { name: 'Set on all members' }).click();
   await expect(page.getByText('Slack is not set up')).toBeHidden();
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await expect(page.getByRole('button', { name: 'Send test alert' })).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);
   await write([15, 10, 5, 0].map((ago) => `latency,endpoint=/new ms=900.126 ${now - ago}`).join('\n'));

@@ -103,7 +103,7 @@ test('a lab, for the manual', async ({ fresh }) => {
 
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
-  const trial = page.getByRole('region', { name: 'Try before define' });
+  const trial = page.getByRole('region', { name: 'Try before saving' });
   await trial.getByRole('radio', { name: 'Last 5 min' }).click();
   await trial.getByRole('radio', { name: 'Chart' }).click();
   await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/);

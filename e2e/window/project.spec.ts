@@ -242,7 +242,7 @@ test('at 1280 by 720, the editor shows 20 lines, with Try or the tests beside it
       .first()
       .evaluate((box) => box.clientHeight / (box.querySelector('.cm-line')?.clientHeight ?? Infinity));
   const beside = [
-    page.getByRole('region', { name: 'Try before define' }),
+    page.getByRole('region', { name: 'Try before saving' }),
     page.getByRole('complementary', { name: 'Tests' }),
   ];
   await expect(page.getByRole('textbox', { name: 'Text of room.tick' })).toBeVisible();

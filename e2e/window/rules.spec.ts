@@ -26,7 +26,7 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
   await expect(page.getByRole('radio', { name: /^disk_full has data/ })).toBeChecked();
   await page.getByRole('textbox', { name: 'Task name' }).fill('var_full');
   await page.getByRole('textbox', { name: 'crit', exact: true }).fill('96');
-  await page.getByRole('button', { name: 'Define on 3 members' }).click();
+  await page.getByRole('button', { name: 'Save on 3 members' }).click();
   await expect(lab.tasks.editor('var_full')).toContainText('var crit = 96.0');
   expect(await holds()).toEqual(['default', 'default', 'default']);
 
@@ -47,7 +47,7 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
 test('a described series is written until it is stopped', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Own lines' }).click();
+  await page.getByRole('tab', { name: 'Write points' }).click();
   const editor = page.getByRole('textbox', { name: 'Line protocol or series' });
   const describe = async (steps: string): Promise<void> => {
     await editor.press('ControlOrMeta+a');

@@ -94,7 +94,7 @@ test('production asks once before a task is redefined, and its tab returns after
       expect(task).toMatchObject({ executing: true, script: expect.stringContaining(measurement) });
     }
   };
-  const define = page.getByRole('button', { name: 'Define on 2 members' });
+  const define = page.getByRole('button', { name: 'Save on 2 members' });
   const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
   await define.click();
   for (const api of apis)
@@ -108,7 +108,7 @@ test('production asks once before a task is redefined, and its tab returns after
   await define.click();
   await dialog.getByRole('textbox').fill('prod-eu');
   await dialog.getByRole('button', { name: 'Change 2 members' }).click();
-  await expect(remote.note(`${id} is defined on two members.`)).toBeVisible();
+  await expect(remote.note(`${id} is saved on two members.`)).toBeVisible();
   await expectRunning('after');
 
   // The command shown for changing an option must work in a terminal, so it contains the member's
@@ -117,7 +117,7 @@ test('production asks once before a task is redefined, and its tab returns after
   await page.getByRole('button', { name: 'smtp', exact: true }).click();
   await page.getByRole('textbox', { name: 'username' }).fill("it's");
   await page.getByRole('button', { name: 'Review 1 change' }).click();
-  await page.getByRole('button', { name: /^Apply to / }).click();
+  await page.getByRole('button', { name: /^Save on / }).click();
   await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"username":"it'\\''s"\}\}'/);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 

@@ -41,7 +41,7 @@ async function stir({ page, home }: AppHost, seed: number, members: number): Pro
   await page.getByRole('button', { name: 'Change name, size or data' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill(`seed-${seed}`);
   await page.getByRole('combobox', { name: 'Members' }).selectOption(String(members));
-  await page.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByRole('region', { name: 'What will run' }).getByRole('listitem')).toHaveCount(members);
   await page.getByRole('button', { name: 'Start lab' }).click();
   const lab = new LabWindow(page, home);

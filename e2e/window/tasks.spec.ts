@@ -126,8 +126,8 @@ test('defines a task on several members, says who refused, and repeats only that
   await lab.tasks.choose(id);
   await lab.tasks.write(id, script.replace('30.0', '32.0'));
   await labCommand(lab.home, 'fault', 'stop', 'kapacitor-3');
-  await lab.page.getByRole('button', { name: 'Define on 3 members' }).click();
-  const dialog = lab.page.getByRole('dialog', { name: `Define ${id} on members` });
+  await lab.page.getByRole('button', { name: 'Save on 3 members' }).click();
+  const dialog = lab.page.getByRole('dialog', { name: `Save ${id} on members` });
   await expect(dialog).toContainText('Two of three members accepted the script.');
   await expect(dialog.getByRole('checkbox', { name: 'kapacitor-1' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Start kapacitor-3' }).click();

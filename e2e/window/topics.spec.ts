@@ -49,10 +49,10 @@ test('the form points from a summary to a group, and refuses a group that feeds 
   await page.getByRole('textbox', { name: 'Topic', exact: true }).fill(topic);
   await page.getByRole('button', { name: 'Use Group' }).click();
   await page.getByRole('textbox', { name: 'Tags' }).fill('rack');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await expect(page.getByText(`This handler would create a loop: ${topic} → ${topic}.`)).toBeVisible();
   await page.getByRole('textbox', { name: 'Topic', exact: true }).fill('racks');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await everywhere(lab, 'by-rack', { by: ['rack'], topic: 'racks', 'ok-wait': '30s', remind: '1h' });
   await page.getByRole('button', { name: 'Delete by-rack' }).click();
   await everywhere(lab, 'by-rack', null);
@@ -69,7 +69,7 @@ test('a handler that is created, edited, tested and deleted in the window is the
   await page.getByRole('button', { name: 'New handler' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('slack-ops');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#ops');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await everywhere(lab, 'slack-ops', { channel: '#ops' });
 
   await page.getByRole('textbox', { name: 'Channel' }).fill('#night');
@@ -101,7 +101,7 @@ test('the commands that the window shows for a handler do the same in a terminal
   await page.getByRole('button', { name: 'New handler' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('quoted');
   await page.getByRole('textbox', { name: 'Channel' }).fill("#it's");
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   await everywhere(lab, 'quoted', { channel: "#it's" });
   await page.getByRole('button', { name: 'Delete quoted' }).click();
   await everywhere(lab, 'quoted', null);
@@ -161,7 +161,7 @@ test('while an owner is down, a change is refused with its ID, and one click sta
   await page.getByRole('button', { name: 'New handler' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('late');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#late');
-  await page.getByRole('button', { name: 'Create handler' }).click();
+  await page.getByRole('button', { name: 'Save handler' }).click();
   const refusal = page.getByRole('alert').filter({ hasText: 'The handler could not be created.' });
   await expect(refusal).toContainText(`status of ${owner} is dead`);
   await refusal.getByRole('button', { name: `Start ${name}` }).click();

@@ -30,7 +30,7 @@ test('shows the points after every node and the alerts of pasted lines, without 
   const before = await tasksOn(apis);
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before define' });
+  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
   await panel.getByRole('radio', { name: 'Pasted lines' }).click();
   await panel
     .getByRole('textbox')
@@ -57,7 +57,7 @@ test('shows on the last five minutes what a hot host would cause', async ({ lab 
   await labCommand(lab.home, 'fault', 'incident', 'web-03', 'hot');
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before define' });
+  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
   await panel.getByRole('radio', { name: 'Last 5 min' }).click();
   await panel.getByRole('radio', { name: 'Chart' }).click();
   await expect(panel.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/, {
@@ -71,7 +71,7 @@ test('shows on the last five minutes what a hot host would cause', async ({ lab 
 test('stops a script that never ends, and then tries the next one', async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before define' });
+  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
   await panel.getByRole('radio', { name: 'Pasted lines' }).click();
   await panel.getByRole('textbox').fill('room celsius=35 1000000000\nroom celsius=20 2000000000');
   const outcome = panel.getByRole('status', { name: 'Trial run result' });
@@ -98,7 +98,7 @@ test('runs all tests that are saved in the lab, and shows the command that does 
 test("warns of a series that doesn't give what it seems to say", async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before define' });
+  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
   await panel.getByRole('radio', { name: 'Pasted lines' }).click();
   await panel.getByRole('textbox').fill('cpu,cpu=cpu-total,host=a usage_idle: 80 to 4 over 2m, 80');
   await expect(panel.getByText('this ramp stops one point short of 4')).toBeVisible();

@@ -130,7 +130,7 @@ const screens: readonly ScreenPlace[] = [
     icon: Activity,
     body: [
       { id: 'generator', name: 'Generator', body: <GeneratorView /> },
-      { id: 'lines', name: 'Own lines', body: <LinesView /> },
+      { id: 'lines', name: 'Write points', body: <LinesView /> },
       { id: 'influxdb', name: 'InfluxDB', body: <InfluxView /> },
     ],
   },

@@ -17,7 +17,7 @@ test('"No handler" leads to a new handler for the task’s topic, and back', asy
   await user.click(screen.getByRole('button', { name: 'Add a handler' }));
   await pass(200);
   expect(screen.getByRole('combobox', { name: 'For the topic' })).toHaveProperty('value', 'queues');
-  await user.click(screen.getByRole('button', { name: 'Create handler' }));
+  await user.click(screen.getByRole('button', { name: 'Save handler' }));
   await pass(200);
   expect(host.asked.findLast(({ name }) => name === 'api.change').input).toMatchObject({
     method: 'POST',

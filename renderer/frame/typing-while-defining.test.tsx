@@ -24,7 +24,7 @@ async function typeWhileDefining(lab: RenderedLab, label: string | RegExp): Prom
   };
   await type('// sent\n');
   const answer = lab.holdAnswers('api.change');
-  fireEvent.click(present(screen.getAllByText('Define on 3 members').at(-1), 'no button'));
+  fireEvent.click(present(screen.getAllByText('Save on 3 members').at(-1), 'no button'));
   await lab.pass(100);
   await type('// typed later\n');
   answer();

@@ -23,7 +23,7 @@ async function write(lab: RenderedLab, before: string, now: string): Promise<voi
 }
 
 const inspector = () => screen.getByRole('complementary', { name: 'Inspector' });
-const apply = () => screen.getByRole('button', { name: 'Apply and restart kapacitor-1' });
+const apply = () => screen.getByRole('button', { name: 'Save and restart kapacitor-1' });
 const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.state.commands.map(({ line }) => line);
 
 test('explains the option at the cursor: meaning, value, source, other members and price', async () => {
@@ -55,7 +55,7 @@ test("shows the member's own message at a wrong value, offers the right one, and
 test('applying to all members makes the same change in each file, and keeps what differs there', async () => {
   const lab = await configuration();
   await write(lab, 'redundancy = 2', 'redundancy = 3');
-  await lab.user.click(screen.getByRole('button', { name: 'Apply to all three' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Save on all three' }));
   await lab.pass(300);
   expect(commands(lab).slice(-3)).toEqual(
     [1, 2, 3].map((number) => `kapacitor-lab config kapacitor-${number} alert.redundancy=3`),
@@ -73,7 +73,7 @@ test('the next member restarts only when the previous one is ready, and the user
   setReady(0, false);
   setReady(1, false);
   await lab.pass(50);
-  fireEvent.click(screen.getByText('Apply to all three'));
+  fireEvent.click(screen.getByText('Save on all three'));
   expect(await restarted()).toBe(1);
   setReady(0, true);
   expect(await restarted()).toBe(2);
@@ -118,7 +118,7 @@ test('says that a stopped member takes the new file when it starts', async () =>
   await lab.host.bridge.request('member.stop', { name: 'kapacitor-1' });
   await lab.pass(1_000);
   await write(lab, 'redundancy = 2', 'redundancy = 3');
-  await lab.user.click(screen.getByRole('button', { name: 'Apply to kapacitor-1' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Save on kapacitor-1' }));
   await lab.pass(300);
   expect(screen.getByText('kapacitor-1 will start with the new settings.')).toBeTruthy();
 });

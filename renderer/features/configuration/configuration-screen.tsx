@@ -73,8 +73,8 @@ interface ApplyButtonsProps {
 function ApplyButtons({ name, count, onOne = null, onAll = null }: ApplyButtonsProps): ReactElement | null {
   const { isNarrow } = useFrame();
   const isRunning = useHost((host) => host.members.some((one) => one.name === name && one.process === 'running'));
-  const verb = isRunning ? 'Apply and restart' : 'Apply to';
-  const toAll = count === 2 ? 'Apply to both' : `Apply to all ${inWords(count)}`;
+  const verb = isRunning ? 'Save and restart' : 'Save on';
+  const toAll = count === 2 ? 'Save on both' : `Save on all ${inWords(count)}`;
   if (!useCanChange()) return null;
   return (
     <>
@@ -96,7 +96,7 @@ function ApplyButtons({ name, count, onOne = null, onAll = null }: ApplyButtonsP
         spokenName={`${verb} ${name}`}
         onClick={() => onOne?.()}
       >
-        {isNarrow || !isRunning ? 'Apply' : verb}
+        {isNarrow || !isRunning ? 'Save' : verb}
       </Button>
     </>
   );

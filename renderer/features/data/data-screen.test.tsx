@@ -101,7 +101,7 @@ test('controls are disabled while the connection to the lab is lost', async () =
   expect(lab.asked()).toHaveLength(before);
 });
 
-test('Own lines shows the rate of each member once it has been measured', async () => {
+test('Write points shows the rate of each member once it has been measured', async () => {
   const lab = await data('lines');
   expect(screen.getAllByText('– /s')).toHaveLength(3);
   await lab.pass(5_200);

@@ -62,7 +62,7 @@ function RaiseForRule(): ReactElement | null {
     if (!(await incidents.raise([task], tasks)))
       showNote({
         title: `The lab finds no data that makes ${nameOfTask(task)} fire.`,
-        text: 'Wait for its first points, or describe a series under Own lines.',
+        text: 'Wait for its first points, or describe a series under Write points.',
       });
   };
   return (

@@ -1,4 +1,4 @@
-/** The parts of *Own lines* for a text that describes series. The lab writes those until they are stopped. */
+/** The parts of *Write points* for a text that describes series. The lab writes those until they are stopped. */
 import { Square } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';

@@ -29,12 +29,12 @@ test('equal things stay quiet, and the member that differs is named', async () =
 test('one click brings the member in line, with the restart last, and without the steps that were left out', async () => {
   const lab = await differences();
   expect(screen.getAllByRole('checkbox').map((step) => step.getAttribute('aria-label'))).toEqual([
-    'Define the template host_threshold',
-    'Define deadman_hosts',
+    'Save the template host_threshold',
+    'Save deadman_hosts',
     'Set logging.level to "INFO"',
     'Set smtp.password to a secret value',
   ]);
-  await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
+  await lab.user.click(screen.getByRole('checkbox', { name: 'Save deadman_hosts' }));
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
   expect(lab.host.cluster.state.commands.map(({ line }) => line).slice(-2)).toEqual([
@@ -42,7 +42,7 @@ test('one click brings the member in line, with the restart last, and without th
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only option/logging.level --only option/smtp.password',
   ]);
   expect(screen.getByText('Applied 3 of 4 changes to kapacitor-3.')).toBeTruthy();
-  await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
+  await lab.user.click(screen.getByRole('checkbox', { name: 'Save deadman_hosts' }));
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
   expect(screen.getByText('All members match')).toBeTruthy();

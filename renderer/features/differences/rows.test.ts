@@ -36,8 +36,8 @@ test('steps define templates before tasks, and restart the member at the end', (
     item('handler', 'topic/post', 'x', 'y'),
   );
   expect(stepsFor(compared, { member: 'k2', like: 'k1' }).map(({ title, note }) => `${title}: ${note}`)).toEqual([
-    'Define the template disk: It will be created on k2.',
-    'Define cpu: The task restarts and its counters are reset.',
+    'Save the template disk: It will be created on k2.',
+    'Save cpu: The task restarts and its counters are reset.',
     'Set smtp.password to a secret value: Restarts k2.',
   ]);
 });

@@ -124,15 +124,15 @@ function stepFor(item: ComparedItem, member: string, like: string, isLab: boolea
   if (kind === 'template')
     return {
       item,
-      title: `Define the template ${id}`,
+      title: `Save the template ${id}`,
       note: isNew ? `It will be created on ${member}.` : 'Tasks that use this template change too.',
     };
   if (kind === 'handler')
     return {
       item,
-      title: `Define the handler ${id}`,
+      title: `Save the handler ${id}`,
       note: isNew ? `It will be created on ${member}.` : 'The handler applies to all future alerts in its topic.',
     };
   const note = isNew ? `It will be created on ${member}.` : 'The task restarts and its counters are reset.';
-  return { item, title: `Define ${id}`, note };
+  return { item, title: `Save ${id}`, note };
 }

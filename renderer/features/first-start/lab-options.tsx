@@ -50,7 +50,7 @@ function OptionsDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onC
     else setError(refusal);
   };
   return (
-    <Dialog label="New lab" isOpen onClose={onClose} width={480} confirm={{ children: 'Apply', onClick: apply }}>
+    <Dialog label="New lab" isOpen onClose={onClose} width={480} confirm={{ children: 'Save', onClick: apply }}>
       <div className="grid grid-cols-[1fr_96px] gap-3 px-[22px] pb-[18px]">
         <TextField label="Name" value={name} onChange={setName} maxLength={64} />
         <SelectField label="Members" value={size} options={sizes} onChange={setSize} />

@@ -25,7 +25,7 @@ const script = (): string | null => screen.getByRole('region', { name: 'TICKscri
 test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
   const lab = await newTask();
   expect(words()).toBe('Warn when the mean usage_idle of a host over 10 s is below …');
-  expect(screen.getByRole('button', { name: 'Define on 3 members' }).getAttribute('aria-disabled')).toBe('true');
+  expect(screen.getByRole('button', { name: 'Save on 3 members' }).getAttribute('aria-disabled')).toBe('true');
   type('spinbutton', 'critical threshold', '10');
   expect(words()).toBe('Critical when the mean usage_idle of a host over 10 s is below 10 %.');
   expect(script()).toContain('var crit = 10.0');
@@ -78,7 +78,7 @@ test('is defined on all members, with a name that is free', async () => {
   type('textbox', 'Task name', 'cpu_high');
   expect(screen.getByText('There is already a task named cpu_high.')).toBeTruthy();
   type('textbox', 'Task name', 'idle');
-  fireEvent.click(screen.getByRole('button', { name: 'Define on 3 members' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Save on 3 members' }));
   await lab.pass(500);
   expect(lab.host.cluster.state.commands.slice(-3).map(({ line }) => line)).toEqual(
     [19_092, 19_095, 19_098].map((port) => {
@@ -87,7 +87,7 @@ test('is defined on all members, with a name that is free', async () => {
     }),
   );
   expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
-  expect(screen.getByText('idle is defined and enabled on three members.')).toBeTruthy();
+  expect(screen.getByText('idle is saved and enabled on three members.')).toBeTruthy();
 });
 
 test('a script that the user has emptied stays empty', async () => {
@@ -158,7 +158,7 @@ test('a task can begin with an empty script', async () => {
   expect(document.activeElement?.textContent).toBe('New task');
   fireEvent.click(screen.getByRole('radio', { name: 'Empty script' }));
   await lab.pass(500);
-  const define = screen.getByRole('button', { name: 'Define on 3 members' });
+  const define = screen.getByRole('button', { name: 'Save on 3 members' });
   expect(define.getAttribute('aria-disabled')).toBe('true');
   act(() => changeNewTask({ own: `stream|from()|alert().crit(lambda: "usage_idle" < 10.0).topic('cpu')` }));
   type('textbox', 'Task name', 'mine');
@@ -241,5 +241,5 @@ test('offers the ready-made rules first, and marks those whose data arrives', as
   await lab.user.click(screen.getByRole('radio', { name: /^cpu_busy/ }));
   expect(data()).toContain('cpu, which arrives in telegraf.autogen.');
   type('textbox', 'hold', 'soon');
-  expect(screen.getByRole('button', { name: 'Define on 3 members' }).getAttribute('aria-disabled')).toBe('true');
+  expect(screen.getByRole('button', { name: 'Save on 3 members' }).getAttribute('aria-disabled')).toBe('true');
 });

@@ -107,7 +107,7 @@ function useReason({ writes, dataError, known }: RuleDraft, outcome: PreviewOutc
     return (
       <span>
         {lastPointAt === null ? 'No data has arrived yet.' : `No data has arrived since ${clock(lastPointAt)}.`} You can
-        still define the rule.
+        still save the rule.
       </span>
     );
   if (outcome?.kind !== 'refused') return null;

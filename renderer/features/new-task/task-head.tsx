@@ -90,7 +90,7 @@ export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProp
 interface TaskHeadProps {
   readonly task: NewTask;
   readonly content: TaskContent;
-  /** Disables the Define button because something is missing or invalid. The screen explains the problem. */
+  /** Disables the Save button because something is missing or invalid. The screen explains the problem. */
   readonly isOff: boolean;
   readonly whyOff?: string | undefined;
 }
@@ -172,11 +172,11 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
                   look="primary"
                   isOff={isOff}
                   title={whyOff}
-                  spokenName={`Define on ${where}`}
+                  spokenName={`Save on ${where}`}
                   onClick={run}
                   className="rounded-r-none"
                 >
-                  Define on {where}
+                  Save on {where}
                   {!isNarrow && <Kbd isHint>{keyText('Ctrl S')}</Kbd>}
                 </Button>
                 <Button

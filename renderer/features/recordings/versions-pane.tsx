@@ -151,7 +151,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
       <div className="flex flex-wrap gap-2">
         {draft !== null && canChange && (
           <Button needs="change" onClick={() => define.run(order, members)}>
-            Define on {counted(members.length, 'member')}
+            Save on {counted(members.length, 'member')}
           </Button>
         )}
         {isLab && (

@@ -49,7 +49,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const run = async (): Promise<void> =>
     unread === undefined ? define.run(order, holders) : define.choose(order, holders);
   const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
-  const label = unread === undefined ? `Define on ${where}` : `Reading ${unread}…`;
+  const label = unread === undefined ? `Save on ${where}` : `Reading ${unread}…`;
   const look = script === saved ? 'plain' : 'primary';
   return (
     <section

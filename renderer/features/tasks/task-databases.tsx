@@ -64,7 +64,7 @@ function DatabasesDialog({ row: { id, model }, onChange, onClose }: DatabasesDia
       isOpen
       onClose={onClose}
       confirm={{
-        children: 'Change',
+        children: 'Save',
         needs: 'change',
         isOff: !isComplete || lacking.length > 0,
         onClick: () => onChange(places),

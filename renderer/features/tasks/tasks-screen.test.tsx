@@ -88,7 +88,7 @@ test('says so if the only member does not accept a script', async () => {
   const lab = await tasks();
   fireEvent.click(option(/^disk_forecast/));
   lab.host.crash('kapacitor-1');
-  click('Define on kapacitor-1');
+  click('Save on kapacitor-1');
   await lab.pass(200);
   expect(screen.getByText(/This member did not accept the script/)).toBeTruthy();
 });
@@ -105,7 +105,7 @@ test('a deleted task can be restored as it was on each member', async () => {
 test('a template is defined again as a template', async () => {
   const lab = await tasks();
   fireEvent.click(option(/^host_threshold/));
-  click('Define on 3 members');
+  click('Save on 3 members');
   await lab.pass(200);
   expect(commands(lab).at(-1)).toBe(
     'kapacitor -url http://127.0.0.1:19098 define-template host_threshold -tick host_threshold.tick',
@@ -116,7 +116,7 @@ test('after a failure, only the member that failed is asked again', async () => 
   const lab = await tasks();
   lab.host.crash('kapacitor-3');
   await lab.pass(100);
-  click('Define on 3 members');
+  click('Save on 3 members');
   await lab.pass(100);
   const dialog = screen.getByRole('dialog', { hidden: true });
   expect(dialog.textContent).toContain('Two of three members accepted the script. The other one was not changed.');
@@ -140,7 +140,7 @@ test('a read-only connection shows scripts and figures, and offers no change', a
   await lab.pass(100);
   const editor = screen.getByLabelText('TICKscript of cpu_high');
   expect(editor.getAttribute('aria-readonly')).toBe('true');
-  expect(screen.queryByText('Define on 3 members')).toBeNull();
+  expect(screen.queryByText('Save on 3 members')).toBeNull();
   expect(screen.queryByLabelText('Actions for cpu_high')).toBeNull();
 });
 
@@ -219,5 +219,5 @@ test('while one member is slow to list its tasks, nothing offers a change that w
   expect(lab.asked()).not.toContain('api.change');
   answer();
   await lab.pass(100);
-  expect(screen.getAllByText('Define on 3 members')).not.toEqual([]);
+  expect(screen.getAllByText('Save on 3 members')).not.toEqual([]);
 });

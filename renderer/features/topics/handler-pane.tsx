@@ -138,7 +138,6 @@ function Warnings({ text }: { readonly text: string }): ReactElement[] {
 function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
   const { saved, isEdited, read } = editing;
   const canChange = useCanChange();
-  const verb = saved === null ? 'Create' : 'Save';
   return (
     <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
       <h2
@@ -170,11 +169,11 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
           <Button
             needs="change"
             look="primary"
-            spokenName={`${verb} handler`}
+            spokenName="Save handler"
             isOff={!isEdited || !read.ok}
             onClick={async () => void (await editing.save())}
           >
-            {verb} handler
+            Save handler
             <Kbd isHint>{keyText('Ctrl S')}</Kbd>
           </Button>
         )}

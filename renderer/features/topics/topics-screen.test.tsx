@@ -93,7 +93,7 @@ test('given a dead owner, when a handler is created, then the error names the me
   await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
   await lab.user.click(screen.getByRole('textbox', { name: 'Channel' }));
   await lab.user.paste('#lead');
-  await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
   await lab.pass(100);
   const refusal = screen.getByRole('alert');
   expect(refusal.textContent).toContain('The handler could not be created.');
@@ -152,7 +152,7 @@ test('what is typed while a handler is being created stays, in a field that keep
   const channel = screen.getByRole('textbox', { name: 'Channel' });
   fireEvent.change(channel, { target: { value: '#day' } });
   const answer = lab.holdAnswers('api.change');
-  await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
   await lab.pass(2_000);
   channel.focus();
   fireEvent.change(channel, { target: { value: '#night' } });

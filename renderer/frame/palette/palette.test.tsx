@@ -51,9 +51,9 @@ test('opens screens, members and alerts', async () => {
   await pass(100);
   expect(screen.getByRole('main', { name: 'Alerts' })).toBeTruthy();
   await user.keyboard('{Control>}k{/Control}');
-  await user.keyboard('own lines{Enter}');
+  await user.keyboard('write points{Enter}');
   await pass(100);
-  expect(screen.getByRole('tab', { name: 'Own lines', selected: true })).toBeTruthy();
+  expect(screen.getByRole('tab', { name: 'Write points', selected: true })).toBeTruthy();
 });
 
 test('actions on the selected item come first', async () => {

@@ -37,7 +37,7 @@ export const keyTable: readonly KeyLine[] = [
   { keys: 'Space, Enter, Ctrl C', does: 'on a switch: flip it, edit its value, copy its command' },
   { keys: 'X, Z, P, D, A, B', does: 'in Faults: crash, freeze, stop, no data, clock ahead, clock behind' },
   { keys: 'C, S, L, I, R, H', does: 'in Faults: cut, slow, lossy, split off the member, restart it, heal' },
-  { keys: 'Ctrl S', does: 'define the script that is being edited' },
+  { keys: 'Ctrl S', does: 'save the script that is being edited' },
   { keys: 'Ctrl Shift O', does: 'open a folder of scripts' },
   { keys: 'Ctrl .', does: 'apply the fix for the nearest warning' },
   { keys: 'Ctrl Shift F', does: 'format the script' },

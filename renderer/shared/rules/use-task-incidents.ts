@@ -33,7 +33,7 @@ export function useTaskIncidents() {
       if (await actions.writeSeries(incident.name, incident.raise, incident.place))
         showNote({
           title: 'The lab makes up data for this alert.',
-          text: 'It fires as soon as the rule’s own times allow. Data, Own lines shows the data.',
+          text: 'It fires as soon as the rule’s own times allow. Data, Write points shows the data.',
         });
       return true;
     }
@@ -45,7 +45,7 @@ export function useTaskIncidents() {
     if (isEnded && calm !== null && calm.seconds === undefined)
       showNote({
         title: 'The made-up series goes on with normal values.',
-        text: 'A deadman would miss it. Data, Own lines can stop it.',
+        text: 'A deadman would miss it. Data, Write points can stop it.',
       });
   };
   return { open, isFollowing, raise, end };

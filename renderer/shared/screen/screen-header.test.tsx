@@ -10,7 +10,7 @@ test('the arrow keys move through all views of a screen without losing the focus
   const lab = await renderLab('topology', { screen: 'data', views: { data: 'generator' } });
   await lab.pass(1_000);
   screen.getByRole('tab', { name: 'Generator' }).focus();
-  for (const name of ['Own lines', 'InfluxDB', 'Generator']) {
+  for (const name of ['Write points', 'InfluxDB', 'Generator']) {
     fireEvent.keyDown(document.activeElement ?? document.body, { key: 'ArrowRight' });
     await lab.pass(1_000);
     expect(screen.queryByText('Opening Data')).toBeNull();

@@ -58,7 +58,7 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
             isOff={isTried && others.some(({ isRead }) => !isRead)}
             onClick={isDone ? () => onClose(true) : send}
           >
-            {isDone ? 'Done' : `Apply to ${next}`}
+            {isDone ? 'Done' : `Save on ${next}`}
           </Button>
         </span>
       }

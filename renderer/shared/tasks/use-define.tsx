@@ -94,7 +94,7 @@ export function useDefine(): Define {
     const place = outcomes.size === 1 ? members[0] : `${inWords(outcomes.size)} members`;
     const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
     showNote({
-      title: `${content.id} is defined${isEnabled ? ' and enabled' : ''} on ${place}.`,
+      title: `${content.id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,
       icon: Check,
       durationMs: 4_000,
     });
@@ -132,7 +132,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
   const [first] = targets;
   return (
     <Dialog
-      label={`Define ${order.content.id} on members`}
+      label={`Save ${order.content.id} on members`}
       isOpen
       onClose={onClose}
       width={560}
@@ -157,7 +157,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
               isOff={first === undefined || targets.some(({ process }) => process === 'starting')}
               onClick={() => onRun(targets.map(({ name }) => name))}
             >
-              {outcomes.size === 0 ? 'Define' : 'Repeat'} on{' '}
+              {outcomes.size === 0 ? 'Save' : 'Repeat'} on{' '}
               {targets.length === 1 && first !== undefined ? first.name : `${targets.length} members`}
             </Button>
           </span>
@@ -190,7 +190,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
 
 function sentence(outcomes: Outcomes): string {
   const local = 'Each member has its own tasks.';
-  if (outcomes.size === 0) return `${local} Choose where to define this task.`;
+  if (outcomes.size === 0) return `${local} Choose where to save this task.`;
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;
   if (accepted === 0)

@@ -33,6 +33,7 @@ import { useTry } from './use-try.ts';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useScriptFacts, type ScriptFacts } from './script-facts.ts';
 import { StartInflux } from './start-influx.tsx';
+import { useSession } from '../app/session.ts';
 
 export interface TryPanelProps {
   readonly script: string;
@@ -80,6 +81,13 @@ function backtest({ task: name, script, dbrps, vars }: TryPanelProps): void {
   openBacktest({ subject: task, unsaved: { task, script, dbrps: [...dbrps], vars: vars ?? {} } });
 }
 
+/** The script gets its 15 lines first, unless the user has dragged the edge, or Try would be left without any room. */
+function useYieldsToScript(): boolean {
+  const { isNarrow } = useFrame();
+  const isDockOpen = useSession(({ panes, screen }) => panes[screen].isDockOpen);
+  return useTryChoice(({ height }) => height === null) && !isNarrow && !isDockOpen;
+}
+
 export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null, isBeside = false } = props;
   const isLab = useHost(({ connection }) => connection === null);
@@ -89,6 +97,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
   const source = sourceOf(choice, facts, influx);
   const read = useTryData(source);
   const height = choice.height ?? (choice.view === 'chart' ? 176 : 260);
+  const yields = useYieldsToScript() && !isBeside;
   const result = useRef<HTMLDivElement>(null);
   const resultHeight = useSize(result)?.height || height;
   const isBlank = script.trim() === '';
@@ -120,10 +129,11 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
   const shown = source === null || isUnreadable || isEmpty || isBlank || unseen !== null ? null : tried;
   return (
     <section
-      aria-label="Try before define"
+      aria-label="Try before saving"
       className={classes(
         '@container relative flex shrink-0 flex-col border-line-2',
-        isBeside ? 'w-[46%] border-l' : 'max-h-[min(70%,100%-9rem)] min-h-10 border-t',
+        isBeside ? 'w-[46%] border-l' : 'min-h-10 border-t',
+        !isBeside && (yields ? 'max-h-[max(100%-320px,112px)]' : 'max-h-[min(70%,100%-9rem)]'),
       )}
     >
       {!isBeside && (
@@ -146,7 +156,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
         {shown !== null && <Outcome tried={shown} isOld={isRunning} />}
       </div>
       <div
-        className={classes('flex min-h-[112px] overflow-hidden', isBeside && 'flex-1 flex-col gap-2')}
+        className={classes('flex overflow-hidden', !yields && 'min-h-[112px]', isBeside && 'flex-1 flex-col gap-2')}
         style={{ height }}
       >
         {choice.kind === 'lines' && (

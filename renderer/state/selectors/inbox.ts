@@ -64,10 +64,10 @@ export function latestArrivals(host: HostState): readonly Arrived[] {
     .toSorted((a, b) => Number(a.isInline) - Number(b.isInline));
 }
 
-/** For example, `once, from 2`, `twice: 1 and 3` or `3× inline`. */
+/** For example, `once, from 2`, `twice: 1 and 3` or `3× by script`. */
 export function arrivedText({ count, senders, isInline }: Arrived): string {
   const times = count > 2 ? `${count}×` : timesWord(count);
-  if (isInline) return `${times} inline`;
+  if (isInline) return `${times} by script`;
   if (senders.length === 0 || senders.length > 2) return times;
   return `${times}${senders.length === 1 ? ', from' : ':'} ${listed(senders.map(numberOf))}`;
 }

@@ -99,7 +99,7 @@ export function beliefAcross(host: HostState, name: string): string | null {
 export function sideCaption(host: HostState, side: readonly string[], room: number): readonly [string, string] {
   const fitting = (...texts: readonly string[]): string =>
     texts.find((text) => text.length <= room) ?? texts.at(-1) ?? '';
-  if (side.length === 0) return ['Not running', 'on no side'];
+  if (side.length === 0) return ['Not running', 'sends no alerts'];
   const id = separateClusters(host)
     .get(side[0] ?? '')
     ?.slice(0, 8);

@@ -253,7 +253,7 @@ test('inline deliveries are counted and drawn beside that of the topic', () => {
   const deliveries = [one, two, three].map((member) => sent(member, now));
   const inline = anAlert({ key: 'inline', event: 'cpu_inline:web-03', inline: true, outcome: 'inline', deliveries });
   const host = aHost({ alerts: [inline, aHandledAlert(now - 100)] });
-  expect(latestArrivals(host).map(arrivedText)).toEqual(['once, from 2', '3× inline']);
+  expect(latestArrivals(host).map(arrivedText)).toEqual(['once, from 2', '3× by script']);
   expect(topicScene(host, 'cpu-alerts', now + 60_000).inlineSenders).toEqual([one, two, three]);
 });
 

@@ -170,7 +170,7 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
           Cancel
         </Button>
         <Button needs="silence" look="primary" onClick={save}>
-          {replaces !== undefined ? 'Save changes' : silence.id === undefined ? 'Create silence' : 'Silence again'}
+          {replaces !== undefined ? 'Save changes' : silence.id === undefined ? 'Save silence' : 'Silence again'}
           <Kbd isHint>{keyText('Ctrl S')}</Kbd>
         </Button>
       </div>
