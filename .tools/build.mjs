@@ -101,6 +101,8 @@ const parts = {
     sources: [
       'README.md',
       'resources/docs',
+      'resources/exercises',
+      'resources/scenarios',
       'resources/screenshots',
       'resources/samples/README.md',
       'renderer',

@@ -66,12 +66,15 @@ const shots = {
   'topology-down': ['scene=down&still'],
   'topology-down-remote': ['scene=remote-down&still'],
   'topology-member': ['scene=topology&still&member=kapacitor-1'],
-  labs: ['scene=topology&still&labs'],
-  connections: ['scene=remote&still&labs'],
-  'connection-member': ['scene=remote&still&labs', (page) => page.getByRole('button', { name: 'kapacitor-3' }).click()],
+  home: ['scene=remote&still&labs'],
+  connections: ['scene=remote&still&labs=prod-eu'],
+  'connection-member': [
+    'scene=remote&still&labs=prod-eu',
+    (page) => page.getByRole('button', { name: 'kapacitor-3' }).click(),
+  ],
   'connection-topology': ['scene=remote&still'],
   'copy-to-lab': [
-    'scene=remote&still&labs',
+    'scene=remote&still&labs=prod-eu',
     async (page) => {
       await page.getByRole('button', { name: 'Copy into a lab' }).click();
       await page.getByRole('group', { name: 'What to copy' }).waitFor();
@@ -204,10 +207,6 @@ const shots = {
   'recordings-stream': [
     'scene=topology&still&screen=tasks',
     openRecordings((page) => page.getByRole('button', { name: 'Record the stream' }).click()),
-  ],
-  'connections-loading': [
-    'scene=topology&still&labs',
-    (page) => page.evaluate(() => window.demo.tabs.store.setState({ list: null })),
   ],
   ...beforeReading('loading', 'reading'),
   ...beforeReading('error', 'unreadable'),

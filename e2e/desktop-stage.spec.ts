@@ -78,8 +78,7 @@ test('a lesson works under a silence, and Space means Next until a switch is pic
   await button(lab, 'Raise an alert').click();
   await expect(lab.story).toContainText('CRITICAL cpu_high:web-03 was held back by a silence (quiet).');
 
-  await lab.goTo('Scenarios');
-  await button(lab, 'Present Failover').click();
+  await player.run('Failover', 'Present');
   await player.expectFulfilled('All members agree', 60_000);
   const inbox = page.locator('[data-stage-inbox]');
   await expect(inbox).toContainText('nothing yet');
@@ -117,8 +116,7 @@ test('a rack dies, and the history explains a silenced host', async ({ start, ho
   const app = await start();
   const lab = await startLab(app, home);
   const { page, player } = lab;
-  await lab.goTo('Scenarios');
-  await button(lab, 'Present A rack dies').click();
+  await player.run('A rack dies', 'Present');
   for (const title of ['Two racks, six hosts', 'Rack r1 loses power', 'Silence web-04']) {
     await player.expectFulfilled(title, 60_000);
     press(app, 'space');

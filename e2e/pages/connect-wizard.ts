@@ -52,6 +52,18 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
   await wizard.getByRole('button', { name: 'Connect', exact: true }).click();
 }
 
+/** Opens the page with the members and the settings of the only connection. */
+export async function openConnectionPage(page: Page): Promise<void> {
+  // A new connection's tab comes to the front only once its dialog has closed.
+  await expect(page.getByRole('navigation', { name: 'Main' })).toBeVisible();
+  await page.getByRole('tab', { name: 'Home' }).click();
+  await page
+    .getByRole('list', { name: 'Connections' })
+    .getByRole('button', { name: /^More for / })
+    .click();
+  await page.getByRole('menuitem', { name: 'Members and settings' }).click();
+}
+
 async function throughTunnel(wizard: Locator, tunnel: NonNullable<ConnectionFacts['tunnel']>): Promise<void> {
   await wizard.getByRole('checkbox', { name: 'Connect through an SSH host' }).check();
   await wizard.getByRole('textbox', { name: 'SSH host' }).fill('127.0.0.1');

@@ -1,4 +1,4 @@
-/** The screen shown before a lab is running. It shows what will run and a start button, then the startup steps. */
+/** Home, with the lab that it offers to start, and then that lab's startup steps. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class FirstStart {
@@ -10,7 +10,10 @@ export class FirstStart {
 
   constructor(page: Page) {
     this.page = page;
-    this.plan = page.getByRole('region', { name: 'What will run' });
+    this.plan = page
+      .getByRole('main', { name: 'Home' })
+      .getByRole('paragraph')
+      .filter({ hasText: /, \d+ members?$/ });
     this.start = page.getByRole('button', { name: 'Start lab', exact: true });
     this.steps = page.getByRole('list', { name: 'Startup steps' });
     this.topology = page.getByRole('main', { name: 'Topology' });

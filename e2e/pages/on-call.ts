@@ -1,7 +1,7 @@
 /** The screens that somebody on call uses: Firing, History, Silences and the health of the tasks. */
 import type { Locator, Page } from '@playwright/test';
 import type { Estate } from '../fixtures/estate.ts';
-import { connect } from './connect-wizard.ts';
+import { connect, openConnectionPage } from './connect-wizard.ts';
 import { Tasks } from './tasks.ts';
 
 export class OnCall {
@@ -38,7 +38,7 @@ export class OnCall {
   }
 
   async allowChanges(): Promise<void> {
-    await this.page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await openConnectionPage(this.page);
     await this.page.getByRole('switch', { name: 'Read-only' }).click();
     await this.page.getByRole('button', { name: 'Open prod' }).click();
   }

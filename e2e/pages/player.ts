@@ -15,10 +15,19 @@ export class Player {
     this.steps = this.card.getByRole('list', { name: 'Steps' }).getByRole('listitem');
   }
 
-  /** Starts a lesson from the course. */
-  async run(title: string): Promise<void> {
+  /** Opens a row of the course, on Home or in Scenarios. */
+  async openRow(title: string): Promise<void> {
+    await this.page
+      .getByRole('region', { name: 'Course' })
+      .getByRole('button', { name: new RegExp(`^${title}`) })
+      .click();
+  }
+
+  /** Starts a lesson from Scenarios. */
+  async run(title: string, button: 'Start lesson' | 'Present' = 'Start lesson'): Promise<void> {
     await this.page.getByRole('link', { name: 'Scenarios', exact: true }).click();
-    await this.page.getByRole('button', { name: `Run ${title}`, exact: true }).click();
+    await this.openRow(title);
+    await this.page.getByRole('region', { name: 'Course' }).getByRole('button', { name: button }).click();
   }
 
   /**

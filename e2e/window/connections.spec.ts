@@ -12,7 +12,7 @@ import { run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
-import { connect } from '../pages/connect-wizard.ts';
+import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 
 const test = base.extend<{
   readonly remote: LabProcess;
@@ -51,7 +51,7 @@ test('one address is enough to see a whole cluster, and a member that dies says 
   await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0);
 
   process.kill(remote.ready.members[2]?.pid ?? 0, 'SIGKILL');
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   const table = page.getByRole('table', { name: 'Members of prod-eu' });
   await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(
     /nothing is listening.*\d\ss ago/,
@@ -74,7 +74,7 @@ test.describe('with an SSH host', () => {
     await connect(page, { ...prodEu(remote.ready.members[1]?.api), tunnel: sshd.settings });
     const members = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ });
     await expect(members).toHaveCount(3);
-    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await openConnectionPage(page);
     await expect(page.getByText('SSH tunnel via 127.0.0.1.')).toBeVisible();
   });
 });
@@ -107,7 +107,7 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   const { page, home } = await fresh();
   await definePaging(remote.ready.members[0]?.api ?? '', receiver.url);
   await connect(page, prodEu(remote.ready.members[0]?.api));
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   await page.getByRole('button', { name: 'Copy into a lab' }).click();
   const copy = page.getByRole('dialog', { name: 'Copy prod-eu into a lab' });
   await expect(copy.getByRole('checkbox', { name: 'cpu_high' })).toBeChecked();
@@ -144,7 +144,7 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   const { page, home } = await fresh();
   const [api = ''] = remote.ready.members.map((member) => member.api);
   await connect(page, prodEu(api));
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   await page.getByRole('switch', { name: 'Read-only' }).click();
   await page.getByRole('button', { name: 'Copy into a lab' }).click();
   await page.getByRole('button', { name: 'Copy into a new lab' }).click();
@@ -172,7 +172,7 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   await order.nth(0).getByRole('button', { name: 'Continue now' }).click({ timeout: 30_000 });
   await expect(order.nth(1)).toContainText('being monitored');
 
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   await page.getByRole('switch', { name: 'Read-only' }).click();
   await expect(page.getByText('a rollout to prod-eu is running').first()).toBeVisible();
   await page.getByRole('button', { name: 'Open prod-eu' }).click();
@@ -203,7 +203,7 @@ test('a project is rolled out as apply would, with an environment and pruning', 
   await lab('up', 'dev', '--members', '1', '--data', 'none', '--ui', 'none', '--project', rules, '--detach');
   try {
     await connect(page, prodEu(apis[0]));
-    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await openConnectionPage(page);
     await page.getByRole('switch', { name: 'Read-only' }).click();
     await page.getByRole('button', { name: 'Open prod-eu' }).click();
     await page.getByRole('link', { name: 'Tasks' }).click();

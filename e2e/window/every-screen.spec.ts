@@ -23,7 +23,7 @@ test('every screen of a lab and of a connection works', async ({ fresh }) => {
   };
   expect(await openAll()).toBeGreaterThan(12);
   const [member] = await runningMembers(home);
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await page.getByRole('tab', { name: 'Home' }).click();
   await connect(page, { name: 'elsewhere', addresses: [member?.api ?? ''], members: 3 });
   expect(await openAll()).toBeGreaterThan(6);
 });

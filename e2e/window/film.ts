@@ -87,8 +87,7 @@ test('film', async ({ lab }) => {
   const { page, player } = lab;
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(size);
-  await lab.goTo('Scenarios');
-  await page.getByRole('button', { name: 'Present Failover' }).click();
+  await player.run('Failover', 'Present');
   await player.expectFulfilled('All members agree', 60_000);
   const film = await Film.of(page);
   const next = async (): Promise<void> => {

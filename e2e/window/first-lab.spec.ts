@@ -18,7 +18,7 @@ test('one button starts three members, each initialized and listing three alive;
 }) => {
   const app = await fresh();
   const first = new FirstStart(app.page);
-  await expect(first.plan.getByRole('listitem')).toHaveCount(3);
+  await expect(first.plan).toContainText('3 members');
   await expect(first.page.getByRole('dialog')).toHaveCount(0);
 
   const clickedMs = performance.now();
@@ -67,8 +67,13 @@ test('a start can be cancelled and leaves nothing running', async ({ fresh }) =>
   );
 });
 
-test('"Watch a scenario first" starts the lab and plays the first lesson', async ({ fresh }) => {
+test('a lesson that is chosen in an exercise starts a lab that suits it', async ({ fresh }) => {
   const { page } = await fresh();
-  await page.getByRole('button', { name: 'Watch a scenario first' }).click();
-  await expect(new Player(page).steps.first()).toBeVisible({ timeout: 60_000 });
+  const player = new Player(page);
+  await player.openRow('Nobody was paged');
+  await page.getByRole('button', { name: 'Open exercise' }).click();
+  await expect(page.getByRole('heading', { name: 'Nobody was paged' })).toBeVisible();
+  await page.getByRole('button', { name: 'Start lesson' }).click();
+  await player.expectFulfilled('All members agree', 90_000);
+  await expect(page.getByRole('tab', { name: 'course, lab' })).toHaveAttribute('aria-selected', 'true');
 });

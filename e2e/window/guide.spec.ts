@@ -20,8 +20,8 @@ test("the guide's commands work as typed, and the map follows each", async ({ fr
     for (const { caption } of lists) await expect(captions.filter({ hasText: caption })).toBeVisible();
     await expect(captions).toHaveCount(2);
   };
-  await page.getByRole('button', { name: 'Exercises' }).click();
-  await page.getByRole('menuitem', { name: 'Build your first cluster' }).click();
+  await lab.player.openRow('Build your first cluster');
+  await page.getByRole('button', { name: 'Open exercise' }).click();
   await expect(page.getByRole('heading', { name: 'Build your first cluster' })).toBeVisible();
   await new FirstStart(page).startLab();
   await assignment.getByRole('button', { name: 'Check' }).click();

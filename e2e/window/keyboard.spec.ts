@@ -139,7 +139,8 @@ test('a member is crashed and restarted, the past is shown, and a lesson begins'
   await expect(lab.story).toBeVisible();
 
   await keys.press('ControlOrMeta+7');
-  await keys.activate(page.getByRole('button', { name: 'Run Failover' }));
+  await keys.activate(page.getByRole('button', { name: /^Failover/ }));
+  await keys.activate(page.getByRole('button', { name: 'Start lesson' }));
   await expect(player.card).toBeVisible();
   await keys.activate(player.card.getByRole('button', { name: 'Leave scenario' }));
   const dialog = page.getByRole('dialog', { name: 'Leave the scenario' });

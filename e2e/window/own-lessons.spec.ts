@@ -46,11 +46,12 @@ test('an own lesson is kept in the lab’s folder, travels in a profile, and let
   await lab.stopLab();
 
   const { page, home } = await fresh();
-  await page.getByLabel('Lab profile to open').setInputFiles(file);
+  await page.getByLabel('File to open').setInputFiles(file);
   await expect(page.getByRole('tab', { name: /^class, lab/ })).toHaveAttribute('aria-selected', 'true');
   await new FirstStart(page).startLab();
   const { player, topology } = new LabWindow(page, home);
-  await player.run('Hands on');
+  await page.getByRole('link', { name: 'Scenarios' }).click();
+  await page.getByRole('button', { name: 'Run Hands on' }).click();
   await player.expectFulfilled('Split', 120_000);
   await player.next.click();
   await expect(player.card).toContainText('Waiting for your crash');

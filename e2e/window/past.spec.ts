@@ -109,8 +109,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   await expect(past.returnToLive).toHaveCount(0);
 
   // This history file was saved to share a specific moment. Opening it must restore the screen, time and selection.
-  await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
-  await elsewhere.page.getByLabel('History file to open').setInputFiles(shared);
+  await elsewhere.page.getByRole('tab', { name: 'Home' }).click();
+  await elsewhere.page.getByLabel('File to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();
   await shown.sidebar.getByRole('link', { name: 'Topology', exact: true }).click();
   expect(await past.at()).toBe(marked);

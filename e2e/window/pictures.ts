@@ -16,7 +16,7 @@ import { fault, root, startLab } from '../fixtures/lab-process.ts';
 import { clusterTopics } from '../fixtures/member-api.ts';
 import { labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
-import { connect } from '../pages/connect-wizard.ts';
+import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { OnCall } from '../pages/on-call.ts';
@@ -160,7 +160,7 @@ async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: On
 
 /** Copies `prod-eu` into a lab, changes a threshold there, and opens the review of that change. */
 async function reviewRollout(page: Page): Promise<void> {
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   await page.getByRole('switch', { name: 'Read-only' }).click();
   await page.getByRole('button', { name: 'Copy into a lab' }).click();
   await page.getByRole('button', { name: 'Copy into a new lab' }).click();
@@ -242,9 +242,8 @@ async function picturesOf(lab: LabWindow): Promise<void> {
 
 /** Presents the lesson *Failover*, and calls `shoot` once the second owner has taken over. */
 async function presented(lab: LabWindow, shoot: () => Promise<void>): Promise<void> {
-  const { page, player } = lab;
-  await lab.goTo('Scenarios');
-  await page.getByRole('button', { name: 'Present Failover' }).click();
+  const { player } = lab;
+  await player.run('Failover', 'Present');
   for (const title of ['All members agree', 'Raise an alert']) {
     await player.expectFulfilled(title, 60_000);
     await player.next.click();

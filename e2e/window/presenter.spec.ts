@@ -28,8 +28,7 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   hostKind,
 }) => {
   const { page, player } = lab;
-  await lab.goTo('Scenarios');
-  await page.getByRole('button', { name: 'Present Failover' }).click();
+  await player.run('Failover', 'Present');
   await player.expectFulfilled('All members agree', 60_000);
   const notes = await player.openNotes();
   await expect(notes.getByRole('heading', { name: 'All members agree' })).toBeVisible();
@@ -66,5 +65,6 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await page.getByRole('button', { name: 'Heal all and leave' }).click();
   await expect(player.card).toBeHidden();
   await lab.goTo('Scenarios');
+  await player.openRow('Failover');
   await expect(page.getByRole('main', { name: 'Scenarios' })).toContainText(/Left \d+ s ago at step 3 of 5/);
 });

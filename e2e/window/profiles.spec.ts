@@ -39,7 +39,7 @@ test('a saved lab opens as the same lab, without secrets, and runs no programs @
   const app = await fresh();
   const { page, home } = app;
   const window = new LabWindow(page, home);
-  await page.getByLabel('Lab profile to open').setInputFiles(file);
+  await page.getByLabel('File to open').setInputFiles(file);
   await expect(page.getByRole('tab', { name: /^workshop, lab/ })).toHaveAttribute('aria-selected', 'true');
   await new FirstStart(page).startLab();
   await expect(page.getByRole('button', { name: 'Heal all faults' })).toBeVisible();

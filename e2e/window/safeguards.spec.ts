@@ -10,7 +10,7 @@ import { expectNoViolation } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
-import { connect } from '../pages/connect-wizard.ts';
+import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { eachView } from '../pages/views.ts';
 
@@ -75,7 +75,7 @@ test('production asks once before a task is redefined, and its tab returns after
   const app = await fresh();
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;
-  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await openConnectionPage(page);
   await expect(page.getByRole('img', { name: 'Points per second on each member' })).toBeVisible();
   await expectNoViolation(page, 'connections');
   await page.getByRole('switch', { name: 'Production' }).click();

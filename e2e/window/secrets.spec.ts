@@ -53,14 +53,14 @@ test('secrets of connections appear in no file, export, log, journal or process 
     const stopWatching = watchProcesses(pid, secrets);
     const address = `https://localhost:${(server.address() as AddressInfo).port}`;
     await connect(page, { name: 'by-password', addresses: [address], members: 1, ca: authority.ca, client, login });
-    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await page.getByRole('tab', { name: 'Home' }).click();
     await connect(page, { name: 'by-token', addresses: [member.url], members: 1, ca: authority.ca, login: { token } });
 
     for (const screen of ['Alerts', 'Tasks', 'Topics and handlers', 'Settings', 'Topology'])
       await page.getByRole('link', { name: screen, exact: true }).click();
     await page.getByRole('tab', { name: 'Logs' }).click();
     await expect(page.getByRole('log', { name: 'Log lines' })).toBeVisible();
-    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await page.getByRole('tab', { name: 'Home' }).click();
     const exported = test.info().outputPath('connections.json');
     await app.save(exported, () => page.getByRole('button', { name: 'Export' }).click());
     const text = readFileSync(exported, 'utf8');
@@ -81,6 +81,8 @@ test('secrets of connections appear in no file, export, log, journal or process 
     await expect(page.getByRole('button', { name: /^from-a-colleague/ })).toContainText(/read-only/i);
 
     // The new lab has its own journal and logs, which must not contain the secrets either.
+    await page.getByRole('button', { name: 'More for by-token' }).click();
+    await page.getByRole('menuitem', { name: 'Members and settings' }).click();
     await page.getByRole('button', { name: 'Copy into a lab' }).click();
     await page.getByRole('button', { name: 'Copy into a new lab' }).click();
     await expect(page.getByRole('dialog', { name: / is ready$/ })).toBeVisible({ timeout: 60_000 });

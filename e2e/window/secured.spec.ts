@@ -2,7 +2,7 @@
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
-import { connect } from '../pages/connect-wizard.ts';
+import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 
 const authority = testAuthority('Example CA');
 const login = { user: 'operator', password: 'a password that nobody else has' };
@@ -87,7 +87,7 @@ test('originals are put together by hand, and the window says what they can not 
       method: 'POST',
       json: { set: { enabled: true, url: 'http://127.0.0.1:9' } },
     });
-    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await openConnectionPage(page);
     await page.getByRole('button', { name: 'Copy into a lab' }).click();
     await expect(page.getByRole('checkbox', { name: 'slack' })).toBeChecked();
     await page.getByRole('button', { name: 'Copy into a new lab' }).click();

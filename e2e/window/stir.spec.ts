@@ -38,11 +38,11 @@ async function noteStatements(page: Page): Promise<() => Promise<Statement[]>> {
 
 /** Resolves when the verdict is shown, with a function that judges the run. */
 async function stir({ page, home }: AppHost, seed: number, members: number): Promise<() => Promise<void>> {
-  await page.getByRole('button', { name: 'Change name, size or data' }).click();
+  await page.getByRole('button', { name: 'Options' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill(`seed-${seed}`);
   await page.getByRole('combobox', { name: 'Members' }).selectOption(String(members));
   await page.getByRole('button', { name: 'Save', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'What will run' }).getByRole('listitem')).toHaveCount(members);
+  await expect(page.getByText(`seed-${seed}, ${members} members`)).toBeVisible();
   await page.getByRole('button', { name: 'Start lab' }).click();
   const lab = new LabWindow(page, home);
   await expect(lab.story).toContainText('members agree', { timeout: 90_000 });

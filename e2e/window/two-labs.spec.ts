@@ -67,20 +67,22 @@ test('a returning user sees their last lab, and can rename and delete it', async
   const command = (...words: string[]) => run('lab/kapacitor-lab.js', words, { KAPACITOR_LAB_HOME: home }, 'n\n');
   expect((await command('delete', name, '--yes')).stderr).toContain('is running; stop it first');
   await window.stopLab();
-  await expect(page.getByRole('heading', { name })).toBeVisible();
+  await expect(start.plan).toHaveText(`${name}, 3 members`);
+  await page.getByRole('button', { name: 'Options' }).click();
   await expect(page.getByText(/^3 members, last started/)).toBeVisible();
 
   await page.getByRole('button', { name: `Rename ${name}` }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('workshop');
   await page.getByRole('button', { name: 'Rename lab' }).click();
-  await expect(page.getByRole('heading', { name: 'workshop' })).toBeVisible();
+  await expect(start.plan).toHaveText('workshop, 3 members');
   await start.startLab();
   expect([labFolder(home), existsSync(join(home, name))]).toEqual([join(home, 'workshop'), false]);
   await window.stopLab();
 
   expect((await command('delete', 'workshop')).stderr).toMatch(/\[y\/N\] .*nothing was deleted/s);
+  await page.getByRole('button', { name: 'Options' }).click();
   await page.getByRole('button', { name: 'Delete workshop' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete lab' }).click();
-  await expect(page.getByRole('heading', { name: /^Three members/ })).toBeVisible();
+  await expect(start.plan).toHaveText(/^(?!workshop).*, 3 members$/);
   expect((await command('list')).stdout).toContain('There is no lab yet.');
 });

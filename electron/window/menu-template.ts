@@ -167,7 +167,7 @@ function goMenu(action: Action): Entry[] {
       action('go.configuration', 'Configuration'),
       action('go.scenarios', 'Scenarios'),
     ],
-    [action('labs.all', 'All Labs and Connections')],
+    [action('labs.all', 'Home')],
   );
 }
 

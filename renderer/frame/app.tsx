@@ -1,8 +1,10 @@
-/** The root of the UI: the title bar and, below it, either the first-start screen or the running lab. */
+/** The root of the UI: the title bar and, below it, either Home or the running lab. */
 import { Tooltip } from 'radix-ui';
 import { useInsertionEffect, useMemo, useRef, type ReactElement } from 'react';
-import { FirstStartScreen } from '../features/first-start/first-start-screen.tsx';
-import { ConnectionsScreen } from '../features/connections/connections-screen.tsx';
+import { ConnectWizard } from '../features/connections/connect-wizard.tsx';
+import { ConnectionDetail } from '../features/connections/connection-detail.tsx';
+import { HomeScreen } from '../features/home/home-screen.tsx';
+import { StartingScreen } from '../features/home/starting-screen.tsx';
 import { Manual } from '../features/manual/manual.tsx';
 import { LoadingPanel } from '../ui/panels.tsx';
 import { Notes } from '../ui/toasts.tsx';
@@ -24,7 +26,7 @@ import { KeyTable } from './key-table.tsx';
 import { LabFrame } from './lab-frame.tsx';
 import { LoginLimits } from './login-limits.tsx';
 import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
-import { LabProvider, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
+import { LabProvider, useHost, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { Palette } from './palette/palette.tsx';
 import { Presenter } from './presenter/presenter.tsx';
 import { RemoveDialog } from './remove-dialog.tsx';
@@ -35,7 +37,7 @@ import { TitleBar } from './title-bar.tsx';
 import { useKeys } from './use-keys.ts';
 import { useRest } from './use-rest.ts';
 import { useStirTopic } from './use-stir-topic.ts';
-import { useSession } from '../shared/app/session.ts';
+import { session, useSession } from '../shared/app/session.ts';
 
 export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
   // The theme and the text size must apply before any component measures itself, or the page would jump.
@@ -133,10 +135,8 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
           <Sidebar />
           <LabFrame />
         </>
-      ) : isListShown ? (
-        <ConnectionsScreen />
       ) : (
-        <FirstStartScreen />
+        <OutsideLab />
       )}
       <StatusBar isLabOpen={isLabOpen} />
       <Notes edge="bottom" />
@@ -147,6 +147,27 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       <StopDialog />
       <ConfirmDialog />
     </div>
+  );
+}
+
+/** What fills the window while it shows no running lab or connection. */
+function OutsideLab(): ReactElement {
+  const isListShown = useSession((state) => state.isListShown);
+  const connecting = useSession((state) => state.connecting);
+  const shown = useSession((state) => (isListShown ? state.shownConnection : null));
+  const settings = useTabsState(({ list }) => list?.clusters.find(({ name }) => name === shown)?.connection ?? null);
+  const isResting = useHost(({ lab }) => lab.status === 'planned' || lab.status === 'stopped');
+  if (!isListShown && !isResting) return <StartingScreen />;
+  return (
+    <>
+      {settings === null ? <HomeScreen /> : <ConnectionDetail key={settings.name} settings={settings} />}
+      {connecting !== null && (
+        <ConnectWizard
+          edited={connecting === 'new' ? null : connecting}
+          onClose={() => session.setState({ connecting: null })}
+        />
+      )}
+    </>
   );
 }
 

@@ -24,7 +24,7 @@ import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
-import { goTo, select, session, useSession } from '../shared/app/session.ts';
+import { goTo, openConnection, select, session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
 import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
 import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
@@ -84,7 +84,7 @@ function ConnectionHead(): ReactElement {
   return (
     <button
       type="button"
-      onClick={() => session.setState({ isListShown: true })}
+      onClick={() => openConnection(name)}
       className="mb-1.5 w-full rounded-sm px-2 pb-1.5 hover:bg-hover"
     >
       <Spoken layout="through" name={`Connection ${name}`}>

@@ -11,7 +11,7 @@ import { hueOf, useTabs, useTabsState, type ClusterTab } from '../shared/app/clu
 import { useFrame } from '../shared/app/frame-context.tsx';
 import { isMac, keyText } from '../shared/app/keys.ts';
 import { useHost, useIsPast } from '../shared/app/lab-context.tsx';
-import { session, useSession } from '../shared/app/session.ts';
+import { goHome, session, useSession } from '../shared/app/session.ts';
 import { FaultButtons } from './fault-buttons.tsx';
 
 /**
@@ -87,8 +87,8 @@ function Tabs(): ReactElement {
           type="button"
           role="tab"
           aria-selected={isListShown || isFirstStart}
-          aria-label="All labs and connections"
-          onClick={() => !isFirstStart && session.setState({ isListShown: true })}
+          aria-label="Home"
+          onClick={() => !isFirstStart && goHome()}
           className={tabClasses(isListShown || isFirstStart)}
         >
           <Icon of={LayoutGrid} />

@@ -2,7 +2,7 @@
  * Shows a connection's details: which members it reaches, where it fails, and what the app is allowed to do on the
  * cluster.
  */
-import { AppWindow, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';
+import { AppWindow, ArrowLeft, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState, HostState, LabMember } from '../../../electron/contract/state.ts';
@@ -10,7 +10,7 @@ import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { LabProvider, useLab, useWorld } from '../../shared/app/lab-context.tsx';
 import { RatesChart } from '../../shared/screen/rates-chart.tsx';
-import { connectTo } from '../../shared/app/session.ts';
+import { connectTo, goHome } from '../../shared/app/session.ts';
 import { remoteStory } from '../../state/selectors/remote-story.ts';
 import { age, measured } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -38,8 +38,14 @@ export function ConnectionDetail({ settings }: DetailProps): ReactElement {
   useEffect(() => looked.enter(), [looked]);
   return (
     <LabProvider handle={looked.handle}>
-      <Head settings={settings} />
-      <Body settings={settings} />
+      <main
+        data-region="main"
+        aria-label={`Connection ${name}`}
+        className="col-span-full flex min-h-0 min-w-0 flex-col bg-canvas"
+      >
+        <Head settings={settings} />
+        <Body settings={settings} />
+      </main>
     </LabProvider>
   );
 }
@@ -52,6 +58,7 @@ function Head({ settings }: DetailProps): ReactElement {
   const [isCopying, setCopying] = useState(false);
   return (
     <header className="flex items-center gap-3 border-b border-line-1 px-5 py-2.5">
+      <Button look="ghost" bare icon={ArrowLeft} aria-label="Back to Home" onClick={goHome} />
       <span className="h-9 w-1 rounded-xs" style={{ background: `var(--kl-hue-${hue})` }} />
       <div className="min-w-0">
         <h1 className="flex items-center gap-2 text-lg font-semibold tracking-[-.016em] whitespace-nowrap">

@@ -9,8 +9,8 @@ const next = () => within(player()).getByRole('button', { name: 'Next step' });
 
 test('lists what each scenario does, how long it takes, and its command', async () => {
   await renderLab('topology', { screen: 'scenarios' });
-  const card = screen.getByRole('heading', { name: 'Failover' }).closest('li');
-  expect(card?.textContent).toContain('6 steps, about 40 s');
+  const card = screen.getByRole('button', { name: /^Failover/ }).closest('li');
+  expect(card?.textContent).toMatch(/30\ssThe first owner of a topic crashes/);
   expect(screen.getByRole('button', { name: 'Copy command for Failover' })).toBeTruthy();
 });
 
@@ -20,7 +20,7 @@ test('says how each scenario ended the last time', async () => {
   const last = { at: host.cluster.now - 125_000, outcome: 'failed', step: 3, tookMs: 9_000, error: 'waited' } as const;
   host.cluster.set({ part: 'scenarios', value: scenarios.map((one) => ({ ...one, last })) });
   await pass(50);
-  expect(screen.getAllByText('Failed 2 min ago at step 3: waited')).toHaveLength(scenarios.length);
+  expect(screen.getByText('Failed 2 min ago at step 3: waited').closest('li').textContent).toContain('Failover');
 });
 
 test('remembers a passed lesson outside the lab, also if it fails later', async () => {
@@ -36,7 +36,7 @@ test('remembers a passed lesson outside the lab, also if it fails later', async 
 
 test('a scenario acts, waits and lets the trainer continue, from three members that agree to exactly one delivery', async () => {
   const { user, pass } = await renderLab('topology', { screen: 'scenarios' });
-  await user.click(screen.getByRole('button', { name: 'Run Failover' }));
+  await user.click(screen.getByRole('button', { name: 'Start lesson' }));
   await pass(200);
   expect(screen.getByRole('main', { name: 'Topology' })).toBeTruthy();
   const headings: string[] = [];

@@ -12,50 +12,40 @@ import {
   Trash2,
   X,
 } from 'lucide-react';
-import { lazy, Suspense, useState, type ReactElement, type ReactNode } from 'react';
+import { lazy, Suspense, useState, type ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
-import { exerciseKey, lessonKey } from '../../shared/app/course.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { openScenarioFile } from '../../shared/files/open-file.ts';
-import { shippedExercises } from '../../shared/files/shipped-exercises.ts';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { goTo, session, useSession } from '../../shared/app/session.ts';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { scenarioCommand } from '../../state/selectors/commands.ts';
 import { coarseAge, counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { Chip, StatusChip } from '../../ui/chip.tsx';
+import { Chip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { FileButton } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { Marked } from '../../ui/marked.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { StirForm } from './stir-form.tsx';
 import { useOwnScenarios, type ScenarioFile } from './use-own-scenarios.ts';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { classes } from '../../ui/class-names.ts';
+import { CourseList } from '../../shared/course/course-list.tsx';
+import { playScenario } from '../../shared/course/start-lesson.ts';
 
 const ScenarioEditor = lazy(() => import('./scenario-editor.tsx'));
 
-/** The course: first the lessons, which play on the running lab, and then the exercises. */
+/** The course, the user's own scenarios, and the chaos test. */
 export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
   const tabs = useTabs();
   const own = useOwnScenarios();
   const [edited, setEdited] = useState<ScenarioFile | null>(null);
-  const passed = useSession((state) => state.passed);
-  const course = [
-    ...scenarios.map(({ name }) => lessonKey(name)),
-    ...shippedExercises.map(({ title }) => exerciseKey(title)),
-  ];
-  const ahead = course.filter((key) => !passed.includes(key));
-  const markOf = (key: string): ReactNode =>
-    passed.includes(key) ? (
-      <StatusChip of="alive">passed</StatusChip>
-    ) : (
-      key === ahead[0] && <Chip tone="focus">next</Chip>
-    );
+  const { isNarrow } = useFrame();
   if (edited !== null)
     return (
       <Suspense fallback={<LoadingPanel what="Opening the editor" />}>
@@ -71,11 +61,6 @@ export function ScenariosScreen(): ReactElement {
     <>
       <ScreenHeader
         title="Scenarios"
-        facts={
-          <Fact>
-            {course.length - ahead.length} of {course.length} passed
-          </Fact>
-        }
         actions={
           <>
             <Button icon={GraduationCap} onClick={() => session.setState({ isSavingExercise: true })}>
@@ -100,33 +85,30 @@ export function ScenariosScreen(): ReactElement {
         }
       />
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
-        <ul className="flex max-w-[860px] flex-col gap-3">
-          {scenarios.map((scenario) => (
-            <ScenarioCard
-              key={scenario.name}
-              scenario={scenario}
-              mark={markOf(lessonKey(scenario.name))}
-              onEdit={() => own.read(scenario).then(setEdited)}
-            />
-          ))}
-          {shippedExercises.map(({ title, assignment, open }) => (
-            <li key={title} className="rounded-md bg-raised p-4 shadow-line">
-              <div className="flex items-center gap-2.5">
-                <Icon of={GraduationCap} size={16} className="text-ink-3" />
-                <h2 className="text-md font-semibold tracking-[-.01em]">{title}</h2>
-                {markOf(exerciseKey(title))}
-                <span className="ml-auto text-xs text-ink-3">in a lab of its own</span>
-              </div>
-              <p className="mt-1.5 mb-3 text-ink-2">
-                <Marked text={assignment} />
-              </p>
-              <Button look="primary" icon={Play} spokenName={`Open exercise ${title}`} onClick={() => open(tabs)}>
-                Open exercise
-              </Button>
-            </li>
-          ))}
-        </ul>
-        <StirForm />
+        <div
+          className={classes(
+            'grid max-w-[1200px] items-start gap-5',
+            isNarrow ? 'grid-cols-1' : 'grid-cols-[minmax(0,4fr)_minmax(0,3fr)]',
+          )}
+        >
+          <CourseList
+            renderMore={(name) => <CommandAndResult scenario={scenarios.find((one) => one.name === name)} />}
+          />
+          <div>
+            <ul aria-label="Your scenarios" className="mb-3 flex flex-col gap-3 empty:hidden">
+              {scenarios
+                .filter(({ isOwn }) => isOwn === true)
+                .map((scenario) => (
+                  <ScenarioCard
+                    key={scenario.name}
+                    scenario={scenario}
+                    onEdit={() => own.read(scenario).then(setEdited)}
+                  />
+                ))}
+            </ul>
+            <StirForm />
+          </div>
+        </div>
       </div>
     </>
   );
@@ -137,21 +119,17 @@ interface CardProps {
   readonly onEdit: () => Promise<void>;
 }
 
-function ScenarioCard({ scenario, mark, onEdit }: CardProps & { readonly mark: ReactNode }): ReactElement {
+function ScenarioCard({ scenario, onEdit }: CardProps): ReactElement {
   const running = useHost((host) => host.scenario);
-  const actions = useActions();
+  const lab = useLab();
   const isThis = running?.name === scenario.name;
-  const run = async (isPresenting: boolean): Promise<void> => {
-    if (!isThis) await actions.startScenario(scenario.name);
-    session.setState({ isPresenting });
-    goTo('topology');
-  };
+  const run = (isPresenting: boolean): Promise<void> => playScenario(lab, scenario.name, isPresenting);
   return (
     <li className="rounded-md bg-raised p-4 shadow-line">
       <div className="flex items-center gap-2.5">
         <Icon of={Clapperboard} size={16} className="text-ink-3" />
         <h2 className="text-md font-semibold tracking-[-.01em]">{scenario.title}</h2>
-        {isThis ? <Chip tone="focus">running, step {running.current + 1}</Chip> : mark}
+        {isThis && <Chip tone="focus">running, step {running.current + 1}</Chip>}
         <span className="num ml-auto text-xs text-ink-3">
           {scenario.steps === 0
             ? 'can’t be read'
@@ -159,7 +137,6 @@ function ScenarioCard({ scenario, mark, onEdit }: CardProps & { readonly mark: R
         </span>
       </div>
       <p className="mt-1.5 text-ink-2">{scenario.description}</p>
-      {scenario.last !== null && <LastResult last={scenario.last} steps={scenario.steps} />}
       <div className="mt-3 flex flex-wrap items-center gap-2">
         <Button
           look="primary"
@@ -178,14 +155,24 @@ function ScenarioCard({ scenario, mark, onEdit }: CardProps & { readonly mark: R
         >
           Present
         </Button>
-        {scenario.isOwn === true && <OwnButtons scenario={scenario} onEdit={onEdit} />}
-        <CopyButton
-          label={`Copy command for ${scenario.title}`}
-          text={scenarioCommand(scenario.name)}
-          className="ml-auto"
-        />
+        <OwnButtons scenario={scenario} onEdit={onEdit} />
+        <CommandAndResult scenario={scenario} />
       </div>
     </li>
+  );
+}
+
+function CommandAndResult({ scenario }: { readonly scenario: ScenarioSummary | undefined }): ReactElement | null {
+  if (scenario === undefined) return null;
+  return (
+    <>
+      <CopyButton
+        label={`Copy command for ${scenario.title}`}
+        text={scenarioCommand(scenario.name)}
+        className="ml-auto"
+      />
+      {scenario.last !== null && <LastResult last={scenario.last} steps={scenario.steps} />}
+    </>
   );
 }
 
@@ -223,7 +210,7 @@ function LastResult({ last, steps }: { readonly last: ScenarioResult; readonly s
     left: `Left ${ago} at step ${last.step} of ${steps}`,
   }[last.outcome];
   return (
-    <p className="num mt-2 flex items-center gap-1.5 text-xs text-ink-2">
+    <p className="num flex w-full items-center gap-1.5 text-xs text-ink-2">
       <Icon of={icon} size={14} className={ink} />
       {words}
     </p>

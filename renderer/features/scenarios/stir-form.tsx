@@ -13,7 +13,7 @@ export function StirForm(): ReactElement {
   const seed = text.trim() === '' ? undefined : Number(text);
   const isValid = stirSeed.optional().safeParse(seed).success;
   return (
-    <section aria-label="Chaos test" className="mt-3 max-w-[860px] rounded-md bg-raised p-4 shadow-line">
+    <section aria-label="Chaos test" className="rounded-md bg-raised p-4 shadow-line">
       <h2 className="flex items-center gap-2.5 text-md font-semibold tracking-[-.01em]">
         <Icon of={Dices} size={16} className="text-ink-3" />
         Chaos test

@@ -20,6 +20,7 @@ import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import {
   connectTo,
+  goHome,
   goTo,
   session,
   useSession,
@@ -255,13 +256,12 @@ function Clusters(): ReactElement | null {
   const labs = list.clusters.filter(({ connection }) => connection === null);
   const running = labs.filter(({ status }) => status === 'running').length;
   const connections = list.clusters.flatMap(({ connection }) => connection ?? []);
-  const showAll = (): void => session.setState({ isListShown: true });
   return (
     <>
       <Part name="Labs">
         <Line title="Labs on this computer" text={`${counted(labs.length, 'lab')}, ${running} running.`}>
           <span className="flex gap-2">
-            <Button onClick={showAll}>Show all labs</Button>
+            <Button onClick={goHome}>Show all labs</Button>
             <Button icon={Plus} onClick={() => void tabs.create()}>
               Create a lab
             </Button>

@@ -26,6 +26,7 @@ import { startOf } from '../../../electron/contract/alert-times.ts';
 import { clock, counted, duration, measured } from '../../state/selectors/words.ts';
 import {
   connectTo,
+  goHome,
   goTo,
   openAlert,
   openDock,
@@ -46,6 +47,8 @@ import { exerciseEntries, saveExerciseEntry } from './exercise-entries.ts';
 import { helpEntries, linkEntries, settingEntries, windowEntries } from './window-entries.ts';
 import { workEntries } from './work-entries.ts';
 import { faultEntries, memberFaultEntries } from './fault-entries.ts';
+import { shippedLesson } from '../../shared/course/course-rows.ts';
+import { startLesson } from '../../shared/course/start-lesson.ts';
 
 export type PaletteGroup =
   | 'Selection'
@@ -408,7 +411,7 @@ function alertEntries({ host }: Sources): readonly PaletteEntry[] {
   });
 }
 
-function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
+function scenarioEntries({ host, actions, tabs }: Sources): readonly PaletteEntry[] {
   if (host.scenario !== null) return playerEntries(host.scenario, actions);
   const lessons = host.scenarios.map((each): PaletteEntry => ({
     id: `scenario.${each.name}`,
@@ -418,6 +421,8 @@ function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
     detail: `${counted(each.steps, 'step')}, ${duration(each.aboutMs)}`,
     command: scenarioCommand(each.name),
     run: () => {
+      const lesson = each.isOwn === true ? undefined : shippedLesson(each.name);
+      if (lesson !== undefined) return void startLesson(tabs, lesson, session.getState().isPresenting);
       goTo('topology');
       void actions.startScenario(each.name);
     },
@@ -471,7 +476,7 @@ function tabEntries({ tabs }: Sources): readonly PaletteEntry[] {
     }),
     entry({ id: 'labs.connect', title: 'Connect to a cluster', run: () => connectTo('new') }),
     entry({ id: 'labs.new', title: 'New lab', run: () => void tabs.create() }),
-    entry({ id: 'labs.all', title: 'All labs', run: () => session.setState({ isListShown: true }) }),
+    entry({ id: 'labs.all', title: 'Home', detail: 'all labs, connections and the course', run: goHome }),
     ...(open.length < 2
       ? []
       : [entry({ id: 'labs.close', title: `Close tab for ${cluster}`, run: () => tabs.close(cluster) })]),

@@ -117,7 +117,7 @@ export class ClusterTabs {
     if (cluster !== '') this.resting.set(cluster, tabPart(session.getState()));
     // If no tab has been active yet, leave the session as it is, because it was just restored from the saved settings.
     const part = cluster === '' ? {} : (this.resting.get(name) ?? freshTab());
-    session.setState({ ...part, cluster: name, isListShown: false });
+    session.setState({ ...part, cluster: name, isListShown: false, shownConnection: null });
     this.links.show(name);
   }
 
@@ -128,10 +128,12 @@ export class ClusterTabs {
     if (next !== undefined) this.open(next.name);
   }
 
-  async create(): Promise<void> {
-    const created = await this.window.request('clusters.create', null);
+  /** Opens a new lab. Resolves with its name, or with null if the host refuses. */
+  async create(name?: string): Promise<string | null> {
+    const created = await this.window.request('clusters.create', name === undefined ? null : { name });
     if (created.ok) this.open(created.value.name);
     else showNote({ title: 'Could not create a lab.', original: created.error.message, tone: 'bad' });
+    return created.ok ? created.value.name : null;
   }
 
   /** Renames a lab, or deletes it if `to` is null. Resolves with the reason if the host refuses. */

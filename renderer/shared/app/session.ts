@@ -42,8 +42,10 @@ export interface Panes {
 export interface Session {
   /** Name of the cluster in the active tab. Empty until the first cluster is known. */
   readonly cluster: string;
-  /** Whether the list of all clusters is shown instead of a single cluster. */
+  /** Whether Home, with its lists of clusters, is shown instead of a single cluster. */
   readonly isListShown: boolean;
+  /** The connection whose members and settings are shown in Home's place. */
+  readonly shownConnection: string | null;
   /** The connection that is being created or edited in the dialog on top of the cluster list. */
   readonly connecting: ConnectionSettings | 'new' | null;
   readonly screen: Screen;
@@ -110,6 +112,7 @@ export const dockLimits = { closed: 37, smallest: 120, largest: 4_000 } as const
 export const freshSession: Session = {
   cluster: '',
   isListShown: false,
+  shownConnection: null,
   connecting: null,
   screen: 'topology',
   views: {},
@@ -181,7 +184,15 @@ export function goTo(screen: Screen, view?: string): void {
   if (view !== undefined) session.setState({ views: { ...views, [screen]: view } });
 }
 
-/** Opens the list of all labs and connections, with a dialog to create a connection or edit the given one. */
+export function goHome(): void {
+  session.setState({ isListShown: true, shownConnection: null });
+}
+
+export function openConnection(shownConnection: string): void {
+  session.setState({ isListShown: true, shownConnection });
+}
+
+/** Opens Home, with a dialog to create a connection or edit the given one. */
 export function connectTo(connecting: ConnectionSettings | 'new'): void {
   const { isListShown } = session.getState();
   session.setState({ isListShown: true, connecting });

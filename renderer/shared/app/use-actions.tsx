@@ -89,7 +89,8 @@ export interface Actions {
   /** Sets whether alerts bound for external targets are redirected to the inbox. */
   readonly catchAlerts: (isOn: boolean) => Promise<void>;
   readonly emptyInbox: () => Promise<void>;
-  readonly startScenario: (name: string) => Promise<void>;
+  /** Resolves with false if the lab has refused. */
+  readonly startScenario: (name: string) => Promise<boolean>;
   readonly scenarioStep: (step: 'scenario.next' | 'scenario.back' | 'scenario.repeat') => Promise<void>;
   readonly pauseScenario: (paused: boolean) => Promise<void>;
   readonly leaveScenario: (heal: boolean) => Promise<void>;
@@ -456,13 +457,14 @@ function scenarioActions({ ask }: Tools): ScenarioActions {
   const stuck = 'Could not continue the scenario.';
   return {
     startScenario: async (name) => {
-      if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return;
+      if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return false;
       // Close the inspector to make room for the scenario player.
       const { panes, isInspectorAside } = session.getState();
       session.setState({
         panes: { ...panes, topology: { ...panes.topology, isInspectorOpen: false } },
         isInspectorAside: isInspectorAside || panes.topology.isInspectorOpen,
       });
+      return true;
     },
     scenarioStep: async (step) => void (await ask(step, null, stuck)),
     pauseScenario: async (paused) =>

@@ -8,7 +8,7 @@ import { noteFilmRefused } from '../playback/film-tab.ts';
 import { readChosenFile } from './chosen-file.ts';
 
 /** Opens a saved film in its own tab. This works on any computer and needs no lab. */
-export async function openFilmFile(tabs: ClusterTabs, file: File): Promise<void> {
+async function openFilmFile(tabs: ClusterTabs, file: File): Promise<void> {
   const opened = await openFilm(file);
   if (opened.ok) tabs.showFilm(opened.value);
   else noteFilmRefused(file.name, opened.error);
@@ -46,15 +46,20 @@ const openers = {
   '.yaml': openScenarioFile,
 };
 
+export const knownEndings = Object.keys(openers).join();
+
+export async function openFile(tabs: ClusterTabs, file: File): Promise<void> {
+  const [, open] = Object.entries(openers).find(([ending]) => file.name.toLowerCase().endsWith(ending)) ?? [];
+  if (open === undefined) refuse(file, 'Choose a film (.kapfilm), a lab profile (.kaplab) or a scenario (.yml).');
+  else await open(tabs, file);
+}
+
 /** Lets the user choose any of these files. */
 export function chooseFile(tabs: ClusterTabs): void {
-  const field = Object.assign(document.createElement('input'), { type: 'file', accept: Object.keys(openers).join() });
+  const field = Object.assign(document.createElement('input'), { type: 'file', accept: knownEndings });
   field.addEventListener('change', () => {
     const file = field.files?.[0];
-    if (file === undefined) return;
-    const [, open] = Object.entries(openers).find(([ending]) => file.name.toLowerCase().endsWith(ending)) ?? [];
-    if (open === undefined) refuse(file, 'Choose a film (.kapfilm), a lab profile (.kaplab) or a scenario (.yml).');
-    else void open(tabs, file);
+    if (file !== undefined) void openFile(tabs, file);
   });
   field.click();
 }

@@ -2,7 +2,7 @@ import { Play } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
-import { useHost } from '../app/lab-context.tsx';
+import { useCanBreak, useHost } from '../app/lab-context.tsx';
 import { goTo, session } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
 
@@ -11,11 +11,12 @@ export function RunScenario(): ReactElement | null {
   const scenarios = useHost((host) => host.scenarios);
   const running = useHost((host) => host.scenario !== null || (host.stir?.phase ?? 'over') !== 'over');
   const actions = useActions();
-  if (scenarios.length === 0 || running) return null;
+  const canPlay = useCanBreak();
+  if (scenarios.length === 0 || running || !canPlay) return null;
   const [first] = scenarios;
   if (scenarios.length === 1 && first !== undefined) {
     return (
-      <Button look="primary" large icon={Play} onClick={() => actions.startScenario(first.name)}>
+      <Button look="primary" large icon={Play} onClick={async () => void (await actions.startScenario(first.name))}>
         Run scenario
       </Button>
     );

@@ -7,7 +7,9 @@ import { wallNow } from '../../ui/clock.ts';
 async function connections(): Promise<RenderedLab> {
   const lab = await renderLab('remote');
   lab.links.add('triangle-mon', openScene('topology', wallNow()));
-  await lab.user.click(screen.getByRole('tab', { name: 'All labs and connections' }));
+  await lab.user.click(screen.getByRole('tab', { name: 'Home' }));
+  await lab.user.click(screen.getByRole('button', { name: 'More for prod-eu' }));
+  await lab.user.click(screen.getByRole('menuitem', { name: 'Members and settings' }));
   await lab.pass(200);
   return lab;
 }
@@ -45,6 +47,7 @@ test('the copy dialog marks what cannot be copied, and offers the command only w
 });
 
 test('the list shows how many members of an open connection respond', async () => {
-  await connections();
-  expect(screen.getByRole('list', { name: 'Remote connections' }).textContent).toContain('2 of 3');
+  const { user } = await connections();
+  await user.click(screen.getByRole('button', { name: 'Back to Home' }));
+  expect(screen.getByRole('list', { name: 'Connections' }).textContent).toContain('2 of 3');
 });

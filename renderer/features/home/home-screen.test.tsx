@@ -5,9 +5,8 @@ import { renderLab } from '../../testing/render-lab.tsx';
 
 test('shows what will run, its ports on request, and mentions ports that are in use', async () => {
   const { user } = await renderLab('first-start');
-  const members = within(screen.getByRole('region', { name: 'What will run' })).getAllByRole('listitem');
-  expect(members.map((member) => member.textContent)).toEqual(['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
-  await user.click(screen.getByRole('button', { name: 'Show ports' }));
+  expect(screen.getByText(/^\S+, 3 members$/)).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Options' }));
   const rows = within(screen.getByRole('table', { name: 'Ports' })).getAllByRole('row');
   expect(rows.map((row) => row.textContent)).toEqual([
     'MemberGossipRPCAPI',
@@ -65,16 +64,16 @@ test('when a member does not start, shows the failed step, the cause, the last l
   expect(screen.getByRole('button', { name: 'Start lab' })).toBeTruthy();
 });
 
-test('"Watch a scenario first" starts the lab, and then the first scenario', async () => {
+test('the first row of the course starts the lab, and then Failover', async () => {
   const { user, pass, host } = await renderLab('plain');
-  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
+  await user.click(screen.getByRole('button', { name: 'Start lesson' }));
   await pass(4_500);
-  expect(host.cluster.state.scenario?.name).toBe(host.cluster.state.scenarios[0]?.name);
+  expect(host.cluster.state.scenario?.name).toBe('failover');
 });
 
 test('cancelling the start also cancels the scenario', async () => {
   const { user, pass, asked } = await renderLab('plain');
-  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
+  await user.click(screen.getByRole('button', { name: 'Start lesson' }));
   await pass(500);
   await user.click(screen.getByRole('button', { name: 'Cancel' }));
   await pass(100);
@@ -88,9 +87,28 @@ test('if the request to start fails, a later start does not play the scenario', 
   const { bridge } = present(tabs.store.getState().tabs[0], 'a tab').handle;
   const error = { code: 'unreachable', message: 'no connection', details: null } as const;
   vi.spyOn(bridge, 'request').mockResolvedValueOnce({ ok: false, error });
-  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
+  await user.click(screen.getByRole('button', { name: 'Start lesson' }));
   await pass(100);
   await user.click(screen.getByRole('button', { name: 'Start lab' }));
   await pass(4_500);
   expect(asked()).not.toContain('scenario.start');
 });
+
+test('the open row is the first one that is not done', async () => {
+  await renderLab('plain', { passed: ['lesson failover', 'lesson join'] });
+  const course = within(screen.getByRole('region', { name: 'Course' }));
+  expect(course.getByRole('button', { expanded: true }).textContent).toContain('Build your first cluster');
+  expect(course.getByText('2 of 14 done')).toBeTruthy();
+});
+
+test.each(['remote', 'one'])(
+  'a lesson that does not suit the cluster in front (%s) gets another lab',
+  async (scene) => {
+    const { user, pass, links, asked } = await renderLab(scene);
+    await user.click(screen.getByRole('tab', { name: 'Home' }));
+    await user.click(screen.getByRole('button', { name: 'Start lesson' }));
+    await pass(4_500);
+    expect(links.host('square-2').cluster.state.scenario.name).toBe('failover');
+    expect(asked()).not.toContain('scenario.start');
+  },
+);

@@ -6,16 +6,19 @@ import { capital } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
-import { useTabs } from '../app/cluster-tabs.ts';
-import { textDrafts } from '../app/drafts.ts';
-import { moveDrafts } from '../app/persist-drafts.ts';
-import { newTaskDrafts } from '../rules/new-task.ts';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { textDrafts } from '../../shared/app/drafts.ts';
+import { moveDrafts } from '../../shared/app/persist-drafts.ts';
+import { newTaskDrafts } from '../../shared/rules/new-task.ts';
 
-type Deed = 'Rename' | 'Delete';
+export type Deed = 'Rename' | 'Delete';
+
+export const isLabUp = (status: ClusterSummary['status']): boolean =>
+  status === 'running' || status === 'starting' || status === 'stopping';
 
 export function LabActions({ lab: { name, status } }: { readonly lab: ClusterSummary }): ReactElement {
   const [deed, setDeed] = useState<Deed | null>(null);
-  const isUp = status === 'running' || status === 'starting' || status === 'stopping';
+  const isUp = isLabUp(status);
   return (
     <>
       {(['Rename', 'Delete'] as const).map((one) => (
@@ -31,12 +34,12 @@ export function LabActions({ lab: { name, status } }: { readonly lab: ClusterSum
           {one}
         </Button>
       ))}
-      {deed !== null && <Question deed={deed} name={name} onClose={() => setDeed(null)} />}
+      {deed !== null && <LabQuestion deed={deed} name={name} onClose={() => setDeed(null)} />}
     </>
   );
 }
 
-function Question({
+export function LabQuestion({
   deed,
   name,
   onClose,

@@ -45,13 +45,15 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
     });
   };
   return (
-    <div className="mt-auto flex gap-1 pt-3">
+    <div className="ml-auto flex gap-1">
       <FileButton look="ghost" icon={Download} label="Connections file" accept=".json" onFile={read}>
-        Import
+        Import connections
       </FileButton>
-      <Button look="ghost" icon={Upload} isOff={names.length === 0} onClick={exportAll}>
-        Export
-      </Button>
+      {names.length > 0 && (
+        <Button look="ghost" icon={Upload} onClick={exportAll}>
+          Export
+        </Button>
+      )}
       {preview !== null && <ImportDialog {...preview} onClose={() => setPreview(null)} />}
     </div>
   );

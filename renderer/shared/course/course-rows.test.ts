@@ -1,0 +1,24 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { courseRows } from './course-rows.ts';
+
+const parsed = (folder: string) =>
+  readdirSync(`resources/${folder}`).map((file) => parse(readFileSync(`resources/${folder}/${file}`, 'utf8')));
+
+test('the course begins with Failover, and has every lesson and exercise as its file describes it', () => {
+  expect(courseRows.slice(0, 3).map(({ title }) => title)).toEqual([
+    'Failover',
+    'Build your first cluster',
+    'A member joins',
+  ]);
+  const rows = courseRows.map(({ title, text, lesson }) =>
+    lesson ? [title, text, `${lesson.aboutMs / 1_000}s`, lesson.members] : [title, text],
+  );
+  expect(new Set(rows)).toEqual(
+    new Set([
+      ...parsed('scenarios').map(({ title, description, about, needs }) => [title, description, about, needs.members]),
+      ...parsed('exercises').map(({ exercise }) => [exercise.title, exercise.assignment]),
+    ]),
+  );
+});
