@@ -58,6 +58,7 @@ test('no editor loses a line break while a line is wrong', async ({ start, home 
   await retype(app, editor(/^TICKscript/), ['var a12 = 1', 'var b = a', 'stream|from()'], '12', message);
   await lab.goTo('Topics and handlers');
   await page.getByRole('button', { name: 'New handler' }).first().click();
+  await page.getByRole('button', { name: 'YAML' }).click();
   await retype(
     app,
     editor(/^YAML of/),

@@ -108,9 +108,8 @@ test('a new rule reaches Slack through the handler form alone, and is saved as a
   const setup = page.getByRole('region', { name: 'Slack is not set up yet' });
   await setup.getByLabel('url').fill(`http://127.0.0.1:${slack.address().port}/hook`);
   expect(await setup.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-  await setup.getByRole('button', { name: 'Set on all members' }).click();
-  await expect(page.getByText('Slack is not set up')).toBeHidden();
   await page.getByRole('button', { name: 'Save handler' }).click();
+  await expect(page.getByText('Slack is not set up')).toBeHidden();
   await expect(page.getByRole('button', { name: 'Send test alert' })).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);
   await write([15, 10, 5, 0].map((ago) => `latency,endpoint=/new ms=900.126 ${now - ago}`).join('\n'));

@@ -73,6 +73,7 @@ test('a handler that is created, edited, tested and deleted in the window is the
   await everywhere(lab, 'slack-ops', { channel: '#ops' });
 
   await page.getByRole('textbox', { name: 'Channel' }).fill('#night');
+  await page.getByRole('button', { name: 'YAML' }).click();
   await expect(page.getByRole('textbox', { name: 'YAML of slack-ops' })).toContainText("channel: '#night'");
   await page.getByRole('button', { name: 'Save handler' }).click();
   await everywhere(lab, 'slack-ops', { channel: '#night' });
@@ -162,7 +163,7 @@ test('while an owner is down, a change is refused with its ID, and one click sta
   await page.getByRole('textbox', { name: 'Name' }).fill('late');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#late');
   await page.getByRole('button', { name: 'Save handler' }).click();
-  const refusal = page.getByRole('alert').filter({ hasText: 'The handler could not be created.' });
+  const refusal = page.getByRole('alert').filter({ hasText: 'The handler could not be saved.' });
   await expect(refusal).toContainText(`status of ${owner} is dead`);
   await refusal.getByRole('button', { name: `Start ${name}` }).click();
   await expect(lab.memberLink(name)).toHaveAccessibleName(`${name}, alive`, { timeout: 30_000 });

@@ -16,8 +16,6 @@ import { Time } from '../../shared/text/time.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
-import { usesService } from './service-need.ts';
-import { ServiceSetup } from './service-setup.tsx';
 import { doesMatch, isUnknown, type EventColumn } from './who-gets-it.ts';
 import { useHasService } from '../../shared/api/known-services.ts';
 import { useAreOriginals } from '../../shared/app/lab-context.tsx';
@@ -27,6 +25,8 @@ interface HandlerFormProps {
   /** The topics that a new handler can choose from. Null for a saved one, which keeps its name and topic. */
   readonly topics: readonly string[] | null;
   readonly events: readonly EventColumn[];
+  /** The fields for what the handler's service lacks. */
+  readonly service: ReactElement | null;
   /** Sets a YAML key. A null value removes the key. */
   readonly onSet: (path: readonly string[], value: JsonValue) => void;
   readonly onKind: (kind: string) => void;
@@ -36,7 +36,7 @@ const allKinds = handlerKinds
   .map(({ kind, form, service }) => ({ value: kind, name: form.title, section: service?.name }))
   .toSorted((a, b) => a.name.localeCompare(b.name));
 
-export function HandlerForm({ handler, topics, events, onSet, onKind }: HandlerFormProps): ReactElement {
+export function HandlerForm({ handler, topics, events, service, onSet, onKind }: HandlerFormProps): ReactElement {
   const [isWhole, setWhole] = useState(false);
   const { kind, options } = handler;
   const { fields = [], alternative } = handlerKind(kind)?.form ?? {};
@@ -68,7 +68,7 @@ export function HandlerForm({ handler, topics, events, onSet, onKind }: HandlerF
           <Button onClick={() => onKind(alternative.kind)}>Use {handlerKind(alternative.kind)?.form.title}</Button>
         </div>
       )}
-      {usesService(handler) && <ServiceSetup key={kind} handler={handler} />}
+      {service}
       <div className="grid grid-cols-2 gap-3">
         {shown.map((field, index) => (
           <OptionField

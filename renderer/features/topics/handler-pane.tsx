@@ -1,13 +1,12 @@
 /** The selected handler, as a form and as YAML. Both edit the same text. */
 import { Info, Trash2 } from 'lucide-react';
-import { useMemo, type ReactElement } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
-import { Chip, Kbd } from '../../ui/chip.tsx';
+import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { changedLines } from '../../ui/editor/changed-lines.ts';
@@ -35,7 +34,7 @@ interface HandlerPaneProps {
 }
 
 export function HandlerPane({ editing, others, all, events, topics }: HandlerPaneProps): ReactElement | null {
-  const { isNarrow } = useFrame();
+  const [wantsYaml, setYaml] = useState(false);
   const canChange = useCanChange();
   const { choice, saved, text, savedText, read, refusal } = editing;
   const isNew = saved === null;
@@ -46,6 +45,8 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
   const shown = read.ok ? read.value : editing.valid;
   // The form shows the same masks as the text.
   const inForm = shown === null ? null : readHandler(read.ok ? text : handlerText(shown), null);
+  // The form can't show a text with an error.
+  if (choice !== null && !read.ok && text !== '' && !wantsYaml) setYaml(true);
   if (choice === null) return null;
   const name = saved?.id ?? (shown?.id || 'the new handler');
   return (
@@ -60,7 +61,12 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
       }}
       className="flex min-h-0 flex-1 flex-col"
     >
-      <PaneHead editing={editing} />
+      <PaneHead editing={editing}>
+        <Button look={wantsYaml ? 'plain' : 'ghost'} aria-expanded={wantsYaml} onClick={() => setYaml(!wantsYaml)}>
+          YAML
+        </Button>
+      </PaneHead>
+      {editing.service.dialog}
       <div className="min-h-0 flex-1 overflow-y-auto">
         {refusal !== null && (
           <RefusalPanel
@@ -72,7 +78,25 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
             }}
           />
         )}
-        <div className={classes('grid border-b border-line-1', !isNarrow && 'grid-cols-2')}>
+        <div className="border-b border-line-1">
+          {wantsYaml && (
+            <div className="border-b border-line-1 bg-sunken">
+              <CodeEditor
+                key={editing.editorKey}
+                label={`YAML of ${name}`}
+                value={text}
+                extensions={extensions}
+                isReadOnly={!canChange}
+                onChange={editing.setText}
+                className="min-h-40"
+              />
+              {!read.ok && (
+                <p role="alert" className="px-3.5 pb-3 text-xs text-dead">
+                  Line {read.error.line}: {read.error.message}
+                </p>
+              )}
+            </div>
+          )}
           {inForm?.ok === true && (
             <fieldset disabled={!read.ok || !canChange} className="min-w-0 disabled:opacity-60">
               <HandlerForm
@@ -80,28 +104,13 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
                 handler={inForm.value}
                 topics={isNew ? topics : null}
                 events={events}
+                service={editing.service.fields}
                 onSet={(path, value) => editing.setText(withValue(text, path, value))}
                 onKind={(kind) => editing.setText(withKind(text, kind))}
               />
             </fieldset>
           )}
-          <div className={classes('min-w-0 bg-sunken', isNarrow ? 'border-t border-line-1' : 'border-l border-line-1')}>
-            <CodeEditor
-              key={editing.editorKey}
-              label={`YAML of ${name}`}
-              value={text}
-              extensions={extensions}
-              isReadOnly={!canChange}
-              onChange={editing.setText}
-              className="min-h-40"
-            />
-            {!read.ok && (
-              <p role="alert" className="px-3.5 pb-3 text-xs text-dead">
-                Line {read.error.line}: {read.error.message}
-              </p>
-            )}
-            <Warnings text={text} />
-          </div>
+          <Warnings text={text} />
         </div>
         {read.ok && canChange && (
           <Note handler={read.value} others={others} all={all} events={events} editing={editing} />
@@ -129,13 +138,13 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
 
 function Warnings({ text }: { readonly text: string }): ReactElement[] {
   return handlerWarnings(text).map((warning) => (
-    <p key={warning} role="status" className="px-3.5 pb-3 text-xs text-suspect first-letter:uppercase">
+    <p key={warning} role="status" className="px-5 pb-3 text-xs text-suspect first-letter:uppercase">
       {warning}.
     </p>
   ));
 }
 
-function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
+function PaneHead({ editing, children }: { readonly editing: Editing; readonly children: ReactElement }): ReactElement {
   const { saved, isEdited, read } = editing;
   const canChange = useCanChange();
   return (
@@ -150,6 +159,7 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
       </h2>
       {saved !== null && isEdited && <Chip tone="focus">edited</Chip>}
       <span className="ml-auto flex items-center gap-1.5">
+        {children}
         {isEdited && (
           <Button look="ghost" onClick={editing.discard}>
             Discard
@@ -169,12 +179,11 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
           <Button
             needs="change"
             look="primary"
-            spokenName="Save handler"
+            title={keyText('Ctrl S')}
             isOff={!isEdited || !read.ok}
             onClick={async () => void (await editing.save())}
           >
             Save handler
-            <Kbd isHint>{keyText('Ctrl S')}</Kbd>
           </Button>
         )}
       </span>

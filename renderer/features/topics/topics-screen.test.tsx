@@ -1,4 +1,4 @@
-import { fireEvent, screen, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
@@ -6,6 +6,8 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
 // because the test's clock is frozen.
 import './topics-screen.tsx';
+import { openNewHandler } from '../../shared/app/session.ts';
+import { FakeApiError } from '../../testing/fake-api.ts';
 
 async function openTopics(scene: string): Promise<RenderedLab> {
   const lab = await renderLab(scene, { screen: 'topics' });
@@ -60,6 +62,7 @@ test('when match is edited, then the dots follow at once, and only valid express
 test('after Escape, the Tab key leaves the text of a handler instead of indenting it', async () => {
   const lab = await openTopics('topics');
   await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(screen.getByRole('button', { name: 'YAML' }));
   const text = screen.getByRole('textbox', { name: 'YAML of slack-ops' });
   text.focus();
   fireEvent.keyDown(text, { key: 'Escape', keyCode: 27 });
@@ -96,7 +99,7 @@ test('given a dead owner, when a handler is created, then the error names the me
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
   await lab.pass(100);
   const refusal = screen.getByRole('alert');
-  expect(refusal.textContent).toContain('The handler could not be created.');
+  expect(refusal.textContent).toContain('The handler could not be saved.');
   expect(refusal.textContent).toContain('could not verify liveness of topic owners');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#lead');
   await lab.user.click(within(refusal).getByRole('button', { name: 'Start kapacitor-2' }));
@@ -116,6 +119,7 @@ test('when a handler would send events in a circle, then it is not saved, and th
 test('given a read-only connection, then handlers can be read, and nothing offers to change them', async () => {
   const lab = await openTopics('topics-read-only');
   await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(screen.getByRole('button', { name: 'YAML' }));
   expect(screen.getByRole('textbox', { name: 'YAML of slack-ops' }).getAttribute('aria-readonly')).toBe('true');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#ops');
   for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Send recoveries'])
@@ -150,6 +154,7 @@ test('what is typed while a handler is being created stays, in a field that keep
   const lab = await openTopics('topics');
   await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
   const channel = screen.getByRole('textbox', { name: 'Channel' });
+  await lab.user.click(screen.getByRole('button', { name: 'YAML' }));
   fireEvent.change(channel, { target: { value: '#day' } });
   const answer = lab.holdAnswers('api.change');
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
@@ -212,4 +217,51 @@ test('a new handler can be for a topic that nothing names yet, and that topic is
   expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/hosts-eu/handlers' });
   expect(screen.getByRole('heading', { name: 'hosts-eu' })).toBeTruthy();
   expect(screen.getByRole('region', { name: 'Handler handler-1' })).toBeTruthy();
+});
+
+/** Opens a new handler on members whose Slack is off, and types an address. `refusing` names members that reject it. */
+async function typeSlackAddress(scene: string, refusing = new Set<string>()) {
+  const lab = await renderLab(scene);
+  const urls = new Map<string, string>();
+  lab.host.options.api['GET /config'] = ({ member }) => ({
+    sections: { slack: { elements: [{ options: { workspace: '', default: true, enabled: urls.has(member) } }] } },
+  });
+  lab.host.options.api['POST /config/slack/'] = ({ member, json }) => {
+    if (refusing.has(member)) throw new FakeApiError(500, 'disk full');
+    urls.set(member, json.set.url);
+  };
+  act(() => openNewHandler('cpu-alerts'));
+  await lab.pass(500);
+  fireEvent.change(screen.getByLabelText('url'), { target: { value: 'http://127.0.0.1:9/hook' } });
+  const save = async (): Promise<void> => {
+    fireEvent.click(screen.getByText('Save handler'));
+    await lab.pass(200);
+  };
+  return { lab, urls, save };
+}
+
+test('one Save stores the address and then the handler; a member that fails is named, and can be retried', async () => {
+  const refusing = new Set(['kapacitor-2']);
+  const { lab, urls, save } = await typeSlackAddress('topics', refusing);
+  await save();
+  expect(screen.getByRole('alert').textContent).toContain('not saved on kapacitor-2: disk full');
+  expect(created(lab)).toMatchObject({ path: '/config/slack/' });
+  refusing.clear();
+  await save();
+  expect([...urls.values()]).toEqual(Array.from({ length: 3 }, () => 'http://127.0.0.1:9/hook'));
+  expect(created(lab)).toMatchObject({ path: '/alerts/topics/cpu-alerts/handlers' });
+});
+
+test('on a connection, Save opens the review, and going back from it saves nothing', async () => {
+  const { lab, save } = await typeSlackAddress('topics-read-only');
+  const { connection } = lab.host.cluster.state;
+  lab.host.cluster.set({
+    part: 'connection',
+    value: { ...connection, settings: { ...connection.settings, isReadOnly: false } },
+  });
+  await lab.pass(100);
+  await save();
+  fireEvent.click(within(screen.getByRole('dialog', { name: 'Change slack' })).getByText('Back to the form'));
+  await lab.pass(100);
+  expect([created(lab), screen.getByLabelText('url').value]).toEqual([undefined, 'http://127.0.0.1:9/hook']);
 });

@@ -16,6 +16,7 @@ import { maskedOption, defineCommand, handlerText, readHandler, type TextProblem
 import type { TopicData } from './use-topic-data.ts';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { publishLoop } from './who-gets-it.ts';
+import { useServiceSetup, type ServiceSetup } from './service-setup.tsx';
 
 export interface Choice {
   readonly topic: string;
@@ -30,7 +31,7 @@ interface Wanted extends Choice {
 
 /** Why a change was rejected. The message comes either from the member or from the app's own validation. */
 export interface Refusal {
-  readonly did: 'created' | 'saved' | 'deleted';
+  readonly did: 'saved' | 'deleted';
   readonly message: string;
   readonly isOurs: boolean;
 }
@@ -51,6 +52,7 @@ export interface Editing {
    * events the handler would receive.
    */
   readonly valid: HandlerSpec | null;
+  readonly service: Pick<ServiceSetup, 'fields' | 'dialog'>;
   readonly isEdited: boolean;
   readonly refusal: Refusal | null;
   readonly choose: (handler: HandlerSpec) => void;
@@ -82,7 +84,6 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const address = useAddress(data.member);
   const [wanted, setWanted] = useState<Wanted | null>(null);
   const cluster = useSession((state) => state.cluster);
-  const [refused, setRefused] = useState<{ readonly key: string; readonly refusal: Refusal } | null>(null);
   const { saved: live, choice, confirm } = useChosen(data, topic, wanted);
   const key = draftName(choice?.topic ?? '', choice?.id ?? null);
   const editorKey = wanted !== null && draftName(wanted.topic, wanted.id) === key ? wanted.editorKey : key;
@@ -91,18 +92,17 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const begun = useDraft(draftName(topic ?? '', null), '');
   const read = readHandler(text, live);
   const valid = useValid(key, read);
-  const refuse = (did: Refusal['did'], message: string, isOurs = false): false => {
-    setRefused({ key, refusal: { did, message, isOurs } });
-    return false;
-  };
+  const service = useServiceSetup(read.ok ? read.value : valid, key);
+  const { refusal, refuse, clearRefusal } = useLastRefusal(key);
   const save = async (): Promise<boolean> => {
-    const did = live === null ? 'created' : 'saved';
     if (!read.ok || choice === null || data.member === null) return false;
     const problem = problemOf(read.value, choice, data);
-    if (problem !== null) return refuse(did, problem, true);
+    if (problem !== null) return refuse('saved', problem, true);
+    const setUp = await service.save();
+    if (!setUp.ok) return setUp.error !== null && refuse('saved', setUp.error, true);
     const done = await define({ api, member: data.member, address }, live, read.value);
-    if (!done.ok) return refuse(did, done.error.message);
-    setRefused(null);
+    if (!done.ok) return refuse('saved', done.error.message);
+    clearRefusal();
     confirm(read.value);
     const { id, topic: own } = read.value;
     draftSavedAs(cluster, { name: key, text }, { name: draftName(own, id), text: handlerText(read.value) });
@@ -121,8 +121,9 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     savedText,
     read,
     valid,
-    isEdited: text !== savedText,
-    refusal: refused?.key === key ? refused.refusal : null,
+    service,
+    isEdited: text !== savedText || service.isEdited,
+    refusal,
     choose: ({ topic: own, id }) => {
       if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
     },
@@ -135,17 +136,27 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     setText: edit,
     discard: () => {
       edit(null);
-      setRefused(null);
+      service.discard();
+      clearRefusal();
       if (choice?.id === null) setWanted(null);
     },
     save,
     remove: async (handler) => {
-      if (data.member === null) return;
-      const problem = await remove({ api, member: data.member, address }, handler);
+      const problem = data.member === null ? null : await remove({ api, member: data.member, address }, handler);
       if (problem !== null) refuse('deleted', problem);
-      else setRefused(null);
+      else clearRefusal();
     },
   };
+}
+
+/** Why the last change to the handler with this key was rejected. */
+function useLastRefusal(key: string) {
+  const [refused, setRefused] = useState<{ readonly key: string; readonly refusal: Refusal } | null>(null);
+  const refuse = (did: Refusal['did'], message: string, isOurs = false): false => {
+    setRefused({ key, refusal: { did, message, isOurs } });
+    return false;
+  };
+  return { refusal: refused?.key === key ? refused.refusal : null, refuse, clearRefusal: () => setRefused(null) };
 }
 
 /** The next step is to see a real alert arrive, and that starts at the task. */
