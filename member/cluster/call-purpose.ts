@@ -15,7 +15,7 @@ export type CallPurpose =
   | { readonly kind: 'finding'; readonly peer: MemberId }
   | { readonly kind: 'settling'; readonly member: MemberId }
   | { readonly kind: 'checking-address'; readonly member: MemberId }
-  | { readonly kind: 'comparing-clocks'; readonly member: MemberId; readonly askedWallMs: Millis }
+  | { readonly kind: 'comparing-clocks'; readonly member: MemberId; readonly askedMs: Millis }
   | { readonly kind: 'sync-members'; readonly member: MemberId; readonly generation: number }
   | { readonly kind: 'sync-handlers'; readonly member: MemberId }
   /**

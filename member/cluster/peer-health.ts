@@ -10,6 +10,7 @@ import { warning, type Warning } from '../base/warning.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
+import { clockRestoredMs, clockToleranceMs } from './cluster-time.ts';
 import { describeVersionMismatch, isOlder, type VersionMismatch } from './versions.ts';
 
 type Trouble = 'calls' | 'address' | 'clock' | 'older' | 'newer';
@@ -20,13 +21,6 @@ const checkTimeoutMs = 2_000;
  * list a member as alive for a moment after it has stopped.
  */
 const silenceLimitMs = 5_000;
-/** Clocks may differ by this much without a warning. */
-const clockToleranceMs = 5_000;
-/**
- * A clock warning clears when the skew drops below this value. It is lower than the warning threshold, so that a clock
- * near the threshold does not flood the log.
- */
-const clockRestoredMs = 3_000;
 const checkIntervalMs = 15_000;
 
 interface Peer {
@@ -101,7 +95,7 @@ export class PeerHealth {
       if (nowMs < peer.checkedMs + checkIntervalMs) return;
       peer.checkedMs = nowMs;
       this.#checkAddress(member, record.rpc, peer.warnings.has('address'));
-      const comparing = { kind: 'comparing-clocks', member, askedWallMs: this.#context.wallMs } as const;
+      const comparing = { kind: 'comparing-clocks', member, askedMs: nowMs } as const;
       this.#context.call(comparing, record.rpc, { kind: 'probe' }, checkTimeoutMs);
       return;
     }
@@ -144,13 +138,15 @@ export class PeerHealth {
     this.#tell(this.#peerOf(member), 'address', isRight ? null : describeAddress(record.rpc, member, who));
   }
 
-  clockCompared({ member, askedWallMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: CallResult): void {
+  clockCompared({ member, askedMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: CallResult): void {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'probe' || result.value.wallMs === null) return;
+    const { nowMs, wallMs } = this.#context;
+    const theirs = result.value.wallMs;
+    this.#context.emit({ kind: 'clock-read', member, reading: { askedMs, answeredMs: nowMs, wallMs: theirs } });
     // The peer read its clock at some point between our request and now, which can be a long interval on a busy host.
     // So if the time it reported falls within that interval, the clock skew counts as 0.
-    const theirs = result.value.wallMs;
-    const aheadMs = Math.max(0, askedWallMs - theirs) + Math.min(0, this.#context.wallMs - theirs);
+    const aheadMs = Math.max(0, wallMs - (nowMs - askedMs) - theirs) + Math.min(0, wallMs - theirs);
     const peer = this.#peerOf(member);
     if (Math.abs(aheadMs) > clockToleranceMs) {
       if (!peer.warnings.has('clock')) this.#tell(peer, 'clock', describeClock(record.rpc, aheadMs));

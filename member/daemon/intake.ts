@@ -24,6 +24,7 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
   const intake = new Intake({
     runner,
     now: systemClock.nowMs,
+    wallMs: member.clock.wallMs,
     received: notices.count,
     written: (db, rp, body) => member.tasks.dataArrived(db, rp, body),
     tap: recordings.take,
@@ -35,7 +36,8 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
     isRead: (db, rp, measurement) => runner.isRead(db, rp, measurement) || recordings.recordings.isRecordingStream,
     onGap: (db, rp) => member.tasks.dataRefused(db, rp),
     nowMs: systemClock.nowMs,
-    nowNs: systemClock.wallNs,
+    nowNs: member.clock.wallNs,
+    mustWait: () => member.clock.isCheckingStep(),
     // That holds two reports from each host of the largest fleet that fits in the heap.
     waitingBytesLimit: 3 * tableBytesLimit(),
     resentBytesLimit: tableBytesLimit(),

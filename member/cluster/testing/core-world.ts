@@ -256,6 +256,7 @@ export class CoreWorld {
       case 'settled':
         box.isSettled = true;
         return;
+      case 'clock-read':
       case 'keys-changed':
       case 'members-changed':
       case 'handlers-changed':

@@ -74,6 +74,7 @@ function scene(
     );
   }
   const intake = new Intake({
+    wallMs: Date.now,
     runner,
     now: () => made.clock,
     received: (points) => made.received.push(points),

@@ -15,7 +15,6 @@ import { noPoints } from '../../influx/line-protocol/bad-lines.ts';
 import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
-import { systemClock } from '../time/system-clock.ts';
 import { FuturePoints } from './future-points.ts';
 import { UnreadPoints } from './unread-points.ts';
 
@@ -29,6 +28,7 @@ export interface IntakeOptions {
   readonly runner: TaskRunner;
   /** Monotonic milliseconds. */
   readonly now: () => number;
+  readonly wallMs: () => number;
   /** Called for all points that arrive, even if no task reads them. */
   readonly received: (points: number, db: string, rp: string) => void;
   /** Called for the points that clients write, before the tasks get them. */
@@ -65,7 +65,7 @@ interface Waiting {
 
 export class Intake {
   readonly unread: UnreadPoints;
-  readonly future = new FuturePoints(systemClock.wallMs);
+  readonly future = new FuturePoints(() => this.options.wallMs());
   private readonly options: IntakeOptions;
   private readonly outside: Waiting[] = [];
   private readonly returning: Waiting[] = [];

@@ -9,7 +9,7 @@ const line = (host: string | number, time: number): string => `m,host=${host} v=
 
 /** Two tasks, so that the intake can pause between them. `seen` has the times of each body that the last one gets. */
 function scene({ waitingBytesLimit = 1e9, costMs = 0 } = {}) {
-  const state = { nowMs: 0, backlog: 0 };
+  const state = { nowMs: 0, backlog: 0, nowNs: 0n, mustWait: false };
   const seen: string[] = [];
   const nothing = (): void => undefined;
   const runner = {
@@ -24,11 +24,20 @@ function scene({ waitingBytesLimit = 1e9, costMs = 0 } = {}) {
   const nowMs = (): number => state.nowMs;
   const queue = new WriteQueue({
     parser: new LineProtocolParser(),
-    intake: new Intake({ runner, now: nowMs, received: nothing, written: nothing, tap: nothing, settled: nothing }),
+    intake: new Intake({
+      runner,
+      now: nowMs,
+      wallMs: Date.now,
+      received: nothing,
+      written: nothing,
+      tap: nothing,
+      settled: nothing,
+    }),
     isRead: () => true,
     onGap: () => seen.push('gap'),
     nowMs,
-    nowNs: () => 0n,
+    nowNs: () => state.nowNs,
+    mustWait: () => state.mustWait,
     waitingBytesLimit,
     resentBytesLimit: 1e6,
   });
@@ -145,4 +154,15 @@ test("one task's backlog delays the answers, but takes no data from the other ta
   state.backlog = 0;
   await waiting;
   expect(await next).toEqual(accepted);
+});
+
+test('a write waits until the member knows which time to give its points', async () => {
+  const { state, seen, queue, add } = scene();
+  state.mustWait = true;
+  expect(queue.addNow(target, Buffer.from('m v=1'))).toBe('declined');
+  const written = add('m v=1', 'curl');
+  await new Promise(setImmediate);
+  Object.assign(state, { mustWait: false, nowNs: 7_000_000_000n });
+  await written;
+  expect(seen).toEqual(['7']);
 });

@@ -28,6 +28,7 @@ export class VirtualTasks {
 
   constructor(host: VirtualHost) {
     this.#host = host;
+    host.member.clock.start();
     const { runner } = this;
     const core = {
       step: (_wake: unknown, { nowMs }: { readonly nowMs: number }) => {
@@ -77,7 +78,7 @@ export class VirtualTasks {
   }
 
   wallNs(): bigint {
-    return BigInt(this.#host.process.wallMs()) * 1_000_000n;
+    return this.#host.member.clock.wallNs();
   }
 
   #environmentOf(taskId: string, effects: EffectPorts): PipelineEnvironment {
