@@ -1,6 +1,7 @@
 /** Ends an alert because a person says so, for example that of a retired host (rule D35). */
 import { ofNoNode, type Publication } from '../model/publication.ts';
 import { otherShownSources, seenState, shownState, type SeenState } from '../ownership/seen.ts';
+import { nextPlace } from '../publishing/place.ts';
 import type { SilencesState } from '../silences/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { dropAllHeld, heldOf } from '../topics/held.ts';
@@ -33,13 +34,11 @@ function clearHere(context: StepContext<SilencesState>, topic: Topic, event: str
   const cleared = isTold ? told : shown;
   const others = otherShownSources(state, topic, event, cleared);
   const held = heldOf(state, { topic: id, event });
-  const at = (head: SeenState): ClearedAt => ({
-    timeNs: shown.timeNs + 1n,
-    placeNs:
-      [head.placeNs, shown.placeNs, evaluatedNs, ...held.map(({ publication }) => publication.placeNs)].reduce((a, b) =>
-        a > b ? a : b,
-      ) + 1n,
-  });
+  const at = (head: SeenState): ClearedAt => {
+    const events = [head, shown, ...held.map(({ publication }) => publication)];
+    const last = events.reduce((a, b) => (a.placeNs > b.placeNs ? a : b));
+    return { timeNs: shown.timeNs + 1n, placeNs: nextPlace(evaluatedNs + 1n, last.placeNs, false, state.view.version) };
+  };
   if (cleared.level !== 'OK') publishCleared(context, id, event, cleared, at(cleared), !isTold);
   for (const other of others) publishCleared(context, id, event, other, at(other), true);
   // What is left are recoveries that were inhibited.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ownVersion } from '../../base/cluster-version.ts';
 import { decide, weigh } from './decision.ts';
 import { nextPlace } from './place.ts';
 
@@ -68,5 +69,5 @@ test.for([
   ['older data', 5n, false, 11n],
   ['a swapped lowering', 5n, true, 5n],
 ])('after the place 10, the place of %s', ([, timeNs, isSwappedLowering, placeNs]) => {
-  expect(nextPlace(timeNs, 10n, isSwappedLowering)).toBe(placeNs);
+  expect(nextPlace(timeNs, 10n, isSwappedLowering, ownVersion)).toBe(placeNs);
 });

@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { Head } from './decision.ts';
-import { farNs } from './place.ts';
+import { farNs, skewNs } from './place.ts';
 
 export interface Ranked {
   readonly level: number;
@@ -76,9 +76,6 @@ export function isEndedByClear(node: NodeState, clearNs: bigint): boolean {
 export function isFuture(placeNs: bigint, wallNs: bigint): boolean {
   return placeNs > wallNs + farNs;
 }
-
-/** Clocks that are right differ by less than this. */
-const skewNs = 5_000_000_000n;
 
 /** Whether a clear has followed a clock that was ahead, so that current data would not reach its place in time. */
 export function isClearAhead(clearNs: bigint, dataNs: bigint, wallNs: bigint): boolean {

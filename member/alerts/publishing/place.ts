@@ -1,22 +1,51 @@
 /** Gives each event its place in the order of its source (rule D16). */
+import { since } from '../../base/cluster-version.ts';
+
+const secondNs = 1_000_000_000n;
 
 /** Data that is dated further ahead or back than this comes from a wrong clock or a backlog, and was not just swapped. */
 export const farSeconds = 600;
-export const farNs = BigInt(farSeconds) * 1_000_000_000n;
+export const farNs = BigInt(farSeconds) * secondNs;
+
+/** Clocks that are right differ by less than this. */
+export const skewSeconds = 5;
+export const skewNs = BigInt(skewSeconds) * secondNs;
 
 /** Leaves room for pushes, because places must fit into 64 bits. */
 const latestNs = 2n ** 63n - 2n ** 48n;
 
+/** The place of an evaluation that follows no other. */
+function ownPlace(timeNs: bigint): bigint {
+  return timeNs < latestNs ? timeNs : latestNs;
+}
+
 /**
- * The place is the evaluation's time, or else just after the node's last place. A lowering that was overtaken by newer
- * data keeps its time, so that one member's swapped points can't send a false OK.
+ * The place is the evaluation's time, or else it is pushed behind the node's last place. A lowering that was overtaken by
+ * newer data keeps its time, so that one member's swapped points can't send a false OK.
  */
-export function nextPlace(timeNs: bigint, lastPlaceNs: bigint, isSwappedLowering: boolean): bigint {
-  const ownNs = timeNs < latestNs ? timeNs : latestNs;
-  return ownNs > lastPlaceNs || isSwappedLowering ? ownNs : lastPlaceNs + 1n;
+export function nextPlace(
+  timeNs: bigint,
+  lastPlaceNs: bigint,
+  isSwappedLowering: boolean,
+  clusterVersion: number,
+): bigint {
+  const ownNs = ownPlace(timeNs);
+  if (isSwappedLowering) return ownNs;
+  if (ownNs > lastPlaceNs) return ownNs;
+  return clusterVersion < since.placesFromData ? lastPlaceNs + 1n : pushedPlace(ownNs, lastPlaceNs);
+}
+
+/**
+ * Behind a place from a wrong clock, time goes on within that place's second, at a nanosecond for each millisecond. So a
+ * place depends on its data, and not on how many events this member has had. That covers a clock that was 11 days ahead.
+ */
+function pushedPlace(timeNs: bigint, lastPlaceNs: bigint): bigint {
+  const endNs = (lastPlaceNs / secondNs + 1n) * secondNs;
+  const slowedNs = endNs - (endNs - timeNs) / 1_000_000n;
+  return timeNs + skewNs < lastPlaceNs && slowedNs > lastPlaceNs ? slowedNs : lastPlaceNs + 1n;
 }
 
 /** The first place after an evaluation whose time is only known in seconds, as a float. */
 export function placeAfterSeconds(seconds: number): bigint {
-  return seconds === 0 ? 0n : nextPlace(BigInt(Math.ceil(seconds * 1e6) + 1) * 1_000n, 0n, false);
+  return seconds <= 0 ? 0n : ownPlace(BigInt(Math.ceil(seconds * 1e6) + 1) * 1_000n);
 }
