@@ -28,3 +28,23 @@ test('an aligned query goes on after the clock was set back', async () => {
   await bench.wait(20_000);
   expect(count).toBeGreaterThanOrEqual(9);
 });
+
+test.for([`every(2s).align()`, `cron('*/2 * * * * * *')`])(
+  'a query with %s waits for the time of the cluster, if its member starts with a wrong clock',
+  async (schedule) => {
+    const bench = await TaskBench.open(3, {});
+    const { cluster } = bench;
+    cluster.stop(2);
+    cluster.define('t', `batch|query('SELECT v FROM "db"."rp".m').period(2s).${schedule}|alert()`, [2]);
+    const aheadSeconds: number[] = [];
+    cluster.answerQuery = (statement) => {
+      aheadSeconds.push(Date.parse(/time < '(.+?)'/.exec(statement)[1]) / 1000 - cluster.wallSeconds);
+      return '{"results":[{}]}';
+    };
+    await bench.wait(2_000);
+    cluster.process(2).jumpWallClock(3_600_000);
+    await cluster.start(2);
+    await bench.wait(8_000);
+    expect(aheadSeconds).toEqual([0, 0, 0, 0]);
+  },
+);

@@ -10,7 +10,7 @@ import type { TaskRunReport } from '../task-run.ts';
 import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
 import { drawFleetPlan, soundValue } from './fleet.ts';
-import type { Action, Plan } from './plan.ts';
+import type { Action, Fault, Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { scriptHandler } from './script-handlers.ts';
 import { idOf, phases, shortWindow } from './scripts.ts';
@@ -37,6 +37,7 @@ const unfiltered: ReadonlySet<string> = new Set(['alerts/post', scriptHandler]);
 const pager = 'alerts/pager';
 const judged: ReadonlySet<string> = new Set([...unfiltered, 'alerts/changed', 'alerts/critical', pager]);
 const isShared = (task: string): boolean => task.startsWith('twin');
+const outages: readonly Fault['kind'][] = ['stop', 'crash', 'split', 'freeze'];
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
 const checks: Readonly<Record<Plan['faultLevel'], readonly Check[]>> = {
@@ -44,6 +45,10 @@ const checks: Readonly<Record<Plan['faultLevel'], readonly Check[]>> = {
   'one-good-member': [hasSameChanges, fitsItsWindow, hasNoDuplicate, wasComputed, hasLastingLevels, endsRight],
   'any-fault': [hasNoSwappedRecovery, wasComputed, hasLastingLevels, endsRight],
 };
+
+/** Marks the failures that block a release: a lasting false OK, a lost lasting CRITICAL and a wrong final level. */
+const serious = '(serious)';
+export const isSerious = (violation: string): boolean => violation.includes(serious);
 
 export function runOracle(seed: number): Promise<TaskRunReport> {
   return judgePlan(drawFleetPlan(seed));
@@ -53,7 +58,7 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
-    const problem = problemOf(story, [...checks[faultLevel], endsOnlyWhenFine], run);
+    const problem = problemOf(story, [...checks[faultLevel], endsOnlyWhenFine, hasNoLastingFalseOk], run);
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
     const from = Math.max(0, (alike < 0 ? story.told.length : alike) - 2);
@@ -77,9 +82,10 @@ function problemOf(story: Story, all: readonly Check[], run: Run): string | unde
     if (clearedAt === undefined || check === wasComputed || check === hasNoDuplicate) return check(story, run);
     const isBefore = ({ atMs }: Delivery): boolean => atMs < 1000 * clearedAt;
     const earlier = { ...story, told: told.filter(isBefore), expected: expected.filter(isBefore) };
-    return check === endsRight ? undefined : check(earlier, run);
+    return check === endsRight || check === hasNoLastingFalseOk ? undefined : check(earlier, run);
   });
-  return problems.find((one) => one !== undefined);
+  const found = problems.filter((one) => one !== undefined);
+  return found.find(isSerious) ?? found[0];
 }
 
 function storiesOf({ cluster, reference }: Run): readonly Story[] {
@@ -220,7 +226,7 @@ function hasNoSwappedRecovery({ id, handler, told }: Story, { plan }: Run): stri
   const swapped = told.find(({ event, atMs }, at) => {
     const backNs = (told[at - 1]?.event.timeNs ?? 0n) - event.timeNs;
     const recent = plan.faults.filter(({ from, to }) => 1000 * from < atMs && atMs < 1000 * to + patienceMs(plan));
-    const hasContact = recent.every(({ kind }) => ['swap', 'lag', 'gap', 'ahead'].includes(kind));
+    const hasContact = recent.every(({ kind }) => ['swap', 'late', 'lag', 'gap', 'ahead'].includes(kind));
     return event.level === 'OK' && backNs > 0n && backNs < farNs / 2n && hasContact;
   });
   return swapped && `ends with ${describe(swapped)}, which newer data has overtaken`;
@@ -263,11 +269,11 @@ function hasLastingLevels({ handler, task, told, expected }: Story, { plan }: Ru
   const { faults, good, points } = plan;
   const hasAllData = !faults.some(({ kind, member }) => member === good && kind === 'crash');
   if (handler === 'alerts/critical' || task === 'noRecoveries' || !hasAllData || plan.isStarved) return undefined;
-  const missed = expected.find(({ event: { level }, atMs }, at) => {
+  const missed = expected.filter(({ event: { level }, atMs }, at) => {
     const endMs = expected.slice(at).find(({ event }) => event.level !== level)?.atMs ?? 1000 * points.length;
     const dueMs = atMs + patienceMs(plan);
     const isBlocked = faults.some(({ kind, member, from, to }) => {
-      const isOwnerLost = plan.redundancy < 3 && ['stop', 'crash', 'split', 'freeze'].includes(kind);
+      const isOwnerLost = plan.redundancy < 3 && outages.includes(kind);
       return (
         (member === good || kind === 'receiver-down' || isOwnerLost) && 1000 * from < dueMs && 1000 * to > atMs - 1000
       );
@@ -275,11 +281,38 @@ function hasLastingLevels({ handler, task, told, expected }: Story, { plan }: Ru
     const isActedOn = [...plan.actions.keys()].some((second) => 1000 * second > atMs && 1000 * second < dueMs);
     // The pager is owed a lower level only if it has got the CRITICAL before it, which may have been too short to arrive.
     const isUnowed = handler === pager && level === 'WARNING';
+    if (task === 'errors' && isLedByFastClock(plan, atMs, dueMs)) return false;
     if (endMs < dueMs || isBlocked || isActedOn || isUnowed) return false;
     const before = told.findLast((one) => one.atMs <= atMs)?.event.level ?? 'OK';
     return before !== level && !told.some((one) => one.atMs > atMs && one.atMs <= dueMs && one.event.level === level);
   });
-  return missed && `lacks ${describe(missed)}`;
+  const critical = missed.find(({ event }) => event.level === 'CRITICAL');
+  return critical ? `lacks ${describe(critical)} ${serious}` : missed[0] && `lacks ${describe(missed[0])}`;
+}
+
+/** "False OK" in reliability.md: nobody outvotes a fast clock while most clocks are wrong. */
+function isLedByFastClock({ faults, members }: Plan, fromMs: number, toMs: number): boolean {
+  const wrong = faults.filter(({ kind, from, to }) => kind === 'clock' && 1000 * from < toMs && 1000 * to > fromMs);
+  return 2 * wrong.length > members.length && wrong.some(({ stepMs = 0 }) => stepMs > 0);
+}
+
+/** No OK may stand for three delays while most members rightly find CRITICAL, and can send. */
+function hasNoLastingFalseOk({ handler, id, task, told, expected }: Story, { plan, cluster }: Run): string | undefined {
+  if (!unfiltered.has(handler) || plan.isStarved) return undefined;
+  let falseForMs = 0;
+  for (const [second, findings] of cluster.critical.entries()) {
+    const [last, right] = [told, expected].map((all) => all.findLast(({ atMs }) => atMs <= 1000 * (second + 1)));
+    const isFound = 2 * findings.filter((alerts) => alerts.has(`${task} ${id}`)).length > plan.members.length;
+    const isFalse = last?.event.level === 'OK' && right?.event.level === 'CRITICAL' && isFound;
+    falseForMs = isFalse && canSend(plan, second) ? falseForMs + 1000 : 0;
+    if (isFalse && falseForMs > 3 * delayPerMemberMs) return `keeps ${describe(last)} while the fault lasts ${serious}`;
+  }
+  return undefined;
+}
+
+function canSend({ faults, redundancy }: Plan, second: number): boolean {
+  const kinds = faults.filter(({ from, to }) => from <= second && second < to).map(({ kind }) => kind);
+  return !kinds.includes('receiver-down') && kinds.filter((kind) => outages.includes(kind)).length < redundancy;
 }
 
 /** A deleted task's alerts stay on the level that each member had reached. */
@@ -291,10 +324,11 @@ function endsRight(
   if (handler === 'alerts/critical' || isDeleted) return undefined;
   const [level = 'OK'] = reference.topics.map((topic) => topic.get(id));
   const shown = cluster.topics.map((topic) => topic.get(id) ?? 'OK');
-  if (!isShared(task) && shown.some((one) => one !== level)) return `is shown as ${shown.join()} instead of ${level}`;
+  if (!isShared(task) && shown.some((one) => one !== level))
+    return `is shown as ${shown.join()} instead of ${level} ${serious}`;
   const [last, right] = [told, expected].map((all) => all.at(-1)?.event.level ?? 'OK');
   // With the worst faults, only one of the two pagers may have got a CRITICAL. Each must be quiet, or on the true level.
   const mayDiffer = handler === pager && plan.faultLevel === 'any-fault' && right !== 'CRITICAL';
   if (mayDiffer && (last === 'OK' || last === level)) return undefined;
-  return task === 'noRecoveries' || last === right ? undefined : 'ends on another level';
+  return task === 'noRecoveries' || last === right ? undefined : `ends on another level ${serious}`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { drawClockPlan } from './clocks.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawScriptPlan } from './script-handlers.ts';
 
@@ -15,6 +16,11 @@ test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', as
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
 });
 
+/** The planted bugs play the other draws. */
+test.for([1, 14, 17])('with seed %i, so does a cluster with wrong clocks', async (seed) => {
+  expect((await judgePlan(drawClockPlan(seed))).violations).toEqual([]);
+});
+
 test.for([
   [1124, "a fast clock has left only the script topic's head in the future"],
   [1141, "the member that clears an alert doesn't own its topic"],
@@ -23,6 +29,7 @@ test.for([
   [2130, 'a machine has paged before it was added, and is replaced'],
   [2278, 'a silence ends while the first owner catches up'],
   [2287, 'two members pass a clear on with different times'],
+  [3002, "a member's clock is two minutes behind, and another member crashes"],
   [3182, 'an old OK from a member whose clock was ahead reaches a new owner'],
 ] as const)('with seed %i, scripts with handlers tell the truth although %s', async ([seed]) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
@@ -37,6 +44,7 @@ test.for([
   [689, 'a member from a backup dates a change a minute later than the others'],
   [763, 'a member that lags judges an inhibited alert while its inhibitor waits for an opinion'],
   [618, 'both sides of a split publish a summary with the same time'],
+  [22_040, 'somebody clears an alert after a point from the future, while its first owner is down'],
   [91_073, 'a member that joins hears of an old clear, while a newer incident is silenced'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);

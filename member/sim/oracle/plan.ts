@@ -28,7 +28,18 @@ export type Action =
  * With `ahead`, this member alone gets a point from tomorrow, and then no more points of that host.
  */
 export interface Fault {
-  readonly kind: 'lag' | 'gap' | 'stop' | 'crash' | 'swap' | 'ahead' | 'split' | 'freeze' | 'receiver-down' | 'clock';
+  readonly kind:
+    | 'lag'
+    | 'gap'
+    | 'stop'
+    | 'crash'
+    | 'swap'
+    | 'late'
+    | 'ahead'
+    | 'split'
+    | 'freeze'
+    | 'receiver-down'
+    | 'clock';
   /**
    * What a member has after a crash, if not its own disk. A number is the second of a backup. With `empty`, a new machine
    * is added and the old one removed. With `installed`, the old one is removed while it runs, and the new one has run
@@ -38,6 +49,8 @@ export interface Fault {
   readonly disk?: number | 'empty' | 'installed' | 'waiting' | 'alone';
   /** How wrong the member's wall clock is meanwhile. */
   readonly stepMs?: number;
+  /** With `late`, the points of this many seconds arrive only when the fault ends. The others are on time. */
+  readonly lateSeconds?: number;
   readonly member: number;
   readonly from: number;
   readonly to: number;
@@ -73,6 +86,10 @@ export interface Plan {
   readonly hasPager: boolean;
   /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
   readonly pauseAt: number | null;
+  /** True if they sleep instead, so that their monotonic clocks miss those hours. */
+  readonly isAsleep?: boolean;
+  /** True if the points have no timestamps, so that each member dates them. */
+  readonly isUndated?: boolean;
   /** When Telegraf gets no answer from a member, and so sends its lines again. The reference gets each line once. */
   readonly timeouts?: readonly Pick<Fault, 'member' | 'from' | 'to'>[];
   /** See `WorldSettings`. */

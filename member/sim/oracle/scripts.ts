@@ -38,7 +38,7 @@ export const commonTasks = [
   'deadman',
 ] as const;
 /** `twinM` and `twinP` share their alert IDs. */
-export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held'] as const;
+export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held', 'errors'] as const;
 export type TaskName = (typeof taskNames)[number];
 
 export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic }: ScriptOptions): string {
@@ -52,6 +52,7 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
   const lasting = (above: number, as: string): string =>
     `|stateDuration(lambda: "v" > ${above}).unit(${span(1)}).as('${as}')`;
   const max = `|max('v').as('v')${levels}`;
+  const errorCount = `batch|query('SELECT count(v) AS v FROM "db"."rp".errors').period(5m).every(2s).align().groupBy('h')`;
   const scripts: Record<TaskName, string> = {
     parent: `${from.replace("'m'", "'p'")}|alert().crit(lambda: "v" > 5).stateChangesOnly().inhibit('child', 'h')`,
     // After a wrong clock, a member that lags has to ask about each change, and judges inhibition only afterwards.
@@ -68,6 +69,8 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
     // As in the ready-made rules, each level must last. A new limit starts both durations anew.
     held: `${inOrder}${lasting(limit, 'c')}${lasting(3, 'w')}|alert().warn(lambda: "w" >= 2).crit(lambda: "c" >= 2).stateChangesOnly()`,
     batch: `batch|query('SELECT v FROM "db"."rp".m').period(2s).every(2s).align().groupBy('h')${levels}`,
+    // A query from a fast clock reaches beyond the data, and finds too few.
+    errors: `${errorCount}|alert().crit(lambda: "v" > 285).stateChangesOnly()`,
     deadman: `${from}|deadman(0.0, 2s).stateChangesOnly()`,
     sparse: `${from.replace("'m'", "'s'")}${levels}.stateChangesOnly()`,
     twinM: `${inOrder}${levels}.stateChangesOnly()`,

@@ -1,5 +1,6 @@
 /** The runs that look for planted bugs. Each returns its violations. `planting.ts` bundles this file with a bug in it. */
 import { runGroups } from '../groups/judge.ts';
+import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';
 import { drawPlan, type Plan } from '../oracle/plan.ts';
 import { drawScriptPlan } from '../oracle/script-handlers.ts';
@@ -16,5 +17,6 @@ export const finders = {
   'the oracle': (seed) => judged(drawPlan(seed, { members: [0, 1, 2], isHealthy: false })),
   "a fleet's oracle": (seed) => judged(drawFleetPlan(seed)),
   'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
+  'the oracle of clocks': (seed) => judged(drawClockPlan(seed)),
   'the check of groups': async (seed) => (await runGroups(seed)).violations,
 } satisfies Record<string, Finder>;

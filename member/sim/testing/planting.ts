@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { context, type Plugin } from 'esbuild';
 import type { finders } from './bug-finders.ts';
+import { clockBugs } from './clock-bugs.ts';
 import {
   fleetBugs,
   groupBugs,
@@ -34,6 +35,7 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy('the oracle', [...rulesSwitchedOff, ...historyBugs]),
   ...soughtBy("a fleet's oracle", fleetBugs),
   ...soughtBy('the oracle of scripts', scriptBugs, 5),
+  ...soughtBy('the oracle of clocks', clockBugs, 7),
   ...soughtBy('the check of groups', groupBugs),
 ];
 
