@@ -11,6 +11,7 @@ import { readParameters } from '../pipeline/graph/parameters.ts';
 import { folderDigest } from '../shell/sideload/file-digests.ts';
 import type { SideloadSources } from '../shell/sideload/sideload-sources.ts';
 import type { TaskService } from '../shell/tasks/task-service.ts';
+import type { Catalog } from '../tasks/catalog.ts';
 import type { Task } from '../tasks/task.ts';
 import type { TaskVar } from '../tasks/task-vars.ts';
 import { parseScript } from '../tick/syntax/parser.ts';
@@ -29,12 +30,12 @@ export function setupSource(
   folders: Pick<SideloadSources, 'loaded'>,
   config: () => MemberConfig,
 ): SetupSource {
-  const digests = new WeakMap<Task, string>();
+  const versions = new WeakMap<Task, Omit<SetupTask, 'members'>>();
   const setupOf = (run: Task): SetupTask => {
-    const digest = digests.get(run) ?? taskDigest(run);
-    digests.set(run, digest);
+    const version = versions.get(run) ?? versionOf(run, tasks.catalog());
+    versions.set(run, version);
     // A change of `members` needs no reload.
-    return { id: run.id, digest, members: tasks.catalog().tasks.get(run.id)?.members ?? [] };
+    return { ...version, members: tasks.catalog().tasks.get(run.id)?.members ?? [] };
   };
   let last: { readonly inputs: readonly unknown[]; readonly setup: Setup } | undefined;
   return {
@@ -53,6 +54,17 @@ export function setupSource(
       return last.setup;
     },
   };
+}
+
+function versionOf(run: Task, { templates }: Catalog): Omit<SetupTask, 'members'> {
+  // As in 1.5.4, saving a template changes its tasks, but not their time.
+  const template = templates.get(run.templateId);
+  const savedMs = Math.max(msOf(run.modifiedNs), template?.script === run.script ? msOf(template.modifiedNs) : 0);
+  return { id: run.id, digest: taskDigest(run), savedMs };
+}
+
+function msOf(timeNs: bigint): number {
+  return Math.max(0, Number(timeNs / 1_000_000n));
 }
 
 /** Ignores comments and layout, the descriptions of vars, and whether the script or the request names the databases. */

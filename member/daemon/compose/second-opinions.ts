@@ -12,6 +12,8 @@ const firstPauseMs = 20;
 
 interface Asked {
   readonly doubt: Doubt;
+  /** The members to ask, if not all. */
+  readonly only: readonly MemberId[] | null;
   /** Undefined once it has been called. */
   done: ((isOverruled: boolean) => void) | undefined;
   /** The number of members that may still overrule it. */
@@ -29,8 +31,8 @@ export class SecondOpinions {
   }
 
   /** The doubts from one step of the tasks share their calls. */
-  consult(doubt: Doubt, done: (isOverruled: boolean) => void): void {
-    if (this.#fresh.push({ doubt, done, awaited: 0 }) === 1) this.#clock.afterPendingIo(() => this.#begin());
+  consult(doubt: Doubt, only: Asked['only'], done: (isOverruled: boolean) => void): void {
+    if (this.#fresh.push({ doubt, only, done, awaited: 0 }) === 1) this.#clock.afterPendingIo(() => this.#begin());
   }
 
   #begin(): void {
@@ -38,14 +40,16 @@ export class SecondOpinions {
     this.#fresh = [];
     const members = this.#peers.list();
     const untilMs = this.#clock.nowMs() + this.#peers.delayMs();
-    for (const asked of all) asked.awaited = members.length;
-    if (members.length === 0) for (const asked of all) decide(asked, false);
+    for (const asked of all) {
+      asked.awaited = members.filter((member) => isMeantFor(asked, member)).length;
+      if (asked.awaited === 0) decide(asked, false);
+    }
     for (let start = 0; start < all.length; start += mostQuestions)
       for (const member of members) this.#ask(member, all.slice(start, start + mostQuestions), untilMs, firstPauseMs);
   }
 
   #ask(member: MemberId, all: readonly Asked[], untilMs: Millis, pauseMs: Millis): void {
-    const open = all.filter(({ done }) => done !== undefined);
+    const open = all.filter((asked) => asked.done !== undefined && isMeantFor(asked, member));
     if (open.length === 0) return;
     const request = { kind: 'opinions', questions: open.map(({ doubt }) => doubt), sources: [] } as const;
     this.#peers.call(member, request, Math.max(firstPauseMs, untilMs - this.#clock.nowMs()), (answer) => {
@@ -61,6 +65,10 @@ export class SecondOpinions {
         this.#clock.startTimer(Math.min(pauseMs, leftMs), () => this.#ask(member, early, untilMs, 2 * pauseMs));
     });
   }
+}
+
+function isMeantFor({ only }: Asked, member: MemberId): boolean {
+  return only === null || only.includes(member);
 }
 
 function decide(asked: Asked, isOverruled: boolean): void {
