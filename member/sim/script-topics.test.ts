@@ -25,6 +25,26 @@ test('pages once, also after the sender has crashed, whatever the redundancy', a
   expect(bench.told().sort()).toEqual(['a=CRITICAL', 'a=OK', 'b=CRITICAL']);
 });
 
+test.for([0, 10, 1_000, 8_000])(
+  'rules that fire at once page once, if members start them %i ms apart',
+  async (apartMs) => {
+    const bench = await TaskBench.open(3, {}, { sharing: [0, 1, 2], delayPerMemberMs: 10_000 });
+    const { cluster } = bench;
+    // Their topics have different first owners.
+    const tasks = ['a', 'b', 'c', 'd', 'e', 'f'];
+    await bench.wait(3_000);
+    const startMs = cluster.world.nowMs;
+    for (const member of [0, 1, 2]) {
+      for (const task of tasks) cluster.define(task, rule(), [member]);
+      await bench.write(member, { a: 9 }, undefined, apartMs);
+    }
+    await bench.feed(25, { a: 9 });
+    expect(cluster.deliveries.map(({ event }) => event.task).sort()).toEqual(tasks);
+    const lastMs = Math.max(...cluster.deliveries.map(({ atMs }) => atMs));
+    expect(lastMs - startMs).toBeLessThan(Math.min(2 * apartMs, 5_000) + 200);
+  },
+);
+
 test.each([
   ['another limit and node number', `${from}|where(lambda: TRUE)${alert(6, 'http://ops:one@pager')}`, 1],
   ['another password', rule('two'), 2],
@@ -35,6 +55,14 @@ test.each([
   await bench.feed(8, { a: 9 });
   expect(bench.told()).toHaveLength(pages);
   expect(bench.cluster.member(0).topics.firing()).toMatchObject([{ topic: 'script:t', delivery: 'delivered' }]);
+});
+
+test.for([0, 1, 2])('other handlers on member %i alone wait for nobody', async (member) => {
+  const bench = await open();
+  bench.cluster.define('t', rule('two'), [member]);
+  await bench.wait(500);
+  await bench.feed(1, { a: 9 });
+  expect(bench.cluster.deliveries.map((one) => one.member)).toContain(`m${member}`);
 });
 
 test('a member without the task shows the alert as delivered, until nobody runs it', async () => {
