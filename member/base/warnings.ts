@@ -388,7 +388,7 @@ const kinds = {
     id: (task) => `too few: ${task}`,
     impact: 'risks',
     effect: 'Its alerts stop if those few members fail.',
-    remedy: 'Define and enable it on the named members, or give it a list of members.',
+    remedy: 'Copy or delete it everywhere with kapacitor-lab align, or give it a list of members.',
     ...compared,
   },
   'tasks-differ': {
@@ -396,7 +396,7 @@ const kinds = {
     id: (task) => `unlike: ${task}`,
     impact: 'risks',
     effect: 'They may disagree about its alerts.',
-    remedy: 'Define the same version everywhere, and reload it.',
+    remedy: 'Run the same version everywhere with kapacitor-lab align.',
     ...compared,
   },
   'services-differ': {

@@ -55,6 +55,21 @@ test('compares the tasks that run and feed a shared topic, however they are writ
   await finds(one);
 });
 
+test('the advice follows the latest change, also that of a template', async () => {
+  const { one, two, address } = await pair();
+  for (const api of [two, one]) {
+    await api.post('/templates', { id: 'base', script: script() });
+    await api.post('/tasks', { id: 'a', 'template-id': 'base', dbrps: [{ db: 'd', rp: 'r' }], status: 'enabled' });
+  }
+  await two.patch('/templates/base', { script: script(2) });
+  await finds(one, `the task was saved on ${address}`);
+  await two.patch('/tasks/a', { status: 'disabled' });
+  await finds(one, `the task was disabled on ${address}`);
+  await two.delete('/tasks/a');
+  const { comparison } = await finds(one, `the task was deleted on ${address}`);
+  expect(comparison.differences[0]).toContain(`align --like ${address} --to CLUSTER --only task/a --prune`);
+});
+
 test("a task's members are checked, survive a restart and a new script, and can be cleared", async () => {
   const { api, folder, member } = await members.startNew();
   await api.define({ id: 'a', script: script() });

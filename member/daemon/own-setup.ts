@@ -2,9 +2,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import { isMeantToDiffer, matchesAny } from '../base/placement.ts';
+import { ruleNameOf } from '../base/rule-name.ts';
 import { isObject } from '../base/shape.ts';
 import type { ServiceUse } from '../cluster/differences.ts';
-import type { Setup, SetupOption, SetupTask } from '../cluster/setup.ts';
+import type { Setup, SetupOption, SetupTask, StoppedTask } from '../cluster/setup.ts';
 import { elementsOf, isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices, handlerKind } from '../handlers/registry.ts';
 import { readParameters } from '../pipeline/graph/parameters.ts';
@@ -26,7 +27,7 @@ const entryOptions: Readonly<Record<string, string>> = { mqtt: 'broker-name', ka
 
 /** The digests are not keyed yet, so they must not leave this process as they are. */
 export function setupSource(
-  tasks: Pick<TaskService, 'catalog' | 'feeding' | 'sendingInline'>,
+  tasks: Pick<TaskService, 'catalog' | 'deletions' | 'feeding' | 'sendingInline'>,
   folders: Pick<SideloadSources, 'loaded'>,
   config: () => MemberConfig,
 ): SetupSource {
@@ -49,7 +50,13 @@ export function setupSource(
       const sideloads = loaded.map(({ source, files }) => ({ source, digest: folderDigest(files) }));
       const inputs = [config(), tasks.catalog(), inline.join(), textOf(sideloads), runs.length, ...runs];
       if (last?.inputs.every((input, index) => input === inputs[index]) === true) return last.setup;
-      const setup = { tasks: runs.map(setupOf), options: optionsOf(config()), inline, sideloads };
+      const setup = {
+        tasks: runs.map(setupOf),
+        options: optionsOf(config()),
+        inline,
+        sideloads,
+        stopped: stoppedOf(tasks),
+      };
       last = { inputs, setup: last !== undefined && textOf(last.setup) === textOf(setup) ? last.setup : setup };
       return last.setup;
     },
@@ -60,7 +67,18 @@ function versionOf(run: Task, { templates }: Catalog): Omit<SetupTask, 'members'
   // As in 1.5.4, saving a template changes its tasks, but not their time.
   const template = templates.get(run.templateId);
   const savedMs = Math.max(msOf(run.modifiedNs), template?.script === run.script ? msOf(template.modifiedNs) : 0);
-  return { id: run.id, digest: taskDigest(run), savedMs };
+  const name = ruleNameOf(run.id, run.script);
+  return { id: run.id, digest: taskDigest(run), savedMs, name: name === run.id ? '' : name };
+}
+
+function stoppedOf(tasks: Pick<TaskService, 'catalog' | 'deletions'>): readonly StoppedTask[] {
+  const disabled = [...tasks.catalog().tasks.values()].filter(
+    ({ status, lastEnabledNs }) => status === 'disabled' && lastEnabledNs !== null,
+  );
+  return [
+    ...disabled.map(({ id, modifiedNs }) => ({ id, isDeleted: false, atMs: msOf(modifiedNs) })),
+    ...Array.from(tasks.deletions(), ([id, timeNs]) => ({ id, isDeleted: true, atMs: msOf(timeNs) })),
+  ];
 }
 
 function msOf(timeNs: bigint): number {

@@ -1,0 +1,43 @@
+/** Says how to end a difference in tasks. The latest change is most likely the one that was meant (rule D41). */
+
+export interface TaskChange {
+  readonly api: string;
+  readonly kind: 'saved' | 'disabled' | 'deleted';
+  /** 0 if the member doesn't say. */
+  readonly atMs: number;
+}
+
+/** A longer command could not be read. `align` shows its changes before it makes them. */
+const mostListed = 3;
+
+/** Null if a change has no time, and so may be the latest. */
+export function latestChange(changes: readonly TaskChange[]): TaskChange | null {
+  if (changes.some(({ atMs }) => atMs === 0)) return null;
+  return changes.toSorted((a, b) => b.atMs - a.atMs)[0] ?? null;
+}
+
+export function adviceForVersions(tasks: readonly string[], latest: TaskChange | null): string {
+  const advice =
+    latest === null ? `run the same version everywhere with ${alignCommand('MEMBER', tasks)}` : repeat(latest, tasks);
+  return `${advice}, or give each version a list of members`;
+}
+
+export function adviceForMissing(tasks: readonly string[], latest: TaskChange | null): string {
+  if (latest !== null && latest.kind !== 'saved') return repeat(latest, tasks);
+  // A member forgets its deletions when it restarts, so a save may only seem to be the latest change.
+  return (
+    `copy each task there with ${alignCommand(latest?.api ?? 'MEMBER', tasks)}, or give it a list of members; ` +
+    'if it was deleted on purpose, align like a member that lacks it, with --prune'
+  );
+}
+
+function repeat({ api, kind }: TaskChange, tasks: readonly string[]): string {
+  const command = alignCommand(api, tasks) + (kind === 'deleted' ? ' --prune' : '');
+  const subject = tasks.length === 1 ? 'the task was' : 'the tasks were';
+  return `the latest change is that ${subject} ${kind} on ${api}; do the same everywhere with ${command}`;
+}
+
+function alignCommand(like: string, tasks: readonly string[]): string {
+  const only = tasks.length > mostListed ? [] : tasks.map((id) => ` --only task/${id}`);
+  return `kapacitor-lab align --like ${like} --to CLUSTER${only.join('')}`;
+}
