@@ -306,7 +306,7 @@ const kinds = {
     meaning: 'Clocks differ by more than 5 s.',
     id: () => 'the clocks differ',
     impact: 'risks',
-    effect: 'Members may misjudge how old an alert is.',
+    effect: 'Members may misjudge how old an alert is. Unless most clocks are right, a query may end an alert falsely.',
     remedy: 'Synchronize the clocks with NTP.',
     scope: 'cluster',
     returnsWithinMs: minuteMs,

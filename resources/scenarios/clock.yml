@@ -27,8 +27,8 @@ steps:
       The clock of {first} is 5 min behind, and that of {second} is 5 min ahead. An alert has the time of its data, so
       both know that it is the same one. It arrives once.
     notes: >-
-      Clocks do matter elsewhere. Each member ends a silence by its own clock, and dates the history by it. So members
-      warn if their clocks differ by more than 5 s.
+      Clocks do matter elsewhere. Each member ends a silence by its own clock, and dates the history by it. Queries use
+      the time that most members agree on, if there is one. So members warn if their clocks differ by more than 5 s.
     do:
       - clock: { member: '{first}', behind: 5m }
       - clock: { member: '{second}', ahead: 5m }
