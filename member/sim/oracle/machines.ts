@@ -26,6 +26,7 @@ export class Machines {
     const { kind, member, from, to, disk, stepMs = 0 } = fault;
     if (kind === 'clock' && (second === from || second === to))
       cluster.process(member).jumpWallClock(second === from ? stepMs : -stepMs);
+    if (fault.isClockKept === true && from <= second && second <= to) this.#confirmClock(member);
     if (kind !== 'stop' && kind !== 'crash') return;
     if (disk === 'waiting' || disk === 'alone') return this.#seek(fault, second);
     if (second === disk) this.#endings.set(fault, cluster.backup(member));
@@ -40,6 +41,12 @@ export class Machines {
     if (disk === 'installed' && ending === undefined) this.#endings.set(fault, () => undefined);
     ending?.();
     if (disk !== 'installed') await cluster.boot(member);
+  }
+
+  #confirmClock(member: number): void {
+    const clock = this.#cluster.process(member).clock();
+    const reading = { askedMs: clock.nowMs(), answeredMs: clock.nowMs(), wallMs: clock.wallMs() };
+    if (this.#cluster.isReady(member)) this.#cluster.member(member).clock.noteInflux('localhost', reading);
   }
 
   #seek(fault: Fault, second: number): void {

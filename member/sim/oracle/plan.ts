@@ -49,6 +49,8 @@ export interface Fault {
   readonly disk?: number | 'empty' | 'installed' | 'waiting' | 'alone';
   /** How wrong the member's wall clock is meanwhile. */
   readonly stepMs?: number;
+  /** True if an InfluxDB on the member's machine has the same wrong time, so that the member keeps its clock. */
+  readonly isClockKept?: boolean;
   /** With `late`, the points of this many seconds arrive only when the fault ends. The others are on time. */
   readonly lateSeconds?: number;
   readonly member: number;
