@@ -16,6 +16,7 @@ const releases = [
   { commit: 'fefd653a', release: '0.4.0' },
   { commit: 'a60940b5', release: '0.5.0' },
   { commit: '0f9aebe2', release: '0.6.0' },
+  { commit: '47f7533c', release: '0.7.0' },
 ];
 /** A handler may wait for 30 s before it tries again. */
 const patienceMs = 120_000;
@@ -30,6 +31,9 @@ async function machine(program: string) {
     rpc: member.listening.rpc,
     isRunning: true,
     async backUp() {
+      // The receiver has an alert before its sender has the answer. A backup from between would send the alert again.
+      const topics = async () => (await folder.api.get('/cluster/topics')).topics;
+      await until(topics, (all) => all.every(({ pending }) => pending === 0), patienceMs);
       backup = new Uint8Array(await (await fetch(`${folder.api.url}/storage/backup`)).arrayBuffer());
     },
     async stop() {
@@ -133,7 +137,5 @@ test.for(releases)('from $release and back, the receiver hears each change', { t
   await write();
   const stillOpen = Array.from({ length: marks }, (_, index) => `mark${index + 1} CRITICAL`);
   const expected = byId([...stillOpen, 'flapping CRITICAL', 'grouped OK', 'hosts:g:rack=r1 OK']);
-  // The group is open in the backups, so the old release may repeat its level before it ends.
-  const isChange = (line, at, lines) => line !== 'hosts:g:rack=r1 CRITICAL' || at > lines.indexOf('hosts:g:rack=r1 OK');
-  await vi.waitFor(() => expect(byId(told['/cluster'].filter(isChange))).toEqual(expected), patienceMs);
+  await vi.waitFor(() => expect(byId(told['/cluster'])).toEqual(expected), patienceMs);
 });
