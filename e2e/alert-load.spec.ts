@@ -12,6 +12,7 @@ import { allAlive, clusterTopics, write } from './fixtures/member-api.ts';
 
 const burst = Number(process.env['ALERT_BURST'] ?? 1_000);
 const slowSeconds = Number(process.env['SLOW_SECONDS'] ?? 15);
+const delayPerMemberMs = 10_000;
 /** The same batch size that Telegraf uses. */
 const pointsPerWrite = 100;
 
@@ -20,6 +21,9 @@ class Receiver {
   readonly counts = new Map<string, number>();
   answerMs = 0;
   answered = 0;
+  /** Whether it works on one request at a time, so that sending more at once doesn't help. */
+  isSerial = false;
+  #busyUntilMs = 0;
   readonly #server: Server;
 
   constructor() {
@@ -29,7 +33,9 @@ class Receiver {
       request.on('end', () => {
         const { id }: { id: string } = JSON.parse(Buffer.concat(chunks).toString());
         this.counts.set(id, (this.counts.get(id) ?? 0) + 1);
-        setTimeout(() => response.end(() => this.answered++), this.answerMs);
+        const nowMs = performance.now();
+        this.#busyUntilMs = Math.max(nowMs, this.isSerial ? this.#busyUntilMs : 0) + this.answerMs;
+        setTimeout(() => response.end(() => this.answered++), this.#busyUntilMs - nowMs);
       });
     });
   }
@@ -62,13 +68,16 @@ test.beforeAll(async () => {
   const url = await receiver.open();
   // Use the production `delay-per-member`. On a busy machine, a process may stall for longer than the lab's short
   // default delay, which could cause a duplicate delivery.
-  const delay = ['--set', 'all.alert.delay-per-member=10s'];
+  const delay = ['--set', `all.alert.delay-per-member=${delayPerMemberMs}ms`];
   lab = await startLab(['--members', '3', '--data', 'none', '--redundancy', '2', ...delay]);
   apis = lab.ready.members.map(({ api }) => api);
   await defineLoadTask(lab.ready.members, url);
   await allAlive(apis, 3, 15_000);
 });
-test.beforeEach(() => receiver.counts.clear());
+test.beforeEach(() => {
+  receiver.counts.clear();
+  Object.assign(receiver, { answerMs: 0, answered: 0, isSerial: false });
+});
 test.afterAll(async () => {
   await lab?.stop();
   receiver.close();
@@ -98,7 +107,6 @@ test(`${burst} alerts published at once are each delivered once`, async () => {
 test(`alerts that keep a slow receiver busy for ${slowSeconds} s are each delivered once`, async () => {
   test.setTimeout(90_000 + 2_000 * slowSeconds);
   receiver.answerMs = 1_100;
-  receiver.answered = 0;
   const count = 2 * slowSeconds;
   for (let i = 0; i < count; i++) {
     // Two alerts are always on their way.
@@ -106,5 +114,21 @@ test(`alerts that keep a slow receiver busy for ${slowSeconds} s are each delive
     await write(apis, `load,host=slow${i} value=99 ${Date.now()}000000`);
   }
   await settled(count, 60_000 + 500 * slowSeconds);
+  expect(receiver.deliveryCounts()).toEqual({ 1: count });
+});
+
+test("alerts are each delivered once, although their backlog outgrows the second owner's wait", async () => {
+  test.setTimeout(90_000 + 4_000 * slowSeconds);
+  Object.assign(receiver, { answerMs: 500, isSerial: true });
+  // Each answer brings four new alerts.
+  const [rounds, perRound] = [slowSeconds, 4];
+  for (let round = 0; round < rounds; round++) {
+    await until(() => receiver.answered >= round, 30_000);
+    const hosts = Array.from({ length: perRound }, (_, i) => `behind${round}-${i}`);
+    await write(apis, hosts.map((host) => `load,host=${host} value=99 ${Date.now()}000000`).join('\n'));
+  }
+  const count = rounds * perRound;
+  expect((count - receiver.answered) * receiver.answerMs, 'the work that waits').toBeGreaterThan(delayPerMemberMs);
+  await settled(count, 60_000 + 2_000 * slowSeconds);
   expect(receiver.deliveryCounts()).toEqual({ 1: count });
 });
