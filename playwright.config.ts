@@ -4,8 +4,12 @@ import type { HostOptions } from './e2e/fixtures/window-test.ts';
 // Playwright sets FORCE_COLOR. If NO_COLOR is set too, Node adds a warning to the output that tests compare.
 delete process.env['NO_COLOR'];
 
+if (process.env['TEST_WORKER_INDEX'] !== undefined) await import('./member/shell/testing/own-lab-ports.ts');
+
 /** Only these belong to `npm test`. All others belong to `npm run test:system`. */
 const quick = '**/e2e/quick/*.spec.ts';
+/** These need the whole machine. */
+const underLoad = '**/e2e/{alert-load,influxdb}.spec.ts';
 const inWindow = '**/window/*.spec.ts';
 /**
  * Where there is an Electron, the window's tests run in it. The browser then runs only those tagged `@browser`, which
@@ -14,8 +18,7 @@ const inWindow = '**/window/*.spec.ts';
 const inBrowser = process.env['ELECTRON_OVERRIDE_DIST_PATH'] === undefined ? {} : { grep: /@browser/ };
 const moving = { motion: 'no-preference' } as const;
 
-// These end-to-end tests start real members and real browsers. Each project runs one test at a time, and the test
-// command runs two projects side by side.
+// These end-to-end tests start real members and real browsers. `.tools/test/suites.ts` says how many run at once.
 export default defineConfig<object, HostOptions>({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
@@ -34,7 +37,8 @@ export default defineConfig<object, HostOptions>({
   },
   projects: [
     { name: 'quick', testMatch: quick },
-    { name: 'processes', testIgnore: [inWindow, quick] },
+    { name: 'processes', testIgnore: [inWindow, quick, underLoad] },
+    { name: 'load', testMatch: underLoad },
     { name: 'browser host', testMatch: inWindow, ...inBrowser, use: { hostKind: 'browser' } },
     { name: 'electron', testMatch: inWindow, grepInvert: /@browser-only/, use: { hostKind: 'electron' } },
     // Not part of the suite: records the README video and takes screenshots of every screen.

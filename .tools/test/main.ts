@@ -1,5 +1,5 @@
 /**
- * Runs test suites, two at a time. The last line shows the totals.
+ * Runs test suites, several at a time. The last line shows the totals.
  *
  *   npm test                     the quick suites, which need only Node
  *   npm run test:system          the system suites
@@ -8,95 +8,67 @@
  *
  * A test whose prerequisite is missing counts as skipped, never as passed. Nothing is installed, and nothing is retried.
  */
-import { stripVTControlCharacters } from 'node:util';
+import { cpus } from 'node:os';
 import { run } from './programs.ts';
 import type { Result } from './reports.ts';
+import { runScheduled } from './schedule.ts';
 import { build, portable, quick, system, type Shell, type Suite } from './suites.ts';
+import { having, summaryOf, timeLine, totals, type Finished } from './summary.ts';
 
-/** Each lane's labs get ports of their own. Otherwise a lab could take those of another one while that restarts. */
-const portOffsets = [200, 400];
-
-interface Finished {
-  readonly suite: Suite;
-  readonly seconds: number;
-  readonly results: readonly Result[];
-}
-
-function shellFor({ name, isBackground }: Suite, portOffset: number): Shell {
-  const ports = { KAPACITOR_LAB_PORT_OFFSET: String(portOffset) };
+function shellFor({ name, lane, workers = 1 }: Suite, onUsed: (cpuSeconds: number) => void): Shell {
+  const counted: typeof run = async (command, environment, onLine) => {
+    const ended = await run(command, environment, onLine, lane === 'background');
+    onUsed(ended.cpuSeconds);
+    return ended;
+  };
   return {
     name,
-    run: (command, environment) =>
-      run(command, { ...ports, ...environment }, (line) => console.log(`[${name}] ${line}`), isBackground),
+    workers,
+    run: (command, environment = {}) => counted(command, environment, (line) => console.log(`[${name}] ${line}`)),
     async read(command) {
       const lines: string[] = [];
-      const { code, stdout } = await run(command, {}, (line) => lines.push(line));
+      const { code, stdout } = await counted(command, {}, (line) => lines.push(line));
       if (code !== 0) throw new Error(`${command.join(' ')} exited with ${code}:\n${lines.join('\n')}`);
       return stdout;
     },
   };
 }
 
-async function runSuite(suite: Suite, portOffset: number): Promise<Finished> {
-  console.log(`== ${suite.name}: ${suite.about}`);
+async function runSuite(suite: Suite): Promise<Finished> {
+  const { name } = suite;
+  console.log(`== ${name}: ${suite.about}`);
   const startMs = performance.now();
+  let cpuSeconds = 0;
   const results = await suite
-    .run(shellFor(suite, portOffset))
-    .catch((error: unknown): Result[] => [{ name: suite.name, outcome: 'failed', why: String(error) }]);
-  const seconds = (performance.now() - startMs) / 1000;
-  console.log(`== ${suite.name} took ${seconds.toFixed(1)} s: ${totals(results)}`);
-  return { suite, seconds, results };
+    .run(shellFor(suite, (used) => (cpuSeconds += used)))
+    .catch((error: unknown): Result[] => [{ name, outcome: 'failed', why: String(error) }]);
+  const finished = { name, seconds: (performance.now() - startMs) / 1000, cpuSeconds, results };
+  console.log(`==${timeLine(finished)}`);
+  return finished;
 }
 
 async function runAll(suites: readonly Suite[]): Promise<readonly Finished[]> {
   const finished: Finished[] = [];
   let building: Promise<Finished> | undefined;
-  const work = async (queue: Suite[], portOffset: number): Promise<void> => {
-    for (let suite = queue.shift(); suite !== undefined; suite = queue.shift()) {
-      if (suite === build || suite.needsBuild === true) {
-        const built = await (building ??= runSuite(build, portOffset));
-        if (!finished.includes(built)) finished.push(built);
-        // After a failed build, the suite would test an older one.
-        if (suite === build || having('failed', built.results).length > 0) continue;
-      }
-      finished.push(await runSuite(suite, portOffset));
+  await runScheduled(suites, async (suite) => {
+    if (suite === build || suite.needsBuild === true) {
+      const built = await (building ??= runSuite(build));
+      if (!finished.includes(built)) finished.push(built);
+      // After a failed build, the suite would test an older one.
+      if (suite === build || having('failed', built.results).length > 0) return;
     }
-  };
-  const alone = suites.filter(({ isAlone }) => isAlone === true);
-  const background = suites.filter(({ isBackground }) => isBackground === true);
-  const shared = suites.filter((suite) => !alone.includes(suite) && !background.includes(suite));
-  await Promise.all(portOffsets.map((offset) => work(shared, offset)));
-  await Promise.all([work(alone, 0), work(background, 0)]);
+    finished.push(await runSuite(suite));
+  });
   return finished;
 }
 
-function having(outcome: Result['outcome'], results: readonly Result[]): readonly Result[] {
-  return results.filter((result) => result.outcome === outcome);
-}
-
-function totals(results: readonly Result[]): string {
-  return (['passed', 'failed', 'skipped'] as const)
-    .map((outcome) => `${having(outcome, results).length} ${outcome}`)
-    .join(', ');
+/** Unlike the suites' times, this includes processes that have outlived their parent, and other programs. */
+function machineCpuSeconds(): number {
+  return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000;
 }
 
 function list(suites: readonly Suite[]): string {
   return suites.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join('\n');
-}
-
-/** Repeats the start of each error, because a CI service may show only the end of the log. */
-function printSummary(finished: readonly Finished[]): void {
-  console.log('');
-  for (const outcome of ['skipped', 'failed'] as const)
-    for (const { suite, results } of finished)
-      for (const { name, why = '' } of having(outcome, results)) {
-        console.log(`${outcome} in ${suite.name}: ${name}`);
-        const lines = stripVTControlCharacters(why).split('\n').filter(Boolean);
-        for (const line of lines.slice(0, 16)) console.log(`    ${line.slice(0, 300)}`);
-      }
-  for (const { suite, seconds, results } of finished)
-    console.log(`  ${suite.name.padEnd(18)} ${seconds.toFixed(0).padStart(4)} s  ${totals(results)}`);
-  console.log(`  ${'all'.padEnd(18)} ${(performance.now() / 1000).toFixed(0).padStart(4)} s`);
 }
 
 async function main(words: readonly string[]): Promise<number> {
@@ -114,9 +86,11 @@ async function main(words: readonly string[]): Promise<number> {
   }
   const usual = words.includes('--portable') ? portable : words.includes('--system') ? system : quick;
   const suites = names.length === 0 ? usual : all.filter(({ name }) => names.includes(name));
+  const cpuBefore = machineCpuSeconds();
   const finished = await runAll(suites);
   const results = finished.flatMap((one) => one.results);
-  printSummary(finished);
+  const whole = { seconds: performance.now() / 1000, cpuSeconds: machineCpuSeconds() - cpuBefore, results };
+  console.log(`\n${summaryOf(finished)}\n${timeLine({ name: 'the whole machine', ...whole })}`);
   if (suites === quick) console.log(`Left out. Run these with "npm run test:system":\n${list(system)}`);
   else if (having('skipped', results).length > 0)
     console.log('On Debian, .ci/run installs the programs that tests need.');

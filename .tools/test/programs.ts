@@ -1,7 +1,6 @@
 /** Finds and runs the programs that the suites need, on any operating system. */
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { constants, getPriority, setPriority } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { root } from './test-files.ts';
@@ -11,6 +10,8 @@ export type Command = readonly [program: string, ...args: string[]];
 export interface Ended {
   readonly code: number;
   readonly stdout: string;
+  /** Includes every process that its parent has waited for. Not a number on Windows. */
+  readonly cpuSeconds: number;
 }
 
 /** Runs a package's script with Node itself. On Windows, the shims in `node_modules/.bin` start only in a shell. */
@@ -24,25 +25,38 @@ export function tool(packageName: string, name: string, ...args: string[]): Comm
   return [process.execPath, join(folder, script), ...args];
 }
 
+/** Node can't tell a child's CPU time, but a POSIX shell can. It writes that to descriptor 3. */
+function measured(command: Command, hasLowPriority: boolean): Command {
+  if (process.platform === 'win32') return command;
+  const nice = hasLowPriority ? ['nice', '-n', '19'] : [];
+  return ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh', ...nice, ...command];
+}
+
+function sumOfTimes(text: string): number {
+  const times = [...text.replaceAll(',', '.').matchAll(/(\d+)m([\d.]+)s/g)];
+  if (times.length === 0) return Number.NaN;
+  return times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
+}
+
 export function run(
-  [program, ...args]: Command,
+  command: Command,
   environment: Readonly<Record<string, string>>,
   onLine: (line: string) => void,
   hasLowPriority = false,
 ): Promise<Ended> {
   return new Promise((resolve, reject) => {
+    const [program, ...args] = measured(command, hasLowPriority);
     const child = spawn(program, args, {
       cwd: root,
       env: { ...process.env, ...environment },
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     });
-    if (hasLowPriority && child.pid !== undefined)
-      setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-    let stdout = '';
-    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
-    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
+    let [stdout, times] = ['', ''];
+    child.stdout?.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
+    child.stdio[3]?.on('data', (chunk: Buffer) => (times += chunk.toString()));
+    for (const input of [child.stdout, child.stderr]) if (input !== null) createInterface({ input }).on('line', onLine);
     child.on('error', reject);
-    child.on('close', (code) => resolve({ code: code ?? 1, stdout }));
+    child.on('close', (code) => resolve({ code: code ?? 1, stdout, cpuSeconds: sumOfTimes(times) }));
   });
 }
 

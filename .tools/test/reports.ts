@@ -1,4 +1,5 @@
 /** Reads the JSON reports of the test runners into one form. */
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { root } from './test-files.ts';
 
@@ -7,6 +8,7 @@ export interface Result {
   readonly outcome: 'passed' | 'failed' | 'skipped';
   /** The error message, or the reason for skipping. */
   readonly why?: string | undefined;
+  readonly took?: { readonly file: string; readonly ms: number };
 }
 
 export interface VitestReport {
@@ -14,22 +16,33 @@ export interface VitestReport {
     readonly name: string;
     readonly status: string;
     readonly message: string;
-    readonly assertionResults: readonly { fullName: string; status: string; failureMessages: readonly string[] }[];
+    readonly assertionResults: readonly {
+      fullName: string;
+      status: string;
+      duration?: number;
+      failureMessages: readonly string[];
+    }[];
   }[];
 }
 
 export function fromVitest({ testResults }: VitestReport): readonly Result[] {
   return testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name);
-    const results = assertionResults.map((test): Result => ({
-      name: `${file} › ${test.fullName}`,
-      outcome: test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped',
-      why: test.failureMessages[0],
-    }));
+    const results = assertionResults.map((test): Result => {
+      const outcome = test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped';
+      const why = outcome === 'skipped' ? whySkipped(name) : test.failureMessages[0];
+      return { name: `${file} › ${test.fullName}`, outcome, why, took: { file, ms: test.duration ?? 0 } };
+    });
     // A file that fails to load, or fails in a hook, has no failed test.
     const isBroken = status === 'failed' && results.every(({ outcome }) => outcome !== 'failed');
     return isBroken ? [...results, { name: file, outcome: 'failed', why: message }] : results;
   });
+}
+
+/** Vitest's report has no reason for a skipped test, so this quotes the conditions in its file. */
+function whySkipped(path: string): string {
+  const conditions = new Set(readFileSync(path, 'utf8').match(/(?<=\.)(skipIf|runIf|skip)\((?:[^()]|\([^()]*\))+\)/g));
+  return conditions.size === 0 ? 'a hook of its file failed' : `its file says ${[...conditions].join(', ')}`;
 }
 
 /** Playwright nests tests in files and groups. */
@@ -45,7 +58,7 @@ interface PlaywrightSpec {
     readonly projectName: string;
     readonly status: string;
     readonly annotations: readonly { type: string; description?: string }[];
-    readonly results: readonly { error?: { message?: string; stack?: string } }[];
+    readonly results: readonly { duration: number; error?: { message?: string; stack?: string } }[];
   }[];
 }
 
@@ -57,9 +70,10 @@ export function fromPlaywright(report: PlaywrightReport): readonly Result[] {
   return specsOf(report).flatMap(({ file, title, tests }) =>
     tests.map(({ status, annotations, results }): Result => {
       const name = `e2e/${file} › ${title}`;
-      if (status === 'expected') return { name, outcome: 'passed' };
+      const took = { file: `e2e/${file}`, ms: results[0]?.duration ?? 0 };
+      if (status === 'expected') return { name, outcome: 'passed', took };
       // This includes a test that passed only when it was retried.
-      if (status !== 'skipped') return { name, outcome: 'failed', why: placedError(results[0]?.error) };
+      if (status !== 'skipped') return { name, outcome: 'failed', why: placedError(results[0]?.error), took };
       const why = annotations.find(({ type }) => type === 'skip')?.description ?? 'another test of its file failed';
       return { name, outcome: 'skipped', why };
     }),

@@ -3,103 +3,104 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { findChromium, findElectron, tool, type Command, type Ended } from './programs.ts';
 import { fromPlaywright, fromRecordings, fromVitest, specsOf, type Result } from './reports.ts';
+import { backgroundWorkers, type Scheduled } from './schedule.ts';
 import { root, testFiles } from './test-files.ts';
 
 export interface Shell {
   /** The name of the suite. */
   readonly name: string;
+  readonly workers: number;
   /** Runs a command and prints its output. */
   run(command: Command, environment?: Readonly<Record<string, string>>): Promise<Ended>;
   /** Returns what a command prints. Throws if it fails. */
   read(command: Command): Promise<string>;
 }
 
-export interface Suite {
+export interface Suite extends Scheduled {
   readonly name: string;
   readonly about: string;
   readonly needsBuild?: true;
-  /** Only a background suite runs beside this one, because it has several workers of its own or depends on real time. */
-  readonly isAlone?: true;
-  /** It has no real clock, so it runs at a low priority, on the CPU time that the lone suites leave while they wait. */
-  readonly isBackground?: true;
   run(shell: Shell): Promise<readonly Result[]>;
 }
 
 const script = (file: string, ...args: string[]): Command => [process.execPath, join(root, '.tools', file), ...args];
 const vitest = (...args: string[]): Command => tool('vitest', 'vitest', ...args);
 const playwright = (...args: string[]): Command => tool('@playwright/test', 'playwright', 'test', ...args);
-const quickProjects = ['--project=pure', '--project=node', '--project=dom'];
+
+const withPrograms = { lane: 'waiting', needsBuild: true } as const;
+const computing = { lane: 'background', workers: backgroundWorkers } as const;
+
+function staticCheck(name: string, about: string, run: Suite['run']): Suite {
+  return { name, about, lane: 'background', run };
+}
 
 export const build: Suite = {
   name: 'build',
   about: 'builds what has changed',
+  lane: 'waiting',
   run: check(script('build.mjs', '--stale')),
 };
 
 /** In each list, the longest suites come first, so that those that share the machine end at about the same time. */
 export const quick: readonly Suite[] = [
-  { name: 'failover', about: 'a real lab with a failover', needsBuild: true, run: endToEnd('quick') },
-  { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript-native', 'tsc', '-b')) },
-  { name: 'lint', about: 'the linter, on all code', run: check(tool('oxlint', 'oxlint', '--deny-warnings')) },
-  { name: 'tidy', about: 'sizes, names and banned code', run: check(script('tidy.mjs')) },
-  { name: 'format', about: 'the formatting', run: check(tool('oxfmt', 'oxfmt', '--list-different', '.')) },
-  { name: 'unit', about: 'tests that start no program', isAlone: true, run: unit(quickProjects) },
+  { name: 'failover', about: 'a real lab with a failover', ...withPrograms, run: endToEnd('quick') },
+  staticCheck('types', 'the type checker, on the source', check(tool('typescript-native', 'tsc', '-b'))),
+  staticCheck('lint', 'the linter, on all code', check(tool('oxlint', 'oxlint', '--deny-warnings'))),
+  staticCheck('tidy', 'sizes, names and banned code', check(script('tidy.mjs'))),
+  staticCheck('format', 'the formatting', check(tool('oxfmt', 'oxfmt', '--list-different', '.'))),
+  { name: 'unit', about: 'tests that start no program', ...computing, lane: 'alone', run: unit('pure', 'node', 'dom') },
 ];
 
 /** The system suites that need only Node. The workflow runs them on Windows and macOS too. */
 export const portable: readonly Suite[] = [
-  { name: 'recordings', about: 'recordings of the original', needsBuild: true, run: recordings('quick') },
-  {
-    name: 'typed-lint',
-    about: "the linter's rules that need types",
-    run: check(tool('oxlint', 'oxlint', '--type-aware', '--deny-warnings')),
-  },
-  { name: 'layers', about: 'who imports whom', run: layers },
-  {
-    name: 'dead-code',
-    about: 'unused files and exports',
-    run: check(tool('knip', 'knip', '--no-progress', '--cache')),
-  },
-  { name: 'test-files', about: 'every test file belongs to exactly one command', run: eachFileOnce },
-  { name: 'slow', about: 'unit tests that take seconds', isAlone: true, run: unit(['--project=slow*']) },
+  { name: 'recordings', about: 'recordings of the original', ...withPrograms, run: recordings('quick') },
+  { name: 'slow-shell', about: 'unit tests that take seconds, with real IO', lane: 'waiting', run: unit('slow-shell') },
+  { name: 'slow', about: 'the other unit tests that take seconds', ...computing, run: unit('slow') },
+  staticCheck(
+    'typed-lint',
+    "the linter's rules that need types",
+    check(tool('oxlint', 'oxlint', '--type-aware', '--deny-warnings')),
+  ),
+  staticCheck('layers', 'who imports whom', layers),
+  staticCheck('dead-code', 'unused files and exports', check(tool('knip', 'knip', '--no-progress', '--cache'))),
+  staticCheck('test-files', 'every test file belongs to exactly one command', eachFileOnce),
 ];
 
 export const system: readonly Suite[] = [
-  { name: 'window', about: 'the window in Electron', needsBuild: true, run: inElectron },
-  { name: 'processes', about: 'labs, lessons, commands and packaging', needsBuild: true, run: endToEnd('processes') },
-  {
-    name: 'browser',
-    about: 'what differs in a browser; without Electron, the whole window',
-    needsBuild: true,
-    run: inChromium,
-  },
-  {
-    name: 'screens',
-    about: 'the whole window in jsdom, with a fake host',
-    run: unit(['--project=screens', '--maxWorkers=1']),
-  },
-  { name: 'as-macos', about: 'the failover of npm test, as if on macOS', needsBuild: true, run: asMacOs },
-  {
-    name: 'simulation',
-    about: 'long runs of simulated clusters',
-    isBackground: true,
-    run: unit(['--project=simulation']),
-  },
+  { name: 'window', about: 'the window in Electron', ...withPrograms, workers: 2, run: inElectron },
   {
     name: 'programs',
     about: 'tests with real members, InfluxDB, memberlist, SSH and alert receivers',
-    needsBuild: true,
-    isAlone: true,
-    run: unit(['--project=programs']),
+    ...withPrograms,
+    workers: 3,
+    run: unit('programs'),
   },
+  {
+    name: 'processes',
+    about: 'labs, lessons, commands and packaging',
+    ...withPrograms,
+    workers: 3,
+    run: endToEnd('processes'),
+  },
+  {
+    name: 'browser',
+    about: 'what differs in a browser; without Electron, the whole window',
+    ...withPrograms,
+    run: inChromium,
+  },
+  // Testing Library waits by the real clock, so these must not starve in the background.
+  { name: 'screens', about: 'the whole window in jsdom, with a fake host', lane: 'waiting', run: unit('screens') },
+  { name: 'as-macos', about: 'the failover of npm test, as if on macOS', ...withPrograms, run: asMacOs },
+  { name: 'simulation', about: 'long runs of simulated clusters', ...computing, run: unit('simulation') },
+  ...portable,
+  { name: 'load', about: 'labs under many points and alerts', ...withPrograms, lane: 'alone', run: endToEnd('load') },
   {
     name: 'system-recordings',
     about: 'recordings that need InfluxDB or real time',
-    needsBuild: true,
-    isAlone: true,
+    ...withPrograms,
+    lane: 'alone',
     run: recordings('system'),
   },
-  ...portable,
 ];
 
 function verdict(name: string, why: string | undefined): readonly Result[] {
@@ -159,10 +160,12 @@ async function reported(
     : results;
 }
 
-function unit(args: readonly string[]): Suite['run'] {
-  const command = (file: string) =>
-    vitest('run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`);
-  return (shell) => reported(shell, (file) => shell.run(command(file)), fromVitest);
+function unit(...projects: readonly string[]): Suite['run'] {
+  return (shell) => {
+    const chosen = [...projects.map((name) => `--project=${name}`), `--maxWorkers=${shell.workers}`];
+    const command = vitest('run', ...chosen, '--reporter=default', '--reporter=json');
+    return reported(shell, (file) => shell.run([...command, `--outputFile.json=${file}`]), fromVitest);
+  };
 }
 
 function recordings(part: 'quick' | 'system'): Suite['run'] {
@@ -170,9 +173,10 @@ function recordings(part: 'quick' | 'system'): Suite['run'] {
     reported(shell, (file) => shell.run(script('conformance.mjs', '--part', part, '--report', file)), fromRecordings);
 }
 
-function endToEnd(project: string, variables: Readonly<Record<string, string>> = {}): Suite['run'] {
+function endToEnd(project: string, variables: Readonly<Record<string, string>> = {}, shard = '1/1'): Suite['run'] {
   return (shell) => {
-    const command = playwright(`--project=${project}`, `--output=.cache/e2e-${shell.name}`, '--reporter=list,json');
+    const chosen = [`--project=${project}`, `--workers=${shell.workers}`, `--shard=${shard}`];
+    const command = playwright(...chosen, `--output=.cache/e2e-${shell.name}`, '--reporter=list,json');
     const electron = findElectron();
     const environment = {
       ...variables,
@@ -187,6 +191,14 @@ function endToEnd(project: string, variables: Readonly<Record<string, string>> =
   };
 }
 
+/** A worker's tests share a lab. Each worker gets a fixed part of the files, so that a failure can be repeated. */
+async function inShards(project: string, shell: Shell): Promise<readonly Result[]> {
+  const shards = Array.from({ length: shell.workers }, (_, index) => index + 1).map((shard) =>
+    endToEnd(project, {}, `${shard}/${shell.workers}`)({ ...shell, name: `${shell.name}-${shard}`, workers: 1 }),
+  );
+  return (await Promise.all(shards)).flat();
+}
+
 function asMacOs(shell: Shell): Promise<readonly Result[]> {
   const preload = JSON.stringify(join(root, 'e2e/fixtures/as-macos.cjs'));
   return endToEnd('quick', { NODE_OPTIONS: `--require=${preload}` })(shell);
@@ -198,7 +210,7 @@ async function inChromium(shell: Shell): Promise<readonly Result[]> {
 }
 
 async function inElectron(shell: Shell): Promise<readonly Result[]> {
-  if (findElectron() !== undefined) return endToEnd('electron')(shell);
+  if (findElectron() !== undefined) return inShards('electron', shell);
   const why =
     'run "npm start" once to download Electron, or set ELECTRON_OVERRIDE_DIST_PATH. Linux needs a display or Xvfb';
   return [{ name: shell.name, outcome: 'skipped', why }];

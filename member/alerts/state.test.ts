@@ -28,7 +28,7 @@ function fieldOf(checker, target) {
   return checker.getTypeAtLocation(declared.parent).getProperty(name)?.valueDeclaration;
 }
 
-test('only the folder that declares a field changes it', { timeout: 120_000 }, () => {
+test('only the folder that declares a field changes it', () => {
   const entries = ['alerts.ts', 'queries.ts', 'groups/grouping.ts'].map((file) => join(root, file));
   const program = ts.createProgram(entries, { strict: true, types: [], lib: ['lib.es2023.d.ts'] });
   const checker = program.getTypeChecker();

@@ -4,7 +4,7 @@ import { DeliveryLab, topic } from './testing/delivery-lab.ts';
 
 const hourMs = 3_600_000;
 
-describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
+describe('alerts are delivered exactly once', () => {
   test('when an owner is down while 230 alerts of 90 KB are published', async () => {
     const lab = await DeliveryLab.open();
     const second = lab.member(1);

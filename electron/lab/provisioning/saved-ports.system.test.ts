@@ -14,7 +14,6 @@ import { soundPlan } from './sound-plan.ts';
 test("other labs leave a stopped lab's ports alone, and its handlers follow an inbox that has to move", async () => {
   const home = mkdtempSync(join(tmpdir(), 'kl-ports-'));
   vi.stubEnv('KAPACITOR_LAB_HOME', home);
-  vi.stubEnv('KAPACITOR_LAB_PORT_OFFSET', '900');
   const named = (name) => ({ name, dir: join(home, name), members: 1, data: { kind: 'none' } });
   const { value: unsaved } = await soundPlan(named('other'), null);
   const { value: lab } = await Lab.open({

@@ -119,16 +119,12 @@ test.each([
       doubtAt: 20 * day,
     }),
   ],
-])(
-  '%s has %i false alarms in all runs, and %i long outages are seen',
-  { timeout: 600_000 },
-  (_name, falseAlarms, seen, pattern) => {
-    const sum = { falseAlarms: 0, seen: 0 };
-    for (let run = 0; run < runs; run++) {
-      seed = Math.imul(1_001 + run, 0x9e3779b1);
-      phase = random() * 7 * day;
-      play(pattern(), sum);
-    }
-    expect(sum).toEqual({ falseAlarms, seen });
-  },
-);
+])('%s has %i false alarms in all runs, and %i long outages are seen', (_name, falseAlarms, seen, pattern) => {
+  const sum = { falseAlarms: 0, seen: 0 };
+  for (let run = 0; run < runs; run++) {
+    seed = Math.imul(1_001 + run, 0x9e3779b1);
+    phase = random() * 7 * day;
+    play(pattern(), sum);
+  }
+  expect(sum).toEqual({ falseAlarms, seen });
+});

@@ -5,8 +5,12 @@
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
+/** With an offset, a lab uses the ports just above this one plus the offset. */
+const belowLabPorts = 19_059;
+const labBlockLength = 200;
+
 /** The first port to use. It is above the labs' ports and below the ephemeral port range. */
-const firstPort = 20_000;
+const firstPort = 23_000;
 const endPort = 32_000;
 const blockLength = 50;
 
@@ -46,6 +50,13 @@ async function claimBlock(): Promise<void> {
     return;
   }
   throw new Error(`no block of ports from ${firstPort} to ${endPort - 1} is free`);
+}
+
+/** Reserves a block of the labs' ports in the same way, and returns its offset. The developer's own labs keep offset 0. */
+export async function claimLabPorts(): Promise<number> {
+  for (let offset = labBlockLength; belowLabPorts + offset + labBlockLength <= firstPort; offset += labBlockLength)
+    if (await hold(belowLabPorts + offset)) return offset;
+  throw new Error('no block of ports is free for the labs of this test');
 }
 
 function hold(port: number): Promise<boolean> {

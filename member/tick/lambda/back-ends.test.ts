@@ -100,7 +100,6 @@ function play(program: LambdaProgram, data: Rows, use: Use, isSplit: boolean): O
 }
 
 const settings = { numRuns: 250 };
-const patienceMs = 60_000;
 
 /** These functions are tested in approximations.test.ts. */
 const approximated = 'erf erfc exp2 gamma hypot j0 j1 jn log10 log2 logb pow pow10 sigma y0 y1 yn'.split(' ');
@@ -109,59 +108,51 @@ describe('both back ends', () => {
   it.each<[Use, Use]>([
     ['filter', 'test'],
     ['map', 'value'],
-  ])(
-    'give the same results for %s and %s',
-    (ofBlock, ofRow) => {
-      fc.assert(
-        fc.property(lambdas, rows, fc.boolean(), (source, data, isSplit) => {
-          const generated = programFor(source, 'generated');
-          const closures = programFor(source, 'closures');
-          expect(generated === undefined).toBe(closures === undefined);
-          if (generated === undefined || closures === undefined) return;
-          const wanted = play(closures, data, ofRow, isSplit);
-          expect(play(generated, data, ofRow, isSplit)).toEqual(wanted);
-          expect(play(generated, data, ofBlock, !isSplit)).toEqual(wanted);
-          expect(play(closures, data, ofBlock, isSplit)).toEqual(wanted);
-        }),
-        settings,
-      );
-    },
-    patienceMs,
-  );
+  ])('give the same results for %s and %s', (ofBlock, ofRow) => {
+    fc.assert(
+      fc.property(lambdas, rows, fc.boolean(), (source, data, isSplit) => {
+        const generated = programFor(source, 'generated');
+        const closures = programFor(source, 'closures');
+        expect(generated === undefined).toBe(closures === undefined);
+        if (generated === undefined || closures === undefined) return;
+        const wanted = play(closures, data, ofRow, isSplit);
+        expect(play(generated, data, ofRow, isSplit)).toEqual(wanted);
+        expect(play(generated, data, ofBlock, !isSplit)).toEqual(wanted);
+        expect(play(closures, data, ofBlock, isSplit)).toEqual(wanted);
+      }),
+      settings,
+    );
+  });
 
-  it(
-    'give the same results as the simple reference evaluator',
-    () => {
-      fc.assert(
-        fc.property(exactLambdas, rows, (source, data) => {
-          const program = programFor(source, 'generated');
-          if (program === undefined) return;
-          const { values, errors } = play(program, data, 'map', false);
-          const lambda = parseLambda(source);
-          const states: ReferenceState[] = [0, 1].map(() => ({ count: 0n, min: Infinity, max: -Infinity }));
-          data.forEach((row, index) => {
-            const state = states[index % 2];
-            if (!lambda.ok || lambda.value.expression === undefined || state === undefined)
-              throw new Error('unreachable');
-            let wanted: Cell | undefined;
-            try {
-              wanted = cellOf(evaluateReference(lambda.value.expression, { row, state, nowNs }));
-            } catch (error) {
-              if (!(error instanceof RowFailure)) throw error;
-            }
-            expect([index, values[index]]).toEqual([index, wanted]);
-            expect(errors.some(([failed]) => failed === index)).toBe(wanted === undefined);
-          });
-        }),
-        {
-          numRuns: 1000,
-          // This example splits a character: the result contains only two of its three bytes.
-          examples: [['strSubstring("s", 0, 2)', [new Map([['s', { type: 'string', value: '\u0800' } as const]])]]],
-        },
-      );
-    },
-    patienceMs,
-  );
+  it('give the same results as the simple reference evaluator', () => {
+    fc.assert(
+      fc.property(exactLambdas, rows, (source, data) => {
+        const program = programFor(source, 'generated');
+        if (program === undefined) return;
+        const { values, errors } = play(program, data, 'map', false);
+        const lambda = parseLambda(source);
+        const states: ReferenceState[] = [0, 1].map(() => ({ count: 0n, min: Infinity, max: -Infinity }));
+        data.forEach((row, index) => {
+          const state = states[index % 2];
+          if (!lambda.ok || lambda.value.expression === undefined || state === undefined)
+            throw new Error('unreachable');
+          let wanted: Cell | undefined;
+          try {
+            wanted = cellOf(evaluateReference(lambda.value.expression, { row, state, nowNs }));
+          } catch (error) {
+            if (!(error instanceof RowFailure)) throw error;
+          }
+          expect([index, values[index]]).toEqual([index, wanted]);
+          expect(errors.some(([failed]) => failed === index)).toBe(wanted === undefined);
+        });
+      }),
+      {
+        numRuns: 1000,
+        // This example splits a character: the result contains only two of its three bytes.
+        examples: [['strSubstring("s", 0, 2)', [new Map([['s', { type: 'string', value: '\u0800' } as const]])]]],
+      },
+    );
+  });
 
   it('have a test for every function', () => {
     const unknown = [...functionLibrary.keys()].filter((name) => !referenceFunctions.includes(name));

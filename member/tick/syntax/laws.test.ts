@@ -28,58 +28,44 @@ function meaning(text: string): unknown {
   );
 }
 
-const patienceMs = 60_000;
-
 describe('any script', () => {
-  it(
-    'stays the same when it is formatted twice',
-    () => {
-      fc.assert(
-        fc.property(plainScripts, (text) => {
-          const formatted = format(text);
-          expect(format(formatted)).toBe(formatted);
-        }),
-        { numRuns: 500 },
-      );
-    },
-    patienceMs,
-  );
+  it('stays the same when it is formatted twice', () => {
+    fc.assert(
+      fc.property(plainScripts, (text) => {
+        const formatted = format(text);
+        expect(format(formatted)).toBe(formatted);
+      }),
+      { numRuns: 500 },
+    );
+  });
 
-  it(
-    'if written over several lines, stabilizes after repeated formatting and keeps its meaning',
-    () => {
-      fc.assert(
-        fc.property(scripts, (text) => {
-          const wanted = meaning(text);
-          let formatted = format(text);
-          for (let passes = 0; format(formatted) !== formatted; passes++) {
-            if (passes === 30) throw new Error('does not settle');
-            expect(meaning(formatted)).toEqual(wanted);
-            formatted = format(formatted);
-          }
+  it('if written over several lines, stabilizes after repeated formatting and keeps its meaning', () => {
+    fc.assert(
+      fc.property(scripts, (text) => {
+        const wanted = meaning(text);
+        let formatted = format(text);
+        for (let passes = 0; format(formatted) !== formatted; passes++) {
+          if (passes === 30) throw new Error('does not settle');
           expect(meaning(formatted)).toEqual(wanted);
-        }),
-        { numRuns: 500 },
-      );
-    },
-    patienceMs,
-  );
+          formatted = format(formatted);
+        }
+        expect(meaning(formatted)).toEqual(wanted);
+      }),
+      { numRuns: 500 },
+    );
+  });
 });
 
 describe('comments', () => {
-  it(
-    'are all kept before a statement or a call',
-    () => {
-      const notes = (text: string): number => text.match(/\/\/ ?(note|first|second|third)/g)?.length ?? 0;
-      fc.assert(
-        fc.property(scripts, (text) => {
-          expect(notes(format(text))).toBe(notes(text));
-        }),
-        { numRuns: 300 },
-      );
-    },
-    patienceMs,
-  );
+  it('are all kept before a statement or a call', () => {
+    const notes = (text: string): number => text.match(/\/\/ ?(note|first|second|third)/g)?.length ?? 0;
+    fc.assert(
+      fc.property(scripts, (text) => {
+        expect(notes(format(text))).toBe(notes(text));
+      }),
+      { numRuns: 300 },
+    );
+  });
 });
 
 /** Valid text with parts removed, repeated, moved or replaced. */
@@ -142,45 +128,37 @@ const soup = fc
   .map((parts) => parts.flat().join(''));
 
 describe('any text', () => {
-  it(
-    'is parsed or refused, and an error names a line and character inside it',
-    () => {
-      fc.assert(
-        fc.property(
-          fc.oneof(
-            mutated,
-            soup,
-            fc.string({ unit: 'binary', maxLength: 80 }),
-            fc.string({ unit: 'grapheme', maxLength: 40 }),
-          ),
-          (text) => {
-            for (const parsed of [parseScript(text), parseLambda(text)]) {
-              if (parsed.ok) continue;
-              const { line, char, message } = parsed.error;
-              const lines = text.split('\n');
-              expect(line >= 1 && line <= lines.length && message.startsWith('parser: ')).toBe(true);
-              const bytes = new TextEncoder().encode(lines[line - 1]).length;
-              expect(char >= 1 && char <= bytes + 1).toBe(true);
-            }
-          },
+  it('is parsed or refused, and an error names a line and character inside it', () => {
+    fc.assert(
+      fc.property(
+        fc.oneof(
+          mutated,
+          soup,
+          fc.string({ unit: 'binary', maxLength: 80 }),
+          fc.string({ unit: 'grapheme', maxLength: 40 }),
         ),
-        { numRuns: 2000 },
-      );
-    },
-    patienceMs,
-  );
+        (text) => {
+          for (const parsed of [parseScript(text), parseLambda(text)]) {
+            if (parsed.ok) continue;
+            const { line, char, message } = parsed.error;
+            const lines = text.split('\n');
+            expect(line >= 1 && line <= lines.length && message.startsWith('parser: ')).toBe(true);
+            const bytes = new TextEncoder().encode(lines[line - 1]).length;
+            expect(char >= 1 && char <= bytes + 1).toBe(true);
+          }
+        },
+      ),
+      { numRuns: 2000 },
+    );
+  });
 
-  it(
-    'if it can be parsed, is formatted as text with the same meaning',
-    () => {
-      fc.assert(
-        fc.property(fc.oneof(mutated, soup), (text) => {
-          if (!parseScript(text).ok) return;
-          expect(meaning(format(text))).toEqual(meaning(text));
-        }),
-        { numRuns: 2000 },
-      );
-    },
-    patienceMs,
-  );
+  it('if it can be parsed, is formatted as text with the same meaning', () => {
+    fc.assert(
+      fc.property(fc.oneof(mutated, soup), (text) => {
+        if (!parseScript(text).ok) return;
+        expect(meaning(format(text))).toEqual(meaning(text));
+      }),
+      { numRuns: 2000 },
+    );
+  });
 });

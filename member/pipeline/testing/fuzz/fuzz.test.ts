@@ -10,28 +10,23 @@ import { playFuzzCase } from './play-fuzz-case.ts';
 
 const seed = 7;
 const cases = 500;
-const patienceMs = 120_000;
 
-test(
-  'random scripts with every node and random data throw nothing, and give the same result when repeated with sweeps',
-  () => {
-    const run = new Set<string>();
-    const differing: number[] = [];
-    for (let index = 0; index < cases; index++) {
-      const fuzzCase = randomCase(seed, index);
-      try {
-        const { outcome, digest } = playFuzzCase(fuzzCase);
-        if (outcome === 'ran' || outcome === 'ended') for (const name of nodesOf(fuzzCase.script)) run.add(name);
-        if (index % 4 === 0 && playFuzzCase(randomCase(seed, index), true).digest !== digest) differing.push(index);
-      } catch (error) {
-        throw new Error(`npm run fuzz -- --seed ${seed} --case ${index}`, { cause: error });
-      }
+test('random scripts with every node and random data throw nothing, and give the same result when repeated with sweeps', () => {
+  const run = new Set<string>();
+  const differing: number[] = [];
+  for (let index = 0; index < cases; index++) {
+    const fuzzCase = randomCase(seed, index);
+    try {
+      const { outcome, digest } = playFuzzCase(fuzzCase);
+      if (outcome === 'ran' || outcome === 'ended') for (const name of nodesOf(fuzzCase.script)) run.add(name);
+      if (index % 4 === 0 && playFuzzCase(randomCase(seed, index), true).digest !== digest) differing.push(index);
+    } catch (error) {
+      throw new Error(`npm run fuzz -- --seed ${seed} --case ${index}`, { cause: error });
     }
-    expect(differing).toEqual([]);
-    expect([...nodeShapes.map(({ name }) => name), '@udf'].filter((name) => !run.has(name))).toEqual([]);
-  },
-  patienceMs,
-);
+  }
+  expect(differing).toEqual([]);
+  expect([...nodeShapes.map(({ name }) => name), '@udf'].filter((name) => !run.has(name))).toEqual([]);
+});
 
 test('shrinking a case gives only strictly smaller cases', () => {
   const fuzzCase = present(
