@@ -11,6 +11,7 @@ interface Manifest {
 }
 
 const spdx = 'https://spdx.org/licenses';
+const divider = `\n\n${'='.repeat(80)}\n`;
 
 /** Writes NOTICES.txt into `folder`. `inputs` are the absolute paths of all files that were bundled into it. */
 export function writeNotices(folder: string, inputs: readonly string[]): void {
@@ -22,7 +23,13 @@ export function writeNotices(folder: string, inputs: readonly string[]): void {
   }
   const notices = new Set([...packages].map(([path, sources]) => noticeOf(path, sources)));
   const head = 'The files in this folder contain parts of the following packages, under their own licences.';
-  writeFileSync(join(folder, 'NOTICES.txt'), `${[head, ...[...notices].toSorted()].join(`\n\n${'='.repeat(80)}\n`)}\n`);
+  writeFileSync(join(folder, 'NOTICES.txt'), `${[head, ...[...notices].toSorted()].join(divider)}\n`);
+}
+
+/** A `NAME VERSION` for each package in the NOTICES.txt of `folder`. */
+export function noticedPackages(folder: string): readonly string[] {
+  const notices = readFileSync(join(folder, 'NOTICES.txt'), 'utf8').split(divider);
+  return notices.flatMap((notice) => /^\S+ \d\S*/.exec(notice)?.[0] ?? []);
 }
 
 function noticeOf(folder: string, sources: readonly string[]): string {
