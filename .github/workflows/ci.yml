@@ -9,6 +9,11 @@ on:
 permissions:
   contents: read
 
+# A newer push to a pull request cancels the older run. Runs for main and for tags always finish.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
 defaults:
   run:
     shell: bash
@@ -47,8 +52,9 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      # The libraries that we bundle are development dependencies, so those must be included.
-      - run: npm audit --include=dev --audit-level=moderate
+          cache: npm
+      - run: npm ci
+      - run: npm run audit
 
   failover-in-electron:
     strategy:
@@ -84,8 +90,17 @@ jobs:
           include-hidden-files: true
 
   system:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The job `test` runs the other suites.
+        suites:
+          - window browser screens
+          - processes as-macos load
+          - programs system-recordings
+          - simulation
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     # The system tests use Debian's packages, and create network namespaces.
     container:
       image: node:24-bookworm
@@ -98,12 +113,12 @@ jobs:
           # One test builds earlier releases.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Install the servers, then run npm test and npm run test:system
-        run: .ci/run
+      - name: Install the servers, then run the suites
+        run: .ci/run ${{ matrix.suites }}
       - if: failure()
         uses: actions/upload-artifact@v5
         with:
-          name: traces-system
+          name: traces-system-${{ strategy.job-index }}
           path: .cache/e2e-*
           include-hidden-files: true
 
