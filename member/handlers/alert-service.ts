@@ -1,5 +1,5 @@
 /** Code shared by the handlers that send alerts to a configured service. */
-import type { Fields } from '../base/config-fields.ts';
+import { isShown, type Fields } from '../base/config-fields.ts';
 import type { Section, SectionValue } from '../base/config-section.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -94,7 +94,7 @@ export function alertService<const Name extends string, S extends Section<Fields
     return ok({ options: options.value, render });
   };
   const verdict = (config: HandlerEnvironment['config'], own: readonly string[]): Verdict => ({
-    judge: definition.judge ?? ((answer) => judge(answer, definition)),
+    judge: definition.judge ?? ((answer) => judge(answer, definition, elementsOf(serviceOf(config)))),
     failed: (reason) => `cannot reach ${kind}: ${reason}${check(kind, definition.address)}`,
     secrets: [...own, ...elementsOf(serviceOf(config)).flatMap((element) => secretsOf(section.fields, element))],
   });
@@ -180,10 +180,12 @@ function keysOfUrl(value: string): readonly string[] {
   return [path, path.slice(path.lastIndexOf('/') + 1), ...query.split('&').map((pair) => pair.replace(/^[^=]*=/, ''))];
 }
 
-function judge(answer: Answer, definition: Judged): AttemptFailure | null {
+function judge(answer: Answer, definition: Judged, elements: readonly Element[]): AttemptFailure | null {
   if (answer === null) return null;
   const { kind, section, address } = definition;
-  const secrets = Object.keys(section.fields).filter((name) => section.fields[name]?.secret);
+  const secrets = Object.entries(section.fields).flatMap(([name, field]) =>
+    field.secret && elements.some((element) => isShown(field, element[name])) ? name : [],
+  );
   const login = check(kind, secrets.length > 0 ? secrets : address);
   if ('status' in answer) {
     const both = check(kind, [...new Set([...address, ...secrets])]);

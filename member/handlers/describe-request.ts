@@ -41,7 +41,7 @@ export function hostsOf(request: OutgoingRequest): readonly string[] {
     case 'snmp':
       return [hostOf(request.server.address)];
     case 'mail':
-      return [request.server.host];
+      return [request.server.host, ...(request.server.tokenRequest ? hostsOf(request.server.tokenRequest) : [])];
     case 'kafka':
       return request.server.brokers.map(hostOf);
     case 'append':

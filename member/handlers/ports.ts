@@ -102,6 +102,8 @@ export interface MailRequest {
     /** Empty means no login. */
     readonly username: string;
     readonly password: string;
+    /** Gets an OAuth 2 token, which replaces the password. */
+    readonly tokenRequest?: HttpRequest | undefined;
     readonly isInsecure: boolean;
     /** The connection is closed if no mail has been sent for this long. */
     readonly idleMs: number;

@@ -20,6 +20,7 @@ import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { shortText } from '../shorten.ts';
 import { always, globalWithState, serviceSection } from '../section-fields.ts';
+import { oauthFields, tokenRequestOf } from './oauth.ts';
 
 const address: Check<string> = (value) => (value === '' || value.includes('@') ? null : 'an email address');
 const addresses: Check<readonly string[]> = (values) =>
@@ -37,6 +38,7 @@ export const smtp = alertService({
     }),
     username: text('The user for the mail server.'),
     password: secret('The password of that user.'),
+    ...oauthFields,
     'no-verify': tlsClient['insecure-skip-verify'],
     from: text('The sender of the emails.', '', { check: address, ...needed }),
     to: list('The default recipients for alerts.', undefined, { check: addresses }),
@@ -84,7 +86,9 @@ export const smtp = alertService({
         if (to.length === 0) return err('not sending email, no recipients defined');
         const { host, port, username, password, 'no-verify': isInsecure } = service;
         const idleMs = timerMs(service['idle-timeout']);
-        const server = { host, port, username, password, isInsecure, idleMs };
+        const tokenRequest = tokenRequestOf(service);
+        if (!tokenRequest.ok) return tokenRequest;
+        const server = { host, port, username, password, isInsecure, idleMs, tokenRequest: tokenRequest.value };
         return ok({
           port: 'mail',
           server,

@@ -32,10 +32,11 @@ export interface OpenHandlerPorts extends HandlerPorts {
 }
 
 export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
-  const [mail, mqtt, kafka] = [createMailSender(), createMqttSender(), createKafkaSender()];
+  const http: HandlerPorts['http'] = (request, limitMs) => sendHttp(sender, request, limitMs);
+  const [mail, mqtt, kafka] = [createMailSender(http), createMqttSender(), createKafkaSender()];
   const append = createFileAppender();
   return {
-    http: (request, limitMs) => sendHttp(sender, request, limitMs),
+    http,
     async tcp({ address, body, isAnswered = false }, limitMs) {
       const answer = await sendTcp({ address, text: body, timeoutMs: limitMs ?? attemptTimeoutMs, isAnswered });
       return answer.ok ? ok({ text: answer.value }) : answer;

@@ -3,13 +3,31 @@ import { createServer, type AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
 
-/** A mail server for one test. `replies` has the next replies for each recipient's local part. Later ones are 250. */
-export async function mailServer(replies: Record<string, string[]>) {
+/** Replies to the commands of one session that concern its login. A token that expires ends the session's login too. */
+function tokenGate(isValid: (login: string) => boolean): (line: string) => string | undefined {
+  let login = '';
+  return (line) => {
+    const [verb, mechanism, given = ''] = line.split(' ');
+    if (verb === 'EHLO') return '250-hello\r\n250 AUTH LOGIN XOAUTH2';
+    if (verb === 'MAIL' && !isValid(login)) return '530 5.7.57 Client not authenticated';
+    if (verb !== 'AUTH') return undefined;
+    if (mechanism !== 'XOAUTH2') return '535 5.7.139 Basic authentication is disabled';
+    login = Buffer.from(given, 'base64').toString();
+    return isValid(login) ? '235 2.7.0 Welcome' : `535 5.7.3 Authentication unsuccessful for ${JSON.stringify(login)}`;
+  };
+}
+
+/**
+ * A mail server for one test. `replies` has the next replies for each recipient's local part. Later ones are 250.
+ * With `isValid`, it demands an XOAUTH2 login.
+ */
+export async function mailServer(replies: Record<string, string[]>, isValid?: (login: string) => boolean) {
   /** The recipients of the accepted mails, and the subjects that each has got. */
   const got: string[] = [];
   const subjects: Record<string, string[]> = {};
   const server = createServer((socket) => {
     const to: string[] = [];
+    const gate = isValid && tokenGate(isValid);
     let [subject, isInMail] = ['', false];
     const reply = (line: string): string => {
       const name = /^RCPT TO:<(\w+)@/.exec(line)?.[1];
@@ -27,7 +45,7 @@ export async function mailServer(replies: Record<string, string[]>) {
       .on('error', () => socket.destroy())
       .on('line', (line) => {
         if (isInMail && line !== '.') subject = /^Subject: (.*)/.exec(line)?.[1] ?? subject;
-        else socket.write(`${reply(line)}\r\n`);
+        else socket.write(`${gate?.(line) ?? reply(line)}\r\n`);
       });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
