@@ -5,6 +5,7 @@ import { pureTests, slowTests, systemTests } from './.tools/test/test-files.ts';
 import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
 
 const system = systemTests();
+const nightly = system.filter((file) => file.endsWith('.nightly.test.ts'));
 const screens = system.filter((file) => file.startsWith('renderer/'));
 const simulation = system.filter((file) => /^(member\/(sim|base)|e2e\/window-judge)\//.test(file));
 const programs = system.filter((file) => !screens.includes(file) && !simulation.includes(file));
@@ -34,7 +35,7 @@ const shared = {
 /** With the same plugins, the projects share the cache. */
 const project = (test: ProjectConfig) => ({ plugins: [plainExports, uncachedGlobs], test: { ...shared, ...test } });
 
-// `npm test` runs the projects `pure`, `node` and `dom`, and `npm run test:system` runs the others.
+// `npm test` runs the projects `pure`, `node` and `dom`, and `npm run test:system` the others except `nightly`.
 export default defineConfig({
   test: {
     projects: [
@@ -44,7 +45,8 @@ export default defineConfig({
       project({ name: 'dom', include: ['renderer/**/*.test.tsx'], exclude, ...rendering }),
       project({ name: 'slow', include: slow.filter((file) => !slowShell.includes(file)), ...background }),
       project({ name: 'slow-shell', include: slowShell }),
-      project({ name: 'simulation', include: simulation, ...background }),
+      project({ name: 'simulation', include: simulation, exclude: nightly, ...background }),
+      project({ name: 'nightly', include: nightly, ...background }),
       project({
         name: 'programs',
         include: programs,

@@ -122,6 +122,10 @@ jobs:
           path: .cache/e2e-*
           include-hidden-files: true
 
+  seeds:
+    if: github.ref_type == 'tag'
+    uses: ./.github/workflows/nightly.yml
+
   packages:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -228,7 +232,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [test, audit, failover-in-electron, system, packages, installers, image]
+    needs: [test, audit, failover-in-electron, system, seeds, packages, installers, image]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:

@@ -3,6 +3,7 @@
  *
  *   npm test                     the quick suites, which need only Node
  *   npm run test:system          the system suites
+ *   npm run test:nightly         long ranges of seeds
  *   npm test -- --portable       those system suites that need only Node
  *   npm test -- types window     only the named suites of either kind; --list names them
  *
@@ -12,7 +13,7 @@ import { cpus } from 'node:os';
 import { run } from './programs.ts';
 import type { Result } from './reports.ts';
 import { runScheduled } from './schedule.ts';
-import { build, portable, quick, system, type Shell, type Suite } from './suites.ts';
+import { build, nightly, portable, quick, system, type Shell, type Suite } from './suites.ts';
 import { having, summaryOf, timeLine, totals, type Finished } from './summary.ts';
 
 function shellFor({ name, lane, workers = 1 }: Suite, onUsed: (cpuSeconds: number) => void): Shell {
@@ -72,12 +73,12 @@ function list(suites: readonly Suite[]): string {
 }
 
 async function main(words: readonly string[]): Promise<number> {
-  const overview = `npm test:\n${list([build, ...quick])}\nnpm run test:system:\n${list(system)}`;
+  const overview = `npm test:\n${list([build, ...quick])}\nnpm run test:system:\n${list(system)}\nnpm run test:nightly:\n${list([nightly])}`;
   if (words.includes('--list') || words.includes('--help')) {
     console.log(overview);
     return 0;
   }
-  const all = [build, ...quick, ...system];
+  const all = [build, ...quick, ...system, nightly];
   const names = words.filter((word) => word !== '--system' && word !== '--portable');
   const unknown = names.filter((name) => !all.some((suite) => suite.name === name));
   if (unknown.length > 0) {

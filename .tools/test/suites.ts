@@ -103,6 +103,9 @@ export const system: readonly Suite[] = [
   },
 ];
 
+/** These only cost CPU time, so nothing can overlap them. */
+export const nightly: Suite = { name: 'nightly', about: 'long ranges of seeds', ...computing, run: unit('nightly') };
+
 function verdict(name: string, why: string | undefined): readonly Result[] {
   return [{ name, outcome: why === undefined ? 'passed' : 'failed', why }];
 }

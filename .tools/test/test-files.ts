@@ -36,7 +36,7 @@ const alsoSystem = new Set([
  * helper in a `testing` folder. Any other test can join them with a name that ends in `.system.test.ts`.
  */
 export function isSystemTest(file: string, read = readText): boolean {
-  if (/\.system\.test\.tsx?$/.test(file) || alsoSystem.has(file)) return true;
+  if (/\.(system|nightly)\.test\.tsx?$/.test(file) || alsoSystem.has(file)) return true;
   // The set grows while the loop reads it.
   const files = new Set([file]);
   for (const importer of files) {

@@ -1,35 +1,7 @@
-/** `WINDOW_SEEDS=300 npx vitest run e2e/window-judge` plays more seeds, from `WINDOW_FIRST_SEED` on. */
 import { expect, test } from 'vitest';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
 import { alertFlow } from '../../renderer/state/selectors/alert-flow.ts';
 import { judge } from './judge.ts';
-import { ruleFaults } from './rule-cases.ts';
-
-const first = Number(process.env['WINDOW_FIRST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['WINDOW_SEEDS'] ?? 13) }, (_, index) => first + index);
-
-test(`the window says nothing false in ${seeds.length} seeds`, { timeout: seeds.length * 140_000 }, async () => {
-  const verdicts = [];
-  for (const seed of seeds) verdicts.push(await judge(seed));
-  expect(verdicts.flatMap(({ untrue }) => untrue)).toEqual([]);
-  // A claim that is never made can't be false.
-  expect(verdicts.flatMap(({ kinds }) => [...kinds])).toEqual(
-    expect.arrayContaining([
-      'headline through',
-      'headline waiting',
-      ...['good', 'degraded', 'at-risk', 'failing', 'unknown'].map((state) => `verdict ${state}`),
-      'owners-down',
-      'alerts-refused',
-      'no-data',
-      'topic-unfed',
-      'several-clusters',
-      ...ruleFaults.flatMap(({ codes }) => codes),
-      'held',
-      'doubled',
-      'taken over',
-    ]),
-  );
-});
 
 test.each([
   ['the only owner has never answered', 1099],
@@ -64,17 +36,17 @@ function calmHeadline(host, now) {
   return flow.kind === 'waiting' ? { kind: 'idle' } : flow;
 }
 
+const controls = new Map();
+
+// `playTrouble` in `judge.ts` says which trouble a seed plays.
 test.each([
-  ['does not warn, although the receiver is owed', { headline: calmHeadline }],
-  ['is green, although the receiver is owed', blindTo('alerts-refused', 'alerts-late', 'handler-behind')],
-  ['is green, although no member gets data', blindTo('no-data', 'data-awaited')],
-  ['is green, although the task is disabled', blindTo('topic-unfed')],
-  ['is green, although a field is renamed', blindTo('task-failing')],
-])('the judge notices a window that %s', async (finding, planted) => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    found.push(...(await judge(seed, planted)).untrue);
-    if (found.some((text) => text.includes(finding))) break;
-  }
-  expect(found).toContainEqual(expect.stringContaining(finding));
+  ['does not warn, although the receiver is owed', 1, { headline: calmHeadline }],
+  ['is green, although the receiver is owed', 11, blindTo('alerts-refused', 'alerts-late', 'handler-behind')],
+  ['is green, although no member gets data', 1, blindTo('no-data', 'data-awaited')],
+  ['is green, although the task is disabled', 2, blindTo('topic-unfed')],
+  ['is green, although a field is renamed', 1, blindTo('task-failing')],
+])('the judge notices a window that %s, in seed %i', async (finding, seed, planted) => {
+  expect((await judge(seed, planted)).untrue).toContainEqual(expect.stringContaining(finding));
+  if (!controls.has(seed)) controls.set(seed, (await judge(seed)).untrue);
+  expect(controls.get(seed)).toEqual([]);
 });

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { chained, crowded, problemsOf } from './testing/chained-topics.ts';
 
-/** `chained-topics.system.test.ts` has more. */
+/** `chained-topics.nightly.test.ts` has more. */
 const seeds = [1, 2];
 
 test.for(seeds)('with seed %i, a handler that publishes to another topic reaches the handlers there', async (seed) => {

@@ -3,7 +3,7 @@ import { runPlan } from './random-run.ts';
 import { drawRunPlan } from './run-plan.ts';
 
 describe('simulated clusters keep the invariants in resources/docs/internals/cluster.md', () => {
-  // `simulation.system.test.ts` has a hundred seeds.
+  // `simulation.nightly.test.ts` has a hundred seeds.
   test.for([1, 2, 3])('in a short run with seed %i', async (seed) => {
     const { violations, done } = await runPlan(drawRunPlan(seed, 'short'));
     expect(violations, `npm run sim -- --short --seed ${seed} --trace`).toEqual([]);

@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
 import { runGroups } from './judge.ts';
 
-/**
- * With those in `nights.test.ts`, each fault level at least twice, and those that have failed.
- * `npm run sim -- --groups` tries others.
- */
+/** These seeds have failed. */
 const withoutAcknowledgedHosts = [262, 70_049];
-const seeds = [...Array.from({ length: 10 }, (_, index) => index + 3), 8_046, ...withoutAcknowledgedHosts];
+const seeds = [8_046, ...withoutAcknowledgedHosts];
 
 test.for(seeds)(
   'with seed %i, the receiver of a group hears the truth, and no more often than it should',

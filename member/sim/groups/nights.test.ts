@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runGroups } from './judge.ts';
 
-// `nights.system.test.ts` has more seeds.
+// `nights.nightly.test.ts` has more seeds.
 test.for([1, 2])(
   'with seed %i, the receiver of a group hears the truth, and no more often than it should',
   async (seed) => {

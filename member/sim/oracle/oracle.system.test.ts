@@ -3,15 +3,6 @@ import { drawClockPlan } from './clocks.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawScriptPlan } from './script-handlers.ts';
 
-/** With those in `oracle.test.ts`, ten of each fault level. `npm run sim -- --oracle` tries others. */
-const seeds = Array.from({ length: 27 }, (_, index) => index + 4);
-
-test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', async (seed) => {
-  const { violations, deliveries } = await runOracle(seed);
-  expect(violations).toEqual([]);
-  expect(deliveries).toBeGreaterThan(0);
-});
-
 test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', async (seed) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawPlan } from './plan.ts';
 
-/** One of each fault level. `oracle.system.test.ts` has more. */
+/** One of each fault level. `oracle.nightly.test.ts` has more. */
 const seeds = [1, 2, 3];
 
 test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', async (seed) => {
