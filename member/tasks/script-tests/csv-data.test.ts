@@ -24,10 +24,27 @@ it.each([
   ],
   ['a German spreadsheet', 'time;host;idle\r\n02.03.2026 10:00;a;1,5\r\n02.03.2026 10:00:10;b;2\r\n'],
   ['a sheet with per cent and a gap', 'time,host,idle\n1772445600,a,1.5%\n1772445605,a,n/a\n1772445610,b,2 %'],
+  ['InfluxQL, rearranged', 'idle,TIME,Tags,NAME\n1.5,1772445600,host=a,cpu\n2,1772445610,host=b,cpu'],
+  ['InfluxQL, with the time first', 'time,name,host,idle\n1772445600,cpu,a,1.5\n1772445610,cpu,b,2'],
+  [
+    'Flux, rearranged',
+    'host,_FIELD,_Value,_TIME,Table,_Measurement\na,idle,1.5,1772445600,0,cpu\nb,idle,2,1772445610,1,cpu',
+  ],
+  ['Grafana, rearranged', 'time;VALUE;series\n1772445600;1.5;cpu.idle {host: a}\n1772445610;2;cpu.idle {host: b}'],
+  ['a program with other zones', 'time,host,idle\n2026-03-02T11:00:00+0100,a,1.5\n2026-03-02 10:00:10 +0000 UTC,b,2'],
+  ['Excel for Macintosh', 'time,host,idle\r1772445600,a,1.5\r1772445610,b,2\r'],
   ['a spreadsheet', 'time\thost\tidle\n1772445600\ta\t1.5\n1772445610\tb\t2'],
 ])('reads CSV from %s', (_source, text) => {
   expect(isCsv(text)).toBe(true);
   expect(csvToLines(text, 'cpu')).toEqual({ ok: true, value: lines });
+});
+
+it.each([
+  ['time,name,v\n1,sda,2', 'm,name=sda v=2'],
+  ['time,series,value\n1,a,2', 'm,series=a value=2'],
+  ['name,time,Name,v\nm,1,a,2', 'm,Name=a v=2'],
+])('keeps the tag in %j, although an export has such a column', (text, line) => {
+  expect(csvToLines(text, 'm').value).toBe(`${line} 1000000000\n`);
 });
 
 it('does not take line protocol for CSV', () => {

@@ -3,7 +3,9 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isSeries } from '../../base/series/read-series.ts';
 import { formatLine, type LineField } from '../../influx/line-protocol/write.ts';
+import { layoutOf, ownColumns, withUsualCase, type Layout } from './csv-layout.ts';
 import { withPlainNumbers, type Row } from './csv-numbers.ts';
+import { asRfc3339 } from './test-time.ts';
 
 type Tags = Readonly<Record<string, string>>;
 
@@ -34,7 +36,9 @@ export function csvToLines(text: string, measurement: string): Result<string, st
   const tables = tablesIn(text);
   if (tables.length === 0)
     return err('the CSV has no column "time"; name the columns in its first line, as in time,cpu.usage_idle');
-  for (const { header, types, rows: written } of tables) {
+  for (const { header: given, types, rows: written } of tables) {
+    const layout = layoutOf(given, written, measurement);
+    const header = withUsualCase(given, layout);
     const plain = withPlainNumbers(header, written, separatorOf(text));
     if (!plain.ok) return plain;
     const rows = plain.value;
@@ -42,7 +46,7 @@ export function csvToLines(text: string, measurement: string): Result<string, st
       rows.some((row) => row[index] !== undefined && valueOf('', row[index])?.type === 'string'),
     );
     cause ||= textCause(header, rows);
-    for (const { name, tags, field, time } of rows.flatMap((row) => cellsOf(header, row, types, isText))) {
+    for (const { name, tags, field, time } of rows.flatMap((row) => cellsOf(layout, header, row, types, isText))) {
       const timeNs = timeOf(time);
       if (timeNs === undefined) return err(`"${time}" is not a time such as 2026-03-02T10:01:20Z`);
       if (name === '' && measurement === '')
@@ -97,7 +101,7 @@ function* rowsOf(whole: string): Generator<Row> {
   const escaped = separator.replace(/\W/, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
   let row: string[] = [];
   for (const [, inQuotes, plain = '', end] of text.matchAll(
-    new RegExp(`(?:"((?:[^"]|"")*)"|([^${escaped}\\r\\n]*))(${escaped}|\\r?\\n|$)`, 'g'),
+    new RegExp(`(?:"((?:[^"]|"")*)"|([^${escaped}\\r\\n]*))(${escaped}|\\r\\n?|\\n|$)`, 'g'),
   )) {
     row.push(inQuotes?.replaceAll('""', '"') ?? plain.trim());
     if (end === separator) continue;
@@ -106,26 +110,24 @@ function* rowsOf(whole: string): Generator<Row> {
   }
 }
 
-const fluxColumns = new Set(['', 'result', 'table', '_start', '_stop', '_time', '_value', '_field', '_measurement']);
-
-function cellsOf(header: Row, row: Row, types: Row, isText: readonly boolean[]): readonly Cell[] {
+function cellsOf(layout: Layout, header: Row, row: Row, types: Row, isText: readonly boolean[]): readonly Cell[] {
   const at = (column: string): string => row[header.indexOf(column)] ?? '';
   const time = row[header.findIndex(isTime)] ?? '';
   const cell = (series: Omit<Cell, 'field' | 'time'>, name: string, value: string, type?: string): readonly Cell[] => {
     const field = valueOf(name, value, type);
     return field === undefined ? [] : [{ ...series, field, time }];
   };
-  if (header.includes('_field')) {
+  if (layout === 'flux') {
     const tags = Object.fromEntries(
-      header.flatMap((column) => (fluxColumns.has(column) ? [] : [[column, at(column)]])),
+      header.flatMap((column) => (ownColumns.flux.has(column) ? [] : [[column, at(column)]])),
     );
     return cell({ name: at('_measurement'), tags }, at('_field'), at('_value'), types[header.indexOf('_value')]);
   }
   // Grafana's "series as rows" has the title of a series in a cell.
-  if (header[0] === 'Series') return cell(titled(at('Series')), titled(at('Series')).field, at('Value'));
-  const isInflux = header[0] === 'name';
+  if (layout === 'series') return cell(titled(at('series')), titled(at('series')).field, at('value'));
+  const isInflux = layout === 'influxql';
   const own = header.flatMap((column, index) =>
-    isTime(column) || (isInflux && /^(name|tags)$/.test(column)) ? [] : [{ column, index }],
+    isTime(column) || ownColumns[layout].has(column) ? [] : [{ column, index }],
   );
   const tags = {
     ...(isInflux ? pairsIn(at('tags'), '=') : {}),
@@ -178,7 +180,7 @@ function timeOf(text: string): bigint | undefined {
   const written = text
     .replace(/^(\d\d)\/(\d\d)\/(\d{4})/, '$3-$1-$2')
     .replace(/^(\d\d)\.(\d\d)\.(\d{4})/, '$3-$2-$1')
-    .replace(/ (\d\d:\d\d)$/, ' $1:00')
-    .replace(' ', 'T');
-  return parseRfc3339(/Z$|[+-]\d\d:\d\d$/.test(written) ? written : `${written}Z`);
+    .replace(/ (\d\d:\d\d)$/, ' $1:00');
+  const standard = asRfc3339(written);
+  return parseRfc3339(standard) ?? parseRfc3339(`${standard}Z`);
 }

@@ -17,6 +17,7 @@ import {
   type CommonSettings,
   type TestAlert,
 } from './script-test.ts';
+import { asRfc3339 } from './test-time.ts';
 
 export interface ProjectTest extends CommonSettings {
   /** Files with points. All paths are relative to the test's own folder. */
@@ -133,7 +134,7 @@ export function readProjectTest(content: string, environment = ''): Result<Proje
     Object.fromEntries(Object.entries(all).map(([name, one]) => [name, convert(one)]));
   const complete = ({ time = null, id = null, message = null, request = [], ...one }: WrittenMessage) => ({
     ...one,
-    time,
+    time: time === null ? null : asRfc3339(time),
     id,
     message,
     request: [request].flat(),

@@ -12,6 +12,7 @@ import { isZone } from '../../base/time-zone.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
+import { asRfc3339 } from './test-time.ts';
 
 /** The settings that both kinds of test have. */
 export interface CommonSettings {
@@ -67,7 +68,10 @@ const optional =
   (value, at) =>
     value === undefined || value === null ? null : check(value, at);
 
-const instant = matching((value) => parseRfc3339(value) !== undefined, 'a time such as 2026-03-02T10:01:20Z');
+const instant = matching(
+  (value) => parseRfc3339(asRfc3339(value)) !== undefined,
+  'a time such as 2026-03-02T10:01:20Z',
+);
 const duration = matching((value) => (parseDuration(value) ?? -1n) >= 0n, 'a duration such as 30s');
 const place = matching(
   (value) => /^[^.]+\..+$/.test(value),
@@ -170,7 +174,7 @@ export function readScriptTest(content: string, environment = ''): Result<Script
     dbrps: (dbrps ?? []).map(readPlace),
     vars: vars ?? {},
     restNs: parseDuration(rest ?? '0s') ?? 0n,
-    alerts: (alerts ?? []).map((alert) => ({ ...alert, message: alert.message ?? null })),
+    alerts: (alerts ?? []).map((alert) => ({ ...alert, time: asRfc3339(alert.time), message: alert.message ?? null })),
     ...(alerts === null && { isNew: true }),
     ...(own && { isForEnvironment: true }),
   });

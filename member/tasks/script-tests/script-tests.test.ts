@@ -105,3 +105,15 @@ test.each([
   const read = readScriptTest(content);
   expect(read.ok ? '' : read.error.slice(0, beginning.length)).toBe(beginning);
 });
+
+test.each([
+  ['2026-03-02 10:00:01Z', 0],
+  ['2026-03-02T10:00:01+0000', 0],
+  ['2026-03-02 11:00:01 +0100 CET', 0],
+  ['2026-03-02 10:00:01 UTC', 0],
+  ['2026-03-02 10:00:01+0100', 1],
+])('with the expected time %s, %i alerts are missing', (time, count) => {
+  const files = new Map(filesOf());
+  files.set('too-high.test.yml', files.get('too-high.test.yml').replace('2026-03-02T10:00:01Z', time));
+  expect(run(files).value.missing).toHaveLength(count);
+});
