@@ -12,6 +12,10 @@ test.for([1, 14, 17])('with seed %i, so does a cluster with wrong clocks', async
   expect((await judgePlan(drawClockPlan(seed))).violations).toEqual([]);
 });
 
+test("a member that lags ends no alert with a point from before its host's clock was set back", async () => {
+  expect((await judgePlan(drawClockPlan(2005))).violations).toEqual([]);
+});
+
 test.for([
   [1124, "a fast clock has left only the script topic's head in the future"],
   [1141, "the member that clears an alert doesn't own its topic"],
