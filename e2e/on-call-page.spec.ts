@@ -9,7 +9,7 @@ import { expect, test, type Browser, type Page } from '@playwright/test';
 import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
 import { selfSigned } from '../member/shell/testing/self-signed.ts';
 import { launchChromium } from './fixtures/app-host.ts';
-import { axe } from './fixtures/axe.ts';
+import { violationsOn } from './fixtures/axe.ts';
 import { startMember, type MemberProcess } from './fixtures/member-process.ts';
 import { logIn, look, phone } from './fixtures/phone.ts';
 import { addUser } from './fixtures/secured-member.ts';
@@ -117,7 +117,7 @@ async function expectAccessible(browser: Browser, page: Page): Promise<void> {
   await checked.getByText('Silence…').click();
   for (const colorScheme of ['light', 'dark'] as const) {
     await checked.emulateMedia({ colorScheme });
-    expect((await axe(checked).analyze()).violations).toEqual([]);
+    expect(await violationsOn(checked)).toEqual([]);
   }
 }
 

@@ -3,7 +3,7 @@
  * screens of a remote cluster.
  */
 import { until } from '../../member/shell/testing/until.ts';
-import { axe, expectNoViolation } from '../fixtures/axe.ts';
+import { expectNoViolation, violationsOn } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { descendantsLike } from '../fixtures/processes.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
@@ -28,8 +28,7 @@ test('the first-start screen, and a lab that is starting', async ({ fresh }) => 
   process.kill(member, 'SIGSTOP');
   try {
     await expect(first.steps).toBeVisible();
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await violationsOn(page)).toEqual([]);
     await expect(first.steps).toBeVisible();
   } finally {
     process.kill(member, 'SIGCONT');
