@@ -119,6 +119,12 @@ export class Supervisor {
     return this.end(name, byFault ? 'stop' : 'end', (target) => platform.stop(target), stopLimitMs);
   }
 
+  /** False as soon as the lab has begun to end the process, although it may still be running. */
+  shouldAnswer(name: string): boolean {
+    const entry = this.table.get(name);
+    return entry?.info.state === 'running' && entry.expected === null;
+  }
+
   freeze(name: string): Result<void, string> {
     const entry = this.running(name, ['running']);
     if (!entry.ok) return entry;
