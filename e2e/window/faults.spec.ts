@@ -99,7 +99,8 @@ test('the headline names paused data and a disabled task, and one click on each 
   await lab.page.getByRole('button', { name: 'Raise an alert' }).click();
   await expect(lab.ownFaults).toContainText('The sample data is paused');
   await lab.ownFaults.getByRole('button', { name: 'Resume the data' }).click();
-  await expect(headline).toContainText('The task cpu_high is disabled');
+  // Until every member has reported it, the sentence and its button are only about some of them.
+  await expect(headline).toContainText(/The task cpu_high is disabled(?!.*\(on )/);
   await headline.getByRole('button', { name: 'Enable cpu_high' }).click();
   await expect(headline).toContainText('Alerts are getting through: CRITICAL cpu_high:web-03');
   await lab.page.getByRole('button', { name: 'End the alert' }).click();

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { until } from '../testing/until.ts';
 import { runCommand } from './command-runner.ts';
@@ -70,7 +70,10 @@ test.each(['Zürich', '東京'])('sends the header value %s as UTF-8', async (te
 });
 
 test('if a server does not answer in time, the request fails once', async () => {
-  const { url } = await httpServer((request) => void request.resume());
+  // The time runs out only once the server has the request. Before that, the cause would be another.
+  const { url } = await httpServer(() => void vi.advanceTimersByTime(50));
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   const outcomes: OutgoingOutcome[] = [];
   await new Promise<void>((resolve) => {
     sender().send(post(url, 50), (outcome) => {
