@@ -304,10 +304,20 @@ function hasNoLastingFalseOk({ handler, id, task, told, expected }: Story, { pla
     const [last, right] = [told, expected].map((all) => all.findLast(({ atMs }) => atMs <= 1000 * (second + 1)));
     const isFound = 2 * findings.filter((alerts) => alerts.has(`${task} ${id}`)).length > plan.members.length;
     const isFalse = last?.event.level === 'OK' && right?.event.level === 'CRITICAL' && isFound;
-    falseForMs = isFalse && canSend(plan, second) ? falseForMs + 1000 : 0;
+    falseForMs = isFalse && canSend(plan, second) && !isSilenceKept(plan, second) ? falseForMs + 1000 : 0;
     if (isFalse && falseForMs > 3 * delayPerMemberMs) return `keeps ${describe(last)} while the fault lasts ${serious}`;
   }
   return undefined;
+}
+
+/** "Late" in reliability.md: a silence was ended on a member that is out of reach, so the others still obey it. */
+function isSilenceKept({ faults, actions, good }: Plan, second: number): boolean {
+  const away = faults.find(
+    ({ kind, member, from, to }) => member === good && outages.includes(kind) && from <= second && second < to,
+  );
+  return [...actions].some(
+    ([at, { kind }]) => kind === 'end-silences' && at >= (away?.from ?? Infinity) && at <= second,
+  );
 }
 
 function canSend({ faults, redundancy }: Plan, second: number): boolean {
