@@ -9,13 +9,14 @@ if (process.env['TEST_WORKER_INDEX'] !== undefined) await import('./member/shell
 /** Only these belong to `npm test`. All others belong to `npm run test:system`. */
 const quick = '**/e2e/quick/*.spec.ts';
 /** These need the whole machine. */
-const underLoad = '**/e2e/{alert-load,influxdb}.spec.ts';
+const underLoad = ['**/e2e/{alert-load,influxdb}.spec.ts', '**/window/stir.spec.ts'];
 const inWindow = '**/window/*.spec.ts';
+const hasElectron = process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined;
 /**
  * Where there is an Electron, the window's tests run in it. The browser then runs only those tagged `@browser`, which
  * use something that differs there: the connection to the host, downloads, the folder dialog or full screen.
  */
-const inBrowser = process.env['ELECTRON_OVERRIDE_DIST_PATH'] === undefined ? {} : { grep: /@browser/ };
+const inBrowser = hasElectron ? { grep: /@browser/ } : {};
 const moving = { motion: 'no-preference' } as const;
 
 // These end-to-end tests start real members and real browsers. `.tools/test/suites.ts` says how many run at once.
@@ -37,10 +38,16 @@ export default defineConfig<object, HostOptions>({
   },
   projects: [
     { name: 'quick', testMatch: quick },
-    { name: 'processes', testIgnore: [inWindow, quick, underLoad] },
-    { name: 'load', testMatch: underLoad },
-    { name: 'browser host', testMatch: inWindow, ...inBrowser, use: { hostKind: 'browser' } },
-    { name: 'electron', testMatch: inWindow, grepInvert: /@browser-only/, use: { hostKind: 'electron' } },
+    { name: 'processes', testIgnore: [inWindow, quick, ...underLoad] },
+    { name: 'load', testMatch: underLoad, use: { hostKind: hasElectron ? 'electron' : 'browser' } },
+    { name: 'browser host', testMatch: inWindow, testIgnore: underLoad, ...inBrowser, use: { hostKind: 'browser' } },
+    {
+      name: 'electron',
+      testMatch: inWindow,
+      testIgnore: underLoad,
+      grepInvert: /@browser-only/,
+      use: { hostKind: 'electron' },
+    },
     // Not part of the suite: records the README video and takes screenshots of every screen.
     ...(process.env['PICTURES'] === undefined
       ? []

@@ -23,7 +23,7 @@ const rendering = {
   setupFiles: [...setupFiles, 'renderer/testing/fresh-page.ts'],
 };
 /** In the background, a test may get little CPU for minutes. */
-const background = { isolate: false, testTimeout: 1_800_000, hookTimeout: 1_800_000 };
+const background = { isolate: false, testTimeout: 3_600_000, hookTimeout: 3_600_000 };
 const shared = {
   // A busy machine must not fail a test. Only a test that hangs should reach these limits.
   testTimeout: 120_000,

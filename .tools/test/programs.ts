@@ -28,7 +28,8 @@ export function tool(packageName: string, name: string, ...args: string[]): Comm
 /** Node can't tell a child's CPU time, but a POSIX shell can. It writes that to descriptor 3. */
 function measured(command: Command, hasLowPriority: boolean): Command {
   if (process.platform === 'win32') return command;
-  const nice = hasLowPriority ? ['nice', '-n', '19'] : [];
+  // At the lowest priority, a runner could give up on workers that are still starting.
+  const nice = hasLowPriority ? ['nice', '-n', '10'] : [];
   return ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh', ...nice, ...command];
 }
 

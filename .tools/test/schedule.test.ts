@@ -8,7 +8,7 @@ test('a suite starts as soon as its workers fit, and lone suites run last', asyn
     [
       { name: 'load', lane: 'alone' },
       { name: 'timers', lane: 'alone' },
-      { name: 'a', lane: 'waiting', workers: 4 },
+      { name: 'a', lane: 'waiting', workers: 2 },
       { name: 'b', lane: 'waiting', workers: 2 },
       { name: 'c', lane: 'waiting' },
       { name: 'wide', lane: 'background', workers: 1_000 },

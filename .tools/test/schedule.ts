@@ -12,7 +12,8 @@ export interface Scheduled {
   readonly workers?: number;
 }
 
-const waitingWorkers = 5;
+/** A lab uses CPU for as long as it lives. On two cores, more workers only make every lab live longer. */
+const waitingWorkers = 3;
 export const backgroundWorkers = Math.max(2, availableParallelism() >> 1);
 
 /** Starts the first suites that fit, again and again. A suite that would never fit runs when no other does. */

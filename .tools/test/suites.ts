@@ -93,7 +93,13 @@ export const system: readonly Suite[] = [
   { name: 'as-macos', about: 'the failover of npm test, as if on macOS', ...withPrograms, run: asMacOs },
   { name: 'simulation', about: 'long runs of simulated clusters', ...computing, run: unit('simulation') },
   ...portable,
-  { name: 'load', about: 'labs under many points and alerts', ...withPrograms, lane: 'alone', run: endToEnd('load') },
+  {
+    name: 'load',
+    about: 'labs under many points, alerts and faults',
+    ...withPrograms,
+    lane: 'alone',
+    run: endToEnd('load'),
+  },
   {
     name: 'system-recordings',
     about: 'recordings that need InfluxDB or real time',

@@ -1,6 +1,6 @@
 /**
  * Learns how often data reaches a node, and says when it has stopped. Times count only while the task runs, so a stopped
- * member or a step of the clock adds none. `rhythm.system.test.ts` measures the false alarms.
+ * member or a step of the clock adds none. `rhythm.nightly.test.ts` measures the false alarms.
  */
 import type { Millis } from '../deadline.ts';
 
