@@ -11,7 +11,7 @@ import { call, test, type Deployment } from './fixtures/deployment.ts';
 import { originalKapacitord, withoutOriginal } from './fixtures/secured-member.ts';
 
 const runs = {
-  numRuns: Number(process.env['APPLY_RUNS'] ?? 9),
+  numRuns: Number(process.env['APPLY_RUNS'] ?? 3),
   seed: Number(process.env['APPLY_SEED'] ?? 1),
   endOnFailure: true,
 };
@@ -212,7 +212,7 @@ for (const isOriginal of [false, true]) {
 
   test.describe(isOriginal ? 'on originals' : 'on our members', () => {
     test.skip(isOriginal && originalKapacitord === '', withoutOriginal);
-    test.setTimeout(runs.numRuns * 90_000);
+    test.setTimeout(300_000 + runs.numRuns * 90_000);
 
     test('after apply, every member equals the files, and the next plan is empty', async ({ deployment }) => {
       const apis = (await deployment.members(2, !isOriginal, options)).map(({ api }) => api);

@@ -16,6 +16,12 @@ import { runScheduled } from './schedule.ts';
 import { build, nightly, portable, quick, system, type Shell, type Suite } from './suites.ts';
 import { having, summaryOf, timeLine, totals, type Finished } from './summary.ts';
 
+const groups = new Map([
+  ['--portable', portable],
+  ['--nightly', nightly],
+  ['--system', system],
+]);
+
 function shellFor({ name, lane, workers = 1 }: Suite, onUsed: (cpuSeconds: number) => void): Shell {
   const counted: typeof run = async (command, environment, onLine) => {
     const ended = await run(command, environment, onLine, lane === 'background');
@@ -73,19 +79,19 @@ function list(suites: readonly Suite[]): string {
 }
 
 async function main(words: readonly string[]): Promise<number> {
-  const overview = `npm test:\n${list([build, ...quick])}\nnpm run test:system:\n${list(system)}\nnpm run test:nightly:\n${list([nightly])}`;
+  const overview = `npm test:\n${list([build, ...quick])}\nnpm run test:system:\n${list(system)}\nnpm run test:nightly:\n${list(nightly)}`;
   if (words.includes('--list') || words.includes('--help')) {
     console.log(overview);
     return 0;
   }
-  const all = [build, ...quick, ...system, nightly];
-  const names = words.filter((word) => word !== '--system' && word !== '--portable');
+  const all = [build, ...quick, ...system, ...nightly];
+  const names = words.filter((word) => !groups.has(word));
   const unknown = names.filter((name) => !all.some((suite) => suite.name === name));
   if (unknown.length > 0) {
     console.error(`There is no suite ${unknown.join(' or ')}. Choose from these.\n${overview}`);
     return 2;
   }
-  const usual = words.includes('--portable') ? portable : words.includes('--system') ? system : quick;
+  const usual = [...groups].find(([flag]) => words.includes(flag))?.[1] ?? quick;
   const suites = names.length === 0 ? usual : all.filter(({ name }) => names.includes(name));
   const cpuBefore = machineCpuSeconds();
   const finished = await runAll(suites);

@@ -110,7 +110,26 @@ export const system: readonly Suite[] = [
 ];
 
 /** These only cost CPU time, so nothing can overlap them. */
-export const nightly: Suite = { name: 'nightly', about: 'long ranges of seeds', ...computing, run: unit('nightly') };
+export const nightly: readonly Suite[] = [
+  { name: 'seeds', about: 'long ranges of seeds in simulated clusters', ...computing, run: unit('nightly') },
+  {
+    name: 'deployments',
+    about: 'more random projects for apply',
+    ...withPrograms,
+    run: oneFile(endToEnd('processes'), 'apply-property', { APPLY_RUNS: '9' }),
+  },
+  {
+    name: 'backups',
+    about: 'more backups that are cut at random',
+    ...withPrograms,
+    run: oneFile(unit('programs'), 'damaged-store', { BACKUP_CUTS: '200' }),
+  },
+];
+
+function oneFile(run: Suite['run'], file: string, variables: Readonly<Record<string, string>>): Suite['run'] {
+  return (shell) =>
+    run({ ...shell, run: (command, usual) => shell.run([...command, file], { ...usual, ...variables }) });
+}
 
 function verdict(name: string, why: string | undefined): readonly Result[] {
   return [{ name, outcome: why === undefined ? 'passed' : 'failed', why }];

@@ -33,13 +33,15 @@ async function startWith(bytes: Uint8Array): Promise<string> {
   return tasks.map(({ id }) => id).join() === ids.join() ? 'whole' : `started with ${tasks.length} tasks`;
 }
 
+/** Each cut starts a member, so `npm run test:nightly` has the long run. */
+const cuts = Number(process.env['BACKUP_CUTS'] ?? 20);
 const refusal = /^the member ended with 1:\n.*run: the store \S+kapacitor\.db is damaged: .*\. Copy a backup/s;
 
 test(
-  'a backup that is cut at 200 random lengths opens whole, or is refused with a message',
+  `a backup that is cut at ${cuts} random lengths opens whole, or is refused with a message`,
   { timeout: 1_200_000 },
   async () => {
-    const lengths = fc.sample(fc.noBias(fc.nat(backup.length - 1)), { numRuns: 200, seed: 1 });
+    const lengths = fc.sample(fc.noBias(fc.nat(backup.length - 1)), { numRuns: cuts, seed: 1 });
     for (const length of [...lengths, 0, 100, 8_192, backup.length - 4_096, backup.length - 1]) {
       const outcome = await startWith(backup.subarray(0, length));
       expect(outcome === 'whole' || refusal.test(outcome), `${length} bytes: ${outcome}`).toBe(true);
