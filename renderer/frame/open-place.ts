@@ -3,7 +3,7 @@ import { Link2Off } from 'lucide-react';
 import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
 import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
-import { goTo, isScreen, openAlert, select } from '../shared/app/session.ts';
+import { goTo, isScreen, openAlert, openDetails } from '../shared/app/session.ts';
 import { showMoment } from '../shared/playback/show-moment.ts';
 import { showNote } from '../ui/toasts.tsx';
 
@@ -39,7 +39,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (screen !== null && isScreen(screen)) goTo(screen);
   if (screen === 'firing') goTo('alerts', 'firing');
   if (alert !== null) openAlert(alert);
-  if (member !== null) select({ kind: 'member', name: member });
+  if (member !== null) openDetails({ kind: 'member', name: member });
 }
 
 /**
