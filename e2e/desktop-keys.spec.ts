@@ -156,11 +156,12 @@ test('in Present, Escape closes a menu and stays in full screen, and then leaves
   x(app, 'key', 'F11');
   await expect.poll(height).toBe(720);
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
+  await page.getByRole('button', { name: /^Split the cluster: / }).click();
   const menu = page.getByRole('menu');
   await expect(menu).toBeVisible();
   x(app, 'key', 'Escape');
   await expect(menu).toBeHidden();
-  await page.getByRole('button', { name: /^kapacitor-2, / }).click();
+  await page.getByRole('button', { name: 'Run scenario' }).click();
   await expect(menu).toBeVisible();
   expect(await height()).toBe(720);
   x(app, 'key', 'Escape');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runScheduled } from './schedule.ts';
 
 test('a suite starts as soon as its workers fit, and lone suites run last', async () => {
-  const running = new Map();
+  const running = new Map<string, () => void>();
   const done = runScheduled(
     [
       { name: 'load', lane: 'alone' },

@@ -21,7 +21,7 @@ function scene(own: number, peers: readonly (number | null)[]) {
     read,
     readInflux: (ahead: number) => time.noteInflux('influx', reading(ahead)),
     wait: (ms: number) => time.review((nowMs += ms)),
-    stepTo(ahead: number): boolean {
+    stepTo: (ahead: number): boolean => {
       own = ahead;
       return time.advance(now());
     },

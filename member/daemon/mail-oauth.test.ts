@@ -9,12 +9,13 @@ const secret = 'Q8~very&secret=1';
 
 async function office() {
   const issuer = { valid: '', issued: 0, seconds: 3_599, failures: [] };
-  const { url, asked, close } = await standIn(() => {
+  const server = await standIn(() => {
     if (issuer.failures.length > 0) return issuer.failures.shift();
     issuer.valid = `issued-token-${++issuer.issued}`;
     return { body: JSON.stringify({ token_type: 'Bearer', expires_in: issuer.seconds, access_token: issuer.valid }) };
   });
-  onTestFinished(close);
+  onTestFinished(() => server.close());
+  const { url, asked } = server;
   const { port, subjects } = await mailServer(
     {},
     (login) => login === `user=k@x\x01auth=Bearer ${issuer.valid}\x01\x01`,

@@ -67,6 +67,8 @@ function runnerFor(port: number): HandlerRunner {
       if (address.includes(key) && key.endsWith('url'))
         return [`${key} = "${kind === 'mqtt' ? 'tcp' : 'http'}://${where}/${secretOf(key)}"`];
       if (key === 'app-key') return ['app-key = "app"'];
+      // It would replace the password. `mail-oauth.test.ts` tries that login.
+      if (key === 'oauth-client-secret') return [];
       return field.secret ? [`${key} = "${secretOf(key)}"`] : [];
     });
     return [section.repeats ? `[[${name}]]` : `[${name}]`, ...options];
