@@ -99,7 +99,9 @@ test('a lesson works under a silence, and Space means Next until a switch is pic
   await expect(player.card).toContainText('You changed the lab');
   await inbox.focus();
   press(app, 'space');
-  await expect(player.card.getByRole('heading')).toHaveText('Putting the lab back');
+  // The switches and their headings stay until the host has begun the next step.
+  await expect(player.card.getByRole('heading', { level: 1 })).toHaveText('Putting the lab back');
+  await expect(player.card.getByRole('region', { name: 'Faults' })).toBeHidden();
   await player.expectFulfilled('Crash the first owner', 90_000);
 
   press(app, 'Escape');
