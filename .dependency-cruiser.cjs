@@ -71,6 +71,9 @@ const packages = {
   api: ['zod'],
 };
 
+/** The host reads scripts and follows handlers with the member's own code, so that it needs no second reader. */
+const outlinesAndRoutes = '^member/(handlers/routes/|tasks/outline-task\\.ts$)';
+
 const tests = '\\.(test|contract)\\.tsx?$|/testing/';
 const noTests = { pathNot: tests };
 const alternatives = (names) => (names.length === 0 ? '(?!)' : `(${names.join('|').replaceAll('/', '\\/')})`);
@@ -184,13 +187,13 @@ module.exports = {
     only(
       'watch-imports',
       '^electron/watch/',
-      '^(electron/(watch|contract)|member/(api|base))/',
+      `^(electron/(watch|contract)|member/(api|base))/|${outlinesAndRoutes}`,
       'a cluster is watched by its addresses alone, whoever runs it',
     ),
     only(
       'electron-imports',
       '^electron/(?!contract)',
-      '^(electron|member/(api|base|config))/',
+      `^(electron|member/(api|base|config))/|${outlinesAndRoutes}`,
       'a member is a process, not a library',
     ),
     {

@@ -44,6 +44,11 @@ const besideTheProgram = {
     })),
 };
 
+/** The host and the page read TICKscripts with the same code as a member. */
+const scriptCores = ['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'template', 'tick'].map(
+  (core) => `member/${core}`,
+);
+
 /** The source folders, outputs and build step for each part. */
 const parts = {
   member: {
@@ -77,7 +82,7 @@ const parts = {
     },
   },
   lab: {
-    sources: ['electron', 'member/api', 'member/base', 'member/config', 'member/handlers', 'package-lock.json'],
+    sources: ['electron', 'member/api', 'member/base', 'member/config', ...scriptCores, 'package-lock.json'],
     outputs: ['dist/lab/kapacitor-lab.js', 'dist/electron/NOTICES.txt'],
     build: async () => {
       const lab = await bundle({
@@ -109,8 +114,7 @@ const parts = {
       'electron/contract',
       'member/api',
       'member/base',
-      // The UI also depends on these folders, because it runs TICKscripts with the same code as a member.
-      ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'template', 'tick'].map((core) => `member/${core}`),
+      ...scriptCores,
       'vite.config.ts',
       'package-lock.json',
     ],

@@ -4,6 +4,7 @@ import type { Section, SectionValue } from '../base/config-section.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
+import type { Role } from '../base/routes/route.ts';
 import type { JsonValue } from '../base/store.ts';
 import { emptyEvent, type AlertEvent } from '../alerts/model/event.ts';
 import type { AttemptFailure } from '../alerts/model/handler-port.ts';
@@ -24,6 +25,7 @@ type Service<S extends Section<Fields>> = SectionValue<S>;
 
 interface ServiceDefinition<Name extends string, S extends Section<Fields>, O extends Options> extends AnswerRules {
   readonly kind: Name;
+  readonly role: Role;
   readonly section: S;
   /** The options in the configuration section that specify the service's address. */
   readonly address: readonly (keyof S['fields'] & string)[];
@@ -131,7 +133,7 @@ export function alertService<const Name extends string, S extends Section<Fields
       ...verdict(current.config, secretOptions(schema, options)),
     });
   };
-  return { kind, script, form: handlerForm(schema, definition.form), prepare, service };
+  return { kind, role: definition.role, script, form: handlerForm(schema, definition.form), prepare, service };
 }
 
 /** Builds the handler options and the test event that a service test uses. */

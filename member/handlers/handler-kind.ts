@@ -1,6 +1,7 @@
 import type { Fields } from '../base/config-fields.ts';
 import type { Section } from '../base/config-section.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import type { Role } from '../base/routes/route.ts';
 import type { JsonValue } from '../base/store.ts';
 import { eventJson } from './event-json.ts';
 import type { HandlerEffect, HandlerSpec } from '../alerts/model/event.ts';
@@ -19,6 +20,8 @@ import type { ScriptHandler } from './script.ts';
  */
 export interface HandlerKind {
   readonly kind: string;
+  /** Null if it only passes alerts on to other topics. */
+  readonly role: Role | null;
   /**
    * Validates the options when a handler is defined, using the same rules and messages as Kapacitor 1.5.4. Returns a
    * runnable handler.

@@ -2,7 +2,7 @@
 import { parseSelect } from '../influx/influxql/parse.ts';
 import { measurementsIn } from '../influx/influxql/tree.ts';
 import { checkPattern, patternOf } from '../tick/text/pattern.ts';
-import { measurementOf } from './check/alert-sources.ts';
+import { measurementOf } from './outline/outline.ts';
 import type { Dbrp, PipelineDefinition } from './definition.ts';
 import { FromNode } from './nodes/from.ts';
 import { InfluxdbOutNode } from './nodes/influxdb-out/influxdb-out.ts';

@@ -17,6 +17,7 @@ const schema = {
 
 export const aggregate: HandlerKind = {
   kind: 'aggregate',
+  role: null,
   prepare: (spec) => {
     const options = readOptions('*alert.AggregateHandlerConfig', schema, spec.options);
     if (!options.ok) return options;

@@ -17,6 +17,7 @@ const secondNs = 1_000_000_000n;
 
 export const alerta = alertService({
   kind: 'alerta',
+  role: 'unknown',
   section: serviceSection({
     url: text('The address of Alerta.', '', urlWhenEnabled),
     'insecure-skip-verify': tlsClient['insecure-skip-verify'],

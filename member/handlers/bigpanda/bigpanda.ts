@@ -12,6 +12,7 @@ import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fiel
 
 export const bigpanda = alertService({
   kind: 'bigpanda',
+  role: 'unknown',
   section: serviceSection({
     url: text('The address of BigPanda.', 'https://api.bigpanda.io/data/v2/alerts', urlWhenEnabled),
     token: secret('The token of your organization.', '', needed),

@@ -3,26 +3,11 @@ import type { MatchContext, Matcher } from '../../alerts/model/event.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Level } from '../../alerts/model/publication.ts';
 import { isErrorOf } from '../../base/error-words.ts';
+import type { AlertSource } from '../../base/routes/outline.ts';
 import { utc } from '../../base/time-zone.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
 import { compileExpression } from '../match.ts';
-
-/** What is certain about the alerts from one alert node, group or summary. Undefined stands for anything. */
-export interface AlertSource {
-  /** For people, such as `the task cpu_high`. */
-  readonly from: string;
-  readonly task: string | undefined;
-  readonly name: string | undefined;
-  readonly levels: readonly Level[];
-  /** All tags and fields. */
-  readonly tags: readonly string[] | undefined;
-  readonly fields: readonly string[] | undefined;
-  /** Why no OK gets this far, if none does: `noRecoveries()`, the match of a handler on the way, or that of the last one. */
-  readonly noRecovery?: { readonly cause: 'script' | 'forwarding' | 'match'; readonly remedy: string };
-  /** True if a level is sent only when it changes, and never repeated. */
-  readonly isSentOnce?: boolean;
-}
 
 export const anyAlert: AlertSource = {
   from: 'any task',

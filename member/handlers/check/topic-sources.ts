@@ -1,8 +1,9 @@
 /** Follows alerts through `publish`, `group` and `aggregate` handlers, to tell what can reach a topic. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
+import type { AlertSource } from '../../base/routes/outline.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { passing } from './handler-traps.ts';
-import { anyAlert, MatchOutcome, type AlertSource } from './match-outcome.ts';
+import { anyAlert, MatchOutcome } from './match-outcome.ts';
 import { fedTopics, optionOf } from './routes.ts';
 
 /** Returns a function that gives a topic's sources. `direct` gives those of the tasks. Empty means that none is known. */

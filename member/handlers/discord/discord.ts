@@ -20,6 +20,7 @@ const longest = { title: 256, description: 4096, username: 80 } as const;
 
 export const discord = alertService({
   kind: 'discord',
+  role: 'chat',
   section: repeating(
     {
       ...enabled,

@@ -10,6 +10,7 @@ const schema = { prog: text(), args: list(text()) };
 
 export const exec: HandlerKind = {
   kind: 'exec',
+  role: 'unknown',
   prepare: (spec) => {
     const options = readOptions('*alert.ExecHandlerConfig', schema, spec.options);
     if (!options.ok) return options;

@@ -26,6 +26,7 @@ const schema = {
 
 export const group: HandlerKind = {
   kind: 'group',
+  role: null,
   prepare: (spec, { pageUrl = '' }) => {
     const options = readOptions('*alert.GroupHandlerConfig', schema, spec.options);
     if (!options.ok) return options;

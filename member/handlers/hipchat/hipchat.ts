@@ -15,6 +15,7 @@ const longestMessage = 10_000;
 
 export const hipchat = alertService({
   kind: 'hipchat',
+  role: 'chat',
   section: serviceSection({
     url: text('The address of HipChat.', '', urlWhenEnabled),
     token: secret('The token for HipChat.'),

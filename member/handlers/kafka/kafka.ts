@@ -19,6 +19,7 @@ const usualTimeoutMs = 10_000;
 
 export const kafka = alertService({
   kind: 'kafka',
+  role: 'unknown',
   section: repeating(
     {
       ...enabled,

@@ -12,6 +12,7 @@ const schema = { path: text(), mode: fileMode(0o600) };
 
 export const log: HandlerKind = {
   kind: 'log',
+  role: 'log',
   prepare: (spec) => {
     const options = readOptions('*alert.LogHandlerConfig', schema, spec.options);
     if (!options.ok) return options;

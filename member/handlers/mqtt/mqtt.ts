@@ -14,6 +14,7 @@ import { always, enabled, overridable, urlWhenEnabled } from '../section-fields.
 
 export const mqtt = alertService({
   kind: 'mqtt',
+  role: 'unknown',
   section: repeating(
     {
       ...enabled,

@@ -14,6 +14,7 @@ import { errorIn } from '../web-answer.ts';
 
 export const opsgenie = alertService({
   kind: 'opsgenie',
+  role: 'pager',
   section: serviceSection({
     'api-key': secret('The API key of the integration.', '', needed),
     teams: list('The default teams for alerts.'),

@@ -17,6 +17,7 @@ import { always, alwaysUrl, global, serviceSection } from '../section-fields.ts'
 
 export const opsgenie2 = alertService({
   kind: 'opsgenie2',
+  role: 'pager',
   section: serviceSection({
     'api-key': secret('The API key of the integration.', '', needed),
     teams: list('The default teams for alerts.'),

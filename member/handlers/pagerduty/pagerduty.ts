@@ -15,6 +15,7 @@ const longest = { description: 1024, key: 255, detailsBytes: 500_000 } as const;
 
 export const pagerduty = alertService({
   kind: 'pagerduty',
+  role: 'pager',
   section: serviceSection({
     url: text(
       'The address of PagerDuty.',

@@ -20,6 +20,7 @@ const longest = { summary: 1024, key: 255, source: 255, bodyBytes: 510_000 } as 
 
 export const pagerduty2 = alertService({
   kind: 'pagerduty2',
+  role: 'pager',
   section: serviceSection({
     url: text('The address of PagerDuty.', 'https://events.pagerduty.com/v2/enqueue', alwaysUrl),
     'routing-key': secret('The key of the integration in PagerDuty.'),

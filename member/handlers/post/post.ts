@@ -57,6 +57,7 @@ const section = repeating(
 
 export const post: ServiceKind<'httppost', typeof section> = {
   kind: 'post',
+  role: 'unknown',
   prepare: (spec, { endpoints, zone }) => {
     const options = option.readOptions('*httppost.HandlerConfig', schema, spec.options);
     if (!options.ok) return options;

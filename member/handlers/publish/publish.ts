@@ -9,6 +9,7 @@ const schema = { topics: list(text()) };
 
 export const publish: HandlerKind = {
   kind: 'publish',
+  role: null,
   prepare: (spec) => {
     const options = readOptions('*alert.PublishHandlerConfig', schema, spec.options);
     return options.ok ? ok(internal({ kind: 'publish', topics: options.value.topics })) : options;

@@ -20,6 +20,7 @@ const overQuotaWaitMs = 300_000;
 
 export const pushover = alertService({
   kind: 'pushover',
+  role: 'pager',
   section: serviceSection({
     token: secret('The token of your Pushover application.', '', needed),
     'user-key': secret('The key of the user or group that gets the alerts.', '', needed),

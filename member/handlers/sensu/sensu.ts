@@ -15,6 +15,7 @@ const validName = /^[\w.-]+$/;
 
 export const sensu = alertService({
   kind: 'sensu',
+  role: 'unknown',
   section: serviceSection({
     addr: text('The address of the Sensu client, as host:port.', '', needed),
     source: text('The sender that Sensu shows.', 'Kapacitor'),

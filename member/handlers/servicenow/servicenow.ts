@@ -18,6 +18,7 @@ const severities = { OK: '0', INFO: '5', WARNING: '4', CRITICAL: '1' } as const;
 
 export const servicenow = alertService({
   kind: 'servicenow',
+  role: 'unknown',
   section: serviceSection({
     url: text('The address for events, which ends in `/api/global/em/jsonv2`.', '', urlWhenEnabled),
     source: text('The sender that ServiceNow shows.'),

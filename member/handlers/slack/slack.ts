@@ -38,6 +38,7 @@ const errorKinds = new Map<string, FailureKind>([
 
 export const slack = alertService({
   kind: 'slack',
+  role: 'chat',
   section: repeating(
     {
       ...enabled,

@@ -31,6 +31,7 @@ const longestSubject = 900;
 
 export const smtp = alertService({
   kind: 'smtp',
+  role: 'chat',
   section: serviceSection({
     host: text('The mail server.', 'localhost', always),
     port: int('The port of the mail server.', 25, {

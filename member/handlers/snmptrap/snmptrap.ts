@@ -20,6 +20,7 @@ interface TrapData {
 
 export const snmptrap = alertService({
   kind: 'snmptrap',
+  role: 'unknown',
   section: serviceSection({
     addr: text('The address that gets the traps, as host:port.', 'localhost:162', needed),
     community: secret('The SNMP community.', 'kapacitor'),

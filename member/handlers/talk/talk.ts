@@ -10,6 +10,7 @@ import { errorIn } from '../web-answer.ts';
 
 export const talk = alertService({
   kind: 'talk',
+  role: 'chat',
   section: serviceSection({
     url: secret('The webhook of the Talk channel.', '', urlWhenEnabled),
     author_name: text('The name of the sender.'),

@@ -10,6 +10,7 @@ const schema = { address: text() };
 
 export const tcp: HandlerKind = {
   kind: 'tcp',
+  role: 'unknown',
   prepare: (spec) => {
     const options = readOptions('*alert.TCPHandlerConfig', schema, spec.options);
     if (!options.ok) return options;

@@ -20,6 +20,7 @@ const mostBytes = { name: 1_000, text: 25_000 } as const;
 
 export const teams = alertService({
   kind: 'teams',
+  role: 'chat',
   section: serviceSection({
     'channel-url': secret('The webhook of the Teams channel.', '', urlWhenEnabled),
     ...globalWithState,

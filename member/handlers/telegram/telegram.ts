@@ -15,6 +15,7 @@ const longestMessage = 4096;
 
 export const telegram = alertService({
   kind: 'telegram',
+  role: 'chat',
   section: serviceSection({
     url: text('The address of Telegram.', 'https://api.telegram.org/bot', urlWhenEnabled),
     token: secret('The token of your bot.', '', needed),

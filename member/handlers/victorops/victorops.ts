@@ -18,6 +18,7 @@ const longestMessage = 20_480;
 
 export const victorops = alertService({
   kind: 'victorops',
+  role: 'pager',
   section: serviceSection({
     'api-key': secret('The API key of the integration.'),
     'routing-key': text('The default team for alerts.'),

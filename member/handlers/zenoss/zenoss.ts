@@ -25,6 +25,7 @@ const ofSeverities: Check<MapValue> = (given) =>
 
 export const zenoss = alertService({
   kind: 'zenoss',
+  role: 'unknown',
   section: serviceSection({
     url: text('The address of the event router, which ends in `/zport/dmd/evconsole_router`.', '', urlWhenEnabled),
     ...login,

@@ -25,6 +25,8 @@ export interface RangeQuerySettings {
 export interface QuerySource {
   readonly database: string;
   readonly retentionPolicy: string;
+  /** The measurement. Empty for a pattern. */
+  readonly name: string;
 }
 
 export class RangeQuery {

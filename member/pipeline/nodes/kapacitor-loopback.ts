@@ -33,7 +33,7 @@ const kapacitorLoopbackDefinition: ObjectDefinition<KapacitorLoopbackNode> = nod
 });
 
 /** `kapacitorLoopback`: writes points back to the member, as if a client had sent them. */
-class KapacitorLoopbackNode extends PipelineNode {
+export class KapacitorLoopbackNode extends PipelineNode {
   readonly definition = kapacitorLoopbackDefinition;
   readonly kind = 'kapacitor_loopback';
   database = '';

@@ -5,14 +5,15 @@ import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { nearest } from '../../config/nearest.ts';
-import { alertSources, type ScriptAlert } from '../../pipeline/check/alert-sources.ts';
+import type { OutlinedAlert } from '../../base/routes/outline.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
 import type { CheckOptions } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { defaultPlace, type Dbrp, type PipelineDefinition } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
-import { inlineSpecs } from '../../pipeline/nodes/alert/inline-handlers.ts';
+import { inlineSpecs } from '../../handlers/routes/inline-specs.ts';
+import { outlineOfDefinition } from '../../pipeline/outline/outline.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { createTask } from '../../tasks/change-task.ts';
 import { createTemplate } from '../../tasks/change-template.ts';
@@ -169,10 +170,10 @@ export function compiledTasks(scripts: Scripts, environment: Environment): reado
 }
 
 /** The alerts of all tasks. Undefined if a task can't be read. */
-export function alertsOf(scripts: Scripts, environment: Environment): readonly ScriptAlert[] | undefined {
+export function alertsOf(scripts: Scripts, environment: Environment): readonly OutlinedAlert[] | undefined {
   const tasks = compiledTasks(scripts, environment);
   return tasks.every((task) => task !== undefined)
-    ? tasks.flatMap(({ id, definition }) => alertSources(id, definition))
+    ? tasks.flatMap(({ id, definition }) => outlineOfDefinition(id, definition).alerts)
     : undefined;
 }
 

@@ -4,11 +4,11 @@ import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { ignoredRules } from '../../base/check-ignore.ts';
 import { nearest } from '../../config/nearest.ts';
 import { handlerTraps, passing, type HandlerTrap } from '../../handlers/check/handler-traps.ts';
-import { anyAlert, MatchOutcome, type AlertSource } from '../../handlers/check/match-outcome.ts';
+import type { AlertSource, OutlinedAlert } from '../../base/routes/outline.ts';
+import { anyAlert, MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
 import { mayBeSent, topicSources } from '../../handlers/check/topic-sources.ts';
 import { listOf, textOf } from '../../handlers/json-parts.ts';
-import type { ScriptAlert } from '../../pipeline/check/alert-sources.ts';
 import type { DataNames } from '../../pipeline/editing/data-names.ts';
 import { withExampleValues } from './read-handler.ts';
 import { idOf, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
@@ -17,7 +17,7 @@ type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message'> & { readonly key:
 
 export interface RouteFacts {
   /** The alerts of all tasks. Undefined if one of them can't be read. */
-  readonly alerts: () => readonly ScriptAlert[] | undefined;
+  readonly alerts: () => readonly OutlinedAlert[] | undefined;
   readonly handlers: readonly CheckedFile[];
   /** The texts of all scripts, and the names in the data of all tests. */
   readonly scripts: readonly string[];
@@ -31,7 +31,7 @@ const specOf = ({ definition }: CheckedFile): readonly HandlerSpec[] =>
 export class RouteTraps {
   readonly #facts: RouteFacts;
   readonly #specs: readonly HandlerSpec[];
-  #alerts: { readonly all: readonly ScriptAlert[] | undefined } | undefined;
+  #alerts: { readonly all: readonly OutlinedAlert[] | undefined } | undefined;
   #sourcesOf: ReturnType<typeof topicSources> | undefined;
 
   constructor(facts: RouteFacts) {
@@ -40,7 +40,7 @@ export class RouteTraps {
   }
 
   /** Undefined unless every task and handler can be read. */
-  get #known(): readonly ScriptAlert[] | undefined {
+  get #known(): readonly OutlinedAlert[] | undefined {
     const { alerts, handlers } = this.#facts;
     this.#alerts ??= { all: this.#specs.length === handlers.length ? alerts() : undefined };
     return this.#alerts.all;
@@ -94,8 +94,8 @@ export class RouteTraps {
   #unheard(id: string): readonly Trap[] {
     if (this.#specs.every(({ match }) => match === '')) return [];
     return (this.#known ?? []).flatMap((alert): readonly Trap[] => {
-      const { task, node, topic, levels, inhibits, hasOwnHandlers } = alert;
-      if (task !== id || hasOwnHandlers || inhibits.length > 0) return [];
+      const { task, node, topic, levels, inhibits, handlers: own } = alert;
+      if (task !== id || own.length > 0 || inhibits.length > 0) return [];
       if (this.#specs.some((one) => one.topic === `main:${id}:${node}`) || mayBeSent(this.#specs, topic, alert))
         return [];
       const open = levels.filter((level) => level !== 'OK');
@@ -189,7 +189,7 @@ export function withForeignSecrets(file: CheckedFile, environments: readonly str
   return withFindings(file, findings);
 }
 
-function inhibitionTraps({ category, inhibits, tags }: ScriptAlert, all: readonly ScriptAlert[]): readonly Trap[] {
+function inhibitionTraps({ category, inhibits, tags }: OutlinedAlert, all: readonly OutlinedAlert[]): readonly Trap[] {
   const trap = (key: string, message: string, name = '', known: readonly string[] = []): Trap => {
     const meant = nearest(
       name,

@@ -2,7 +2,6 @@
  * The inline handlers of an alert node. Each kind of handler defines its own script methods. These methods set the same
  * options that a topic handler has, so the alerts layer treats inline and topic handlers alike.
  */
-import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { HelpTable } from '../../../base/help.ts';
 import type { JsonValue } from '../../../base/store.ts';
 import { textOf } from '../../../handlers/json-parts.ts';
@@ -16,7 +15,6 @@ import type {
 } from '../../../tick/evaluate/describe.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import { boolValue, durationValue, intValue, nilValue, stringValue } from '../../graph/script-values.ts';
-import type { GlobalHandler } from '../../environment.ts';
 import type { AlertNode } from './alert.ts';
 
 /** A handler defined in a script, such as `.slack()`. It collects the options that the script sets on it. */
@@ -80,24 +78,6 @@ function scriptValue(type: ScriptField['type'], value: JsonValue | undefined): S
   if (type === 'int') return intValue(number);
   if (type === 'duration') return durationValue(number);
   return type === 'bool' ? boolValue(value === true) : stringValue(typeof value === 'string' ? value : '');
-}
-
-/**
- * The node's own handlers, plus one for each service configured with `global = true` that the node doesn't already use.
- */
-export function inlineSpecs(
-  own: readonly Pick<InlineHandler, 'kind' | 'options'>[],
-  globals: readonly GlobalHandler[],
-  topic: string,
-): readonly HandlerSpec[] {
-  const added = globals.filter(({ kind }) => own.every((handler) => handler.kind !== kind));
-  return [...own, ...added.map(({ kind }) => ({ kind, options: {} }))].map(({ kind, options }, index) => ({
-    id: `${kind}-${index}`,
-    topic,
-    kind,
-    options,
-    match: '',
-  }));
 }
 
 /**

@@ -2,9 +2,9 @@
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import { scriptTopicOf } from '../../../alerts/model/script-topic.ts';
 import { since } from '../../../base/cluster-version.ts';
+import { inlineSpecs } from '../../../handlers/routes/inline-specs.ts';
 import type { PipelineEnvironment } from '../../environment.ts';
 import type { AlertNode } from './alert.ts';
-import { inlineSpecs } from './inline-handlers.ts';
 
 /** Each name is empty if there is no such topic. */
 export interface NodeTopics {

@@ -11,8 +11,8 @@ export type UdfOptionType = (typeof optionTypes)[number];
 export interface UdfInfo {
   readonly wants: 'stream' | 'batch';
   readonly provides: 'stream' | 'batch';
-  /** The argument types of each option, keyed by option name. */
-  readonly options: ReadonlyMap<string, readonly UdfOptionType[]>;
+  /** The argument types of each option, keyed by option name. Only a stand-in has `any`. */
+  readonly options: ReadonlyMap<string, readonly UdfOptionType[] | 'any'>;
 }
 
 export interface UdfOptionValue {

@@ -67,6 +67,7 @@ function setOption(node: UdfNode, values: readonly ScriptValue[], call: Call): C
   // The evaluator finds the method regardless of the case of its first letter. But an option must be spelt exactly as
   // the UDF declared it, so any other spelling is rejected here.
   if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
+  if (types === 'any') return undefined;
   if (values.length !== types.length)
     return call.fail(`unexpected number of args to ${name}, got ${values.length} expected ${types.length}`);
   const taken: UdfOptionValue[] = [];

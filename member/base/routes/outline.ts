@@ -1,0 +1,92 @@
+/** What a script reads, and where its alerts and points go. `member/pipeline/outline` gets it from the compiler. */
+import type { Millis } from '../deadline.ts';
+import type { JsonValue } from '../store.ts';
+
+export type AlertLevel = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
+
+/** It holds the options of the script's handlers, so it is never served, stored or logged. */
+export type Outline = KnownOutline | { readonly known: 'nothing'; readonly why: 'hidden' | 'not-compiled' };
+
+export interface KnownOutline {
+  /** `partly` means that a stand-in has replaced a UDF. */
+  readonly known: 'all' | 'partly';
+  readonly task: string;
+  readonly type: 'stream' | 'batch';
+  /** From the script's `dbrp` statements. */
+  readonly dbrps: readonly { readonly db: string; readonly rp: string }[];
+  readonly sources: readonly OutlinedSource[];
+  /** Parents come before their children. */
+  readonly nodes: readonly OutlinedNode[];
+  readonly alerts: readonly OutlinedAlert[];
+  readonly outputs: readonly OutlinedOutput[];
+  readonly varNames: readonly string[];
+  /** The script's `expect_data`. Null if it has none. */
+  readonly expectedMs: Millis | null;
+}
+
+/** A name is empty if the script leaves it open, and null if only Flux or a pattern knows it. */
+export interface OutlinedSource {
+  readonly node: string;
+  readonly db: string | null;
+  readonly rp: string | null;
+  readonly measurement: string | null;
+  /** How often it queries. 0 for a stream. */
+  readonly everyMs: Millis;
+}
+
+export interface OutlinedNode {
+  /** As in a server's counters, such as `influxdb_out4`. */
+  readonly name: string;
+  readonly kind: string;
+  readonly parents: readonly string[];
+  /** What the edges into the node carry. */
+  readonly unit: 'points' | 'batches' | 'unknown';
+  /** True if it is an alert node, or if one depends on its output. */
+  readonly feedsAlert: boolean;
+  readonly isQuiet: boolean;
+}
+
+export interface OutlinedAlert extends AlertSource {
+  readonly node: string;
+  /** Empty without `.topic()`. */
+  readonly topic: string;
+  readonly id: readonly IdPart[];
+  /** The handlers in the script. */
+  readonly handlers: readonly { readonly kind: string; readonly options: Readonly<Record<string, JsonValue>> }[];
+  /** It watches a `stats` node, so it makes its own points. */
+  readonly isDeadman: boolean;
+  /** The longest window or query interval on the way to it. */
+  readonly periodMs: Millis;
+  readonly category: string;
+  readonly inhibits: readonly { readonly category: string; readonly equalTags: readonly string[] }[];
+}
+
+/** A part of an alert's ID. `other` is a part that only a running task can work out. */
+export interface IdPart {
+  readonly kind: 'text' | 'tag' | 'other';
+  readonly text: string;
+}
+
+export interface OutlinedOutput {
+  readonly node: string;
+  readonly kind: 'influxDBOut' | 'httpOut' | 'httpPost' | 'loopback' | 'autoscale';
+  /** Where an `influxDBOut` or a loopback writes. A name is empty if the script leaves it open. */
+  readonly into?: { readonly db: string; readonly rp: string; readonly measurement: string };
+}
+
+/** What is certain about the alerts from one alert node, group or summary. Undefined stands for anything. */
+export interface AlertSource {
+  /** For people, such as `the task cpu_high`. */
+  readonly from: string;
+  readonly task: string | undefined;
+  readonly name: string | undefined;
+  /** Lowest first. */
+  readonly levels: readonly AlertLevel[];
+  /** All tags and fields. */
+  readonly tags: readonly string[] | undefined;
+  readonly fields: readonly string[] | undefined;
+  /** Why no OK gets this far, if none does: `noRecoveries()`, the match of a handler on the way, or that of the last one. */
+  readonly noRecovery?: { readonly cause: 'script' | 'forwarding' | 'match'; readonly remedy: string };
+  /** True if a level is sent only when it changes, and never repeated. */
+  readonly isSentOnce?: boolean;
+}

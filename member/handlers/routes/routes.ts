@@ -1,0 +1,126 @@
+/** Follows a task's alerts through its handlers, and through the topics that they feed, to where they end. */
+import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { grouped } from '../../base/grouped.ts';
+import type { AlertLevel, AlertSource, Outline, OutlinedAlert } from '../../base/routes/outline.ts';
+import type { Destination, Route, Step } from '../../base/routes/route.ts';
+import { chosenEntry } from '../assumed-services.ts';
+import { MatchOutcome } from '../check/match-outcome.ts';
+import { fedTopics, optionOf } from '../check/routes.ts';
+import { listOf, textOf } from '../json-parts.ts';
+import { handlerKind } from '../registry.ts';
+import { isUntilOk } from '../until-ok.ts';
+import { inlineSpecs } from './inline-specs.ts';
+
+export interface Wiring {
+  /** Null means unread, which is never the same as empty. */
+  handlersOf(topic: string): readonly HandlerSpec[] | null;
+  /** Null if the configuration is unknown, as for a project alone. */
+  readonly services: Services | null;
+}
+
+export interface Services {
+  /** The kinds of handlers that `global = true` adds to every alert node. */
+  readonly globals: readonly string[];
+  /** Why the handler would lose every alert, or null. */
+  obstacle(spec: HandlerSpec): string | null;
+  place?(spec: HandlerSpec): Destination['place'];
+}
+
+/** A wiring in which all handlers are known. */
+export function wiringOf(handlers: Iterable<HandlerSpec>, services: Services | null = null): Wiring {
+  const byTopic = grouped([...handlers], ({ topic }) => topic);
+  return { handlersOf: (topic) => byTopic.get(topic) ?? [], services };
+}
+
+/** The routes of all alert nodes of one task. A script without an outline has none, which says nothing about it. */
+export function routesOf(outline: Outline, wiring: Wiring): readonly Route[] {
+  if (outline.known === 'nothing') return [];
+  return outline.alerts.flatMap((alert) => {
+    const walk = new Walk(outline.task, alert.node, wiring);
+    walk.fromScript(alert);
+    if (alert.topic !== '') walk.fromTopic(alert.topic, alert, []);
+    return walk.routes;
+  });
+}
+
+/** The routes of the alerts that come into a topic. Their `task` is the source's, and their `node` is empty. */
+export function routesFrom(topic: string, source: AlertSource, wiring: Wiring): readonly Route[] {
+  const walk = new Walk(source.task ?? '', '', wiring);
+  walk.fromTopic(topic, source, []);
+  return walk.routes;
+}
+
+export function destinationOf(spec: HandlerSpec, services: Services | null): Destination {
+  const role = handlerKind(spec.kind)?.role ?? 'unknown';
+  return { kind: spec.kind, entry: chosenEntry(spec), role, place: services?.place?.(spec) ?? 'unknown' };
+}
+
+class Walk {
+  readonly routes: Route[] = [];
+  readonly #origin: Pick<Route, 'task' | 'node'>;
+  readonly #wiring: Wiring;
+  /** Topics that publish to each other would otherwise give a route for each order of them. */
+  readonly #followed = new Set<string>();
+
+  constructor(task: string, node: string, wiring: Wiring) {
+    this.#origin = { task, node };
+    this.#wiring = wiring;
+  }
+
+  fromScript(alert: OutlinedAlert): void {
+    const topic = `main:${this.#origin.task}:${alert.node}`;
+    const globals = (this.#wiring.services?.globals ?? []).map((kind) => ({ kind }));
+    const specs = inlineSpecs(alert.handlers, globals, topic);
+    if (specs.length === 0) return;
+    for (const [index, spec] of specs.entries())
+      this.#through(spec, index < alert.handlers.length ? 'script' : 'global', alert, []);
+    // The API also takes handlers for a node's own topic.
+    for (const spec of this.#wiring.handlersOf(topic) ?? []) this.#through(spec, 'topic', alert, []);
+  }
+
+  fromTopic(topic: string, source: AlertSource, via: readonly Step[]): void {
+    if (via.some((step) => step.topic === topic)) return this.#end(source.levels, via, { kind: 'loop', topic });
+    const mark = JSON.stringify([topic, source.from, source.levels]);
+    if (this.#followed.has(mark)) return;
+    this.#followed.add(mark);
+    const specs = this.#wiring.handlersOf(topic);
+    if (specs === null) return this.#end(source.levels, via, { kind: 'unread', topic });
+    if (specs.length === 0) return this.#end(source.levels, via, { kind: 'no-handler', topic });
+    for (const spec of specs) this.#through(spec, 'topic', source, via);
+  }
+
+  #through(spec: HandlerSpec, origin: Step['origin'], source: AlertSource, before: readonly Step[]): void {
+    const levels = selectedLevels(spec, source);
+    const via = [...before, { topic: spec.topic, handler: spec.id, kind: spec.kind, origin }];
+    if (handlerKind(spec.kind)?.role === null) {
+      for (const topic of fedTopics(spec)) this.fromTopic(topic, passedOn(spec, { ...source, levels }), via);
+      return;
+    }
+    const { services } = this.#wiring;
+    const obstacle = services?.obstacle(spec) ?? null;
+    this.#end(levels, via, { kind: 'destination', destination: destinationOf(spec, services), obstacle });
+  }
+
+  #end(levels: readonly AlertLevel[], via: readonly Step[], end: Route['end']): void {
+    this.routes.push({ task: this.#origin.task, node: this.#origin.node, via, levels, end });
+  }
+}
+
+const outcomes = new WeakMap<HandlerSpec, MatchOutcome>();
+
+function selectedLevels(spec: HandlerSpec, source: AlertSource): readonly AlertLevel[] {
+  if (spec.match === '') return source.levels;
+  const outcome = outcomes.get(spec) ?? new MatchOutcome(spec.match);
+  outcomes.set(spec, outcome);
+  const selected = source.levels.filter((level) => outcome.maySelect(source, level));
+  return isUntilOk(spec) && selected.some((level) => level !== 'OK') ? source.levels : selected;
+}
+
+/** A group or a summary publishes an alert of its own, at the level of its worst part. */
+function passedOn(spec: HandlerSpec, source: AlertSource): AlertSource {
+  if (spec.kind === 'publish') return source;
+  const own = { from: `the ${spec.kind} handler ${spec.id}`, task: '', levels: source.levels };
+  return spec.kind === 'aggregate'
+    ? { ...own, name: '', tags: [], fields: [] }
+    : { ...own, name: spec.topic, tags: listOf(optionOf(spec, 'by')).map(textOf), fields: ['count'] };
+}

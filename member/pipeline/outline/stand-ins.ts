@@ -1,0 +1,61 @@
+/** Compiles a script without the programs of its user-defined functions, so that the rest of it is still checked. */
+import type { Result } from '../../base/result.ts';
+import type { Node } from '../../tick/syntax/node.ts';
+import { parseScript } from '../../tick/syntax/parser.ts';
+import { definePipeline } from '../define.ts';
+import type { DefineError, DefineOptions, PipelineDefinition } from '../definition.ts';
+import type { UdfInfo } from '../nodes/udf/messages.ts';
+
+export interface Compiled {
+  readonly defined: Result<PipelineDefinition, DefineError>;
+  /** The functions that were unknown. Their options, and what they emit, have not been checked. */
+  readonly standIns: readonly string[];
+}
+
+/** Whether a function emits points or batches is found by trying. Beyond this many functions, the rest emit the same. */
+const mostTried = 4;
+
+export function defineWithStandIns(script: string, options: DefineOptions = {}): Compiled {
+  let defined = definePipeline(script, options);
+  if (defined.ok) return { defined, standIns: [] };
+  const { functions, properties } = namesIn(script);
+  const standIns = functions.filter((name) => options.udfs?.has(name) !== true);
+  if (standIns.length === 0) return { defined, standIns };
+  const anyOption = new Map(properties.map((name) => [name, 'any'] as const));
+  for (let choice = 0; choice < 2 ** Math.min(standIns.length, mostTried); choice++) {
+    const udfs = new Map<string, UdfInfo>(options.udfs);
+    for (const [index, name] of standIns.entries()) {
+      const provides = (choice >> Math.min(index, mostTried - 1)) % 2 === 0 ? 'stream' : 'batch';
+      udfs.set(name, { wants: provides, provides, options: anyOption });
+    }
+    const tried = definePipeline(script, { ...options, udfs });
+    if (tried.ok) return { defined: tried, standIns };
+    if (choice === 0 || (!defined.ok && isLater(tried.error, defined.error))) defined = tried;
+  }
+  return { defined, standIns };
+}
+
+/** The try that has got furthest has the script's own error. One without a position comes after the whole script. */
+function isLater(a: DefineError, b: DefineError): boolean {
+  return ((a.line || Infinity) - (b.line || Infinity) || a.char - b.char) > 0;
+}
+
+/** A later statement can set a function's options through a var, so any property may be one. */
+function namesIn(script: string): { readonly functions: readonly string[]; readonly properties: readonly string[] } {
+  const [functions, properties] = [new Set<string>(), new Set<string>()];
+  const parsed = parseScript(script);
+  const left: Node[] = [];
+  for (const statement of parsed.ok ? parsed.value.statements : [])
+    if (statement.kind === 'declaration' || statement.kind === 'chain')
+      left.push(statement.kind === 'chain' ? statement : statement.value);
+  for (const node of left) {
+    if (node.kind !== 'chain') continue;
+    left.push(node.left);
+    if (node.right.kind !== 'call') continue;
+    left.push(...node.right.args);
+    if (node.operator === '@') functions.add(node.right.name);
+    // Every node has `quiet`.
+    else if (node.operator === '.' && node.right.name !== 'quiet') properties.add(node.right.name);
+  }
+  return { functions: [...functions].sort(), properties: [...properties] };
+}
