@@ -225,7 +225,7 @@ export class FakeFunction implements UdfConnection {
   private checkOptions(given: readonly GivenOption[]): void {
     const known = infosOf([this.own]).get(this.own.name)?.options;
     for (const { name, types } of given) {
-      const wanted = known?.get(name)?.join();
+      const wanted = known?.get(name)?.toString();
       assert(
         wanted === types.map((type) => optionTypes[type]).join(),
         `an option must have the types that the function declares: ${name}`,
