@@ -9,8 +9,8 @@ import { definedTask } from './other-rules.ts';
 const rule = (name: string, lead = '', above = ''): string =>
   `${lead}\nstream|from().measurement('${name}')${above}|alert().crit(lambda: "v" > 0).stateChangesOnly().topic('alerts')`;
 
-async function watched(scripts: Record<string, string>, count = 1) {
-  const cluster = await TaskCluster.open(count);
+async function watched(scripts: Record<string, string>, count = 1, settings = {}) {
+  const cluster = await TaskCluster.open(count, 1, settings);
   for (const [id, script] of Object.entries(scripts)) cluster.define(id, script);
   const startWatch = (index: number): void => {
     const [member, tasks] = [cluster.member(index), cluster.tasks(index)];
@@ -136,6 +136,28 @@ test.each([
   await cluster.world.run(200);
   await pass(1, how === 'is sent again' ? 'cpu v=1' : 'cpu v=0');
   expect(codes()).toEqual(left);
+});
+
+test("Send again ends the warning about a script's handler too", async () => {
+  const script = rule('cpu').replace(".topic('alerts')", ".post('http://pager')");
+  const { cluster, pass } = await watched({ cpu: script }, 3, { sharing: [0, 1, 2] });
+  const codes = () => [
+    ...new Set(
+      [0, 1, 2].flatMap((at) =>
+        cluster
+          .member(at)
+          .warnings()
+          .map(({ code }) => code),
+      ),
+    ),
+  ];
+  cluster.world.receiver.faults.add({ mode: 'status-400', member: null, handler: null });
+  await pass(1, 'cpu v=1');
+  cluster.world.receiver.faults.clear();
+  expect(codes()).toEqual(['handler-gave-up']);
+  await cluster.finish(cluster.member(0).history.sendRefused({ topic: 'script:cpu', handler: 'post-0' }, nobody));
+  await pass(1, 'cpu v=1');
+  expect(codes()).toEqual([]);
 });
 
 test('a CRITICAL that no handler matches is named until it recovers', async () => {

@@ -22,6 +22,8 @@ test('originals open on what is broken, and their rules have names and a history
       await page.getByRole('button', { name: 'What if it fails?' }).first().click();
       await expect(main).toContainText('These tasks would stop: lonely.');
       await page.getByRole('button', { name: 'Done' }).click();
+      await problems.getByRole('button', { name: 'Show Queue age' }).click();
+      await expect(page.getByRole('region', { name: 'Script of Queue age' })).toBeVisible();
     });
     await test.step('names and the history', async () => {
       await open('Topics and handlers');

@@ -1,5 +1,7 @@
 /** `kapacitor-lab align --to`: gives one member's tasks and templates to the other members of a remote cluster. */
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import { canRollOut, namesOf } from '../contract/connections.ts';
 import { checkedRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
@@ -42,7 +44,11 @@ async function align(
   const plan = planLike(members.value, order);
   if (!plan.ok) return plan;
   const { model, extras } = plan.value;
-  const kept = extras.length === 0 ? '' : ` Only other members have ${namesOf(extras)}, which --prune would delete.`;
+  const tasks = members.value.flatMap(({ before }) => before.tasks);
+  const names = new Map(tasks.map(({ id, script }) => [id, onOneLine(ruleNameOf(id, script))]));
+  const named = (text: string): string => withRuleNames(text, (id) => names.get(id));
+  const kept =
+    extras.length === 0 ? '' : ` Only other members have ${named(namesOf(extras))}, which --prune would delete.`;
   if (plan.value.changes.length === 0) return ok(`${model} has nothing to give to the other members.${kept}`);
   const checked = await checkedRollout(plan.value.changes, members.value, programs, {
     variables,
@@ -60,12 +66,16 @@ async function align(
     caveats: [],
   };
   output.event({ event: 'plan', ...shown });
-  output.text(planText(shown, false));
+  output.text(planText({ ...shown, changes: changes.map((change) => ({ ...change, id: named(change.id) })) }, false));
   const blocked = changes.filter((change) => !canRollOut(change));
-  if (blocked.length > 0) return err(`nothing was changed. Blocked: ${namesOf(blocked)}`);
+  if (blocked.length > 0) return err(`nothing was changed. Blocked: ${named(namesOf(blocked))}`);
   if (!order.isConfirmed && !(await Promise.race([isAgreed(productionName), interrupted])))
     return err('nothing was changed. To align without a question, add --yes');
   // The version already runs on one member, and the members should differ no longer than they must.
-  const rolled = await runRollout({ ...checked.value, lab: model, sharesHandlers: isCluster, watchMs: 0 }, context);
+  const rolled = await runRollout(
+    { ...checked.value, lab: model, sharesHandlers: isCluster, watchMs: 0 },
+    context,
+    named,
+  );
   return rolled.ok ? ok(`Aligned with ${model}.${kept}`) : rolled;
 }

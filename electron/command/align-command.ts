@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
@@ -6,7 +7,8 @@ import { alignCluster } from './align-cluster.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
-import { withLab } from './lab-client.ts';
+import { snapshot, withLab } from './lab-client.ts';
+import { labReader, ruleNamer } from './member-reading.ts';
 import { flag, orNull, repeated } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -64,10 +66,11 @@ async function alignInLab(
   const answer = await client.bridge.request('align.run', { member, like, only });
   if (!answer.ok) return refuse(answer.error.message, output);
   const { items } = answer.value;
+  const named = await ruleNamer(items.map(itemName), (await snapshot(client.bridge)).members, labReader(client));
   for (const item of items) {
     output.event({ event: 'aligned', member, ...item });
     output.text(
-      `${item.error === null ? 'done  ' : 'failed'}  ${itemName(item)}${item.error === null ? '' : `: ${item.error}`}`,
+      `${item.error === null ? 'done  ' : 'failed'}  ${onOneLine(named(itemName(item)))}${item.error === null ? '' : `: ${item.error}`}`,
     );
   }
   if (items.length === 0) output.text(`${member} already matches ${like}`);

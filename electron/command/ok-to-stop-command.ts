@@ -6,6 +6,7 @@ import { outlookOf, outlookText, readDuties, takeoverTexts, unknowable } from '.
 import { namedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
+import { clusterReader, ruleNamer } from './member-reading.ts';
 import { refuse } from './output.ts';
 import { watchCluster } from './watched-cluster.ts';
 
@@ -58,11 +59,9 @@ async function runOkToStop(command: OkToStopCommand, { home, output }: Context):
     const { answer, takeovers, losses, doubts, unchanged } = outlook;
     const asides = unchanged.map((text) => `With or without this member: ${text}`);
     output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
-    output.text(
-      [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable]
-        .map(onOneLine)
-        .join('\n  '),
-    );
+    const lines = [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable];
+    const named = await ruleNamer(lines, state.members, clusterReader(remote));
+    output.text(lines.map(named).map(onOneLine).join('\n  '));
     return exitCodes[answer];
   } finally {
     remote.close();

@@ -28,7 +28,7 @@ export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'a
   };
 }
 
-export function surveyedName(members: readonly LabMember[], id: string): string | undefined {
+function surveyedName(members: readonly LabMember[], id: string): string | undefined {
   return members.flatMap(({ survey }) => survey?.tasks.find((task) => task.id === id) ?? [])[0]?.name;
 }
 

@@ -2,12 +2,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { ageText } from '../../member/base/duration.ts';
 import { err, ok } from '../../member/base/result.ts';
-import { isFromChronograf } from '../../member/base/rule-name.ts';
-import { onOneLine } from '../../member/base/terminal-text.ts';
 import { areOriginals } from '../contract/originals.ts';
 import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
-import { inList, type Problem } from '../contract/verdict/problem.ts';
-import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
+import type { Verdict } from '../contract/verdict/verdict.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
@@ -15,9 +12,11 @@ import { durationMs } from './duration-argument.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { membersTable, table, writeText } from './human.ts';
 import { connectLab, snapshot } from './lab-client.ts';
+import { clusterReader, labReader } from './member-reading.ts';
 import { flag, valued } from './options.ts';
-import { firingOn, originalsText, surveyedName } from './originals-text.ts';
-import { refuse, type Output } from './output.ts';
+import { firingOn, originalsText } from './originals-text.ts';
+import { refuse } from './output.ts';
+import { accountFacts, accountText, readAccount, timeText } from './status-account.ts';
 import { guardedAccess } from './status-login.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
@@ -72,11 +71,13 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
     return null;
   }
   const { bridge, pid } = client.value;
-  const [state, link] = await Promise.all([snapshot(bridge), client.value.control('link', null)]).finally(() =>
+  const reading = snapshot(bridge).then((state) => readAccount(state, labReader(client.value)));
+  const [account, link] = await Promise.all([reading, client.value.control('link', null)]).finally(() =>
     client.value.close(),
   );
+  const { state, verdict } = account;
   const ui = link.ok && typeof link.value === 'string' ? link.value : null;
-  const [{ lab, faults, members }, verdict] = [state, verdictOf(state)];
+  const { lab, faults, members } = state;
   const views = members.map((member) => ({ name: member.name, state: member.process, ...beliefs(member) }));
   output.event({
     event: 'status',
@@ -86,7 +87,7 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
     views,
     faults,
     ui,
-    ...verdictFacts(verdict),
+    ...accountFacts(account),
   });
   output.text(`Lab ${lab.plan.name} in ${lab.plan.dir}: ${lab.status}, supervised by process ${pid}`);
   output.text(
@@ -95,7 +96,7 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
   output.text(membersTable(state));
   if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
-  printVerdict(verdict, state, output);
+  output.text(accountText(account));
   output.text(writeText(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
@@ -125,22 +126,20 @@ async function clusterStatus(
   const { remote, state } = watched.value;
   // Reading changes nothing, so there is nothing to audit.
   const firing = areOriginals(state) ? await firingOn(remote.reached(() => noAudit).reached) : null;
+  const account = await readAccount(state, clusterReader(remote));
   remote.close();
-  const verdict = verdictOf(state);
   const members = state.members.map((member) => memberFacts(member, state));
-  output.event({ event: 'status', members, ...verdictFacts(verdict), ...(firing && { firing: firing.alerts }) });
+  output.event({ event: 'status', members, ...accountFacts(account), ...(firing && { firing: firing.alerts }) });
   if (firing === null) {
     output.text(
       table([['Member', 'Release', 'Up', 'Ready', 'Last point', 'CPU', 'Memory'], ...members.map(memberRow)]),
     );
     for (const { name, reason } of members) if (reason !== null) output.text(`${name}: ${reason}`);
   }
-  printVerdict(verdict, state, output);
+  output.text(accountText(account));
   if (firing !== null) output.text(originalsText(state.members, firing));
-  return members.some(({ responds }) => responds) ? verdict : null;
+  return members.some(({ responds }) => responds) ? account.verdict : null;
 }
-
-const timeText = (at: number | null = null): string | null => (at === null ? null : new Date(at).toISOString());
 
 function memberFacts({ name, api, process, reason, report, survey }: LabMember, { members }: HostState) {
   return {
@@ -176,33 +175,4 @@ function memberRow({
     cpu === null ? null : `${Math.round(100 * cpu)}%`,
     memoryBytes === null ? null : `${Math.round(memoryBytes / 2 ** 20)} MiB`,
   ].map((cell) => cell ?? 'unknown');
-}
-
-function verdictFacts(verdict: Verdict) {
-  const problems = verdict.problems.map((one) => ({ ...one, since: timeText(one.since) }));
-  return { verdict: verdict.state, headline: verdictText(verdict), problems };
-}
-
-function printVerdict(verdict: Verdict, state: HostState, output: Output): void {
-  output.text(`\n${onOneLine(verdictText(verdict))}`);
-  // For originals, the last lines say what can't be seen.
-  const isSaid = ({ code, detail }: Problem): boolean => code === 'no-report' && detail === '' && areOriginals(state);
-  for (const one of verdict.problems) if (!isSaid(one)) output.text(`\n${problemText(one, state)}`);
-}
-
-/** The detail is left to `--json`, because it may quote a secret, and this text ends up in the logs of jobs. */
-function problemText({ code, weight, text, members, subjects, since, remedy }: Problem, state: HostState): string {
-  const facts = [inList(members), since === null ? '' : `for ${ageText(Date.now() - since)}`].filter(
-    (fact) => fact !== '',
-  );
-  // A sentence names only the first few tasks, and a rule of Chronograf without its ID.
-  const isCut = code !== 'alerts-doubled' && (subjects.length > 3 || subjects.some(isFromChronograf));
-  const named = (id: string): string => {
-    const name = surveyedName(state.members, id) ?? id;
-    return name === id ? id : `${name} (${id})`;
-  };
-  return [`${weight}: ${text}`, isCut ? subjects.map(named).join(', ') : '', facts.join(', '), remedy]
-    .filter((line) => line !== '')
-    .map(onOneLine)
-    .join('\n  ');
 }

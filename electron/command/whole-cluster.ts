@@ -69,6 +69,7 @@ type RolloutOrder = Omit<ConstructorParameters<typeof Rollout>[0], 'now' | 'wait
 export async function runRollout(
   order: RolloutOrder,
   { output, interrupted }: Context,
+  named = (text: string): string => text,
 ): Promise<Result<Rollout, string>> {
   let told = 0;
   const rollout = new Rollout({
@@ -80,7 +81,7 @@ export async function runRollout(
     onState({ log }) {
       for (const { at, text } of log.slice(told)) {
         output.event({ event: 'rollout', at, text });
-        output.text(text);
+        output.text(named(text));
       }
       told = log.length;
     },
@@ -93,5 +94,5 @@ export async function runRollout(
     if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
   if (status === 'done') return ok(rollout);
   const undone = `${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back`;
-  return err(`${status === 'stuck' ? 'the rollback is incomplete' : undone}. ${reason}`);
+  return err(`${status === 'stuck' ? 'the rollback is incomplete' : undone}. ${named(reason ?? '')}`);
 }

@@ -148,7 +148,11 @@ export class Surveys {
     const ids = store.state.members.map((other) => this.#all.get(other.name)?.surveyor.figures.ids ?? []);
     const everyId = ids.every(({ length }) => length > 0) ? ids.flat() : null;
     const ofInflux = influxError === null ? subscriptions.warnings(subscriberOf(surveyed), everyId) : [];
-    const listed = listedWarnings([...ofInflux, ...warnings], () => 0);
+    const listed = listedWarnings(
+      [...ofInflux, ...warnings],
+      () => 0,
+      (id) => tasks.find((task) => task.id === id)?.name,
+    );
     const survey = {
       isOriginal: cluster.isForeign(name),
       error,

@@ -52,7 +52,11 @@ export function changeLines(lists: ReadonlyMap<string, readonly MemberChange[]>)
       const where = shared.has(change.kind) || members.length === lists.size ? '' : ` on ${inList(members.sort())}`;
       const takesAway =
         ['handler', 'topic', 'task'].includes(change.kind) && ['deleted', 'disabled'].includes(change.act);
-      return { at, text: `${deedOf(change)}${where}.`, isLoss: takesAway && standing.size > 0 };
+      return {
+        at,
+        text: `${deedOf({ ...change, subject: change.name ?? change.subject })}${where}.`,
+        isLoss: takesAway && standing.size > 0,
+      };
     });
 }
 
@@ -84,3 +88,11 @@ function deedOf({ user = 'Somebody', kind, act, subject, topic, fields = [] }: M
   const parts = fields.length === 0 ? '' : ` (${fields.join(', ')})`;
   return `${user} ${act} ${thing}${topic === undefined ? '' : ` of ${topic}`}${parts}`;
 }
+
+/** A deleted pager or a disabled rule may be a decision, but the next person on call must see it. */
+export const losses = {
+  title: 'Taken away in the last day',
+  query: '?since=1d',
+  in: (lists: Parameters<typeof changeLines>[0]): readonly ChangeLine[] =>
+    changeLines(lists).filter(({ isLoss }) => isLoss),
+};

@@ -33,6 +33,8 @@ const memberChange = z.object({
   /** `created`, `changed`, `enabled`, `disabled`, `deleted` or `intended`. */
   act: z.string(),
   subject: z.string(),
+  /** What people call the task, if that is not its ID. */
+  name: z.string().exactOptional(),
   /** That of a handler. */
   topic: z.string().exactOptional(),
   /** The names of what has changed, and never the values. */

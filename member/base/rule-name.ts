@@ -10,5 +10,8 @@ export const mentionsRule = (text: string): boolean => text.includes('chronograf
 
 /** Replaces each such ID in a text, and also the topic of the rule's own handlers. An ID without a known name stays. */
 export function withRuleNames(text: string, nameOf: (id: string) => string | undefined): string {
-  return text.replaceAll(/(?:main:)?(chronograf-v1-[\w-]+)(?::alert\d+)?/g, (whole, id: string) => nameOf(id) ?? whole);
+  return text.replaceAll(
+    /(?:main:|script:)?(chronograf-v1-[\w-]+)(?::alert\d+)?/g,
+    (whole, id: string) => nameOf(id) ?? whole,
+  );
 }

@@ -1,4 +1,6 @@
 import { fewNames } from '../../../member/base/few-names.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskWarningKinds } from '../../../member/base/task-health/warning-kinds.ts';
 
 /** Worst first. A `note` doesn't affect the verdict. */
 export const weights = ['failing', 'at-risk', 'unknown', 'note'] as const;
@@ -27,6 +29,12 @@ export function problem(code: string, weight: Weight, text: string, more: Partia
 export const deploymentMs = 60_000;
 
 export const isTrouble = ({ weight }: Problem): boolean => weight === 'failing' || weight === 'at-risk';
+
+/** The IDs of the tasks that a problem is about, or in whose scripts its handlers are. */
+export function tasksOf({ code, subjects }: Pick<Problem, 'code' | 'subjects'>): readonly string[] {
+  if (code !== 'topic-unheard' && (/^tasks?-/.test(code) || Object.hasOwn(taskWarningKinds, code))) return subjects;
+  return [...new Set(subjects.flatMap((subject) => taskOfTopic(subject.replace(/^.* of topic |\/[^/]*$/, '')) ?? []))];
+}
 
 /** Such as `a, b and c`. */
 export function inList(names: readonly string[]): string {

@@ -2,6 +2,7 @@
  * The last change of each open alert, with all that is known about it. Its repeats are counted here, and *Firing* reads
  * its results. The rows are written once a minute; after a crash, the notes since then are read again.
  */
+import { shownTopic } from '../../base/script-topic.ts';
 import type { StoreRows } from '../../base/store.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from '../model/notes.ts';
@@ -43,7 +44,7 @@ const none: readonly Change[] = [];
 
 export class OpenChanges {
   readonly #open = new Map<string, Open>();
-  /** By `topic/handler`. It outlasts the change, whose alert may recover a moment later. */
+  /** By `topic/handler`, with the topic as people see it. It outlasts the change, whose alert may recover a moment later. */
   readonly #resentMs = new Map<string, number>();
   readonly #limit: number;
   #round: { readonly rest: Iterator<Open, undefined>; readonly nextBlock: number } | null = null;
@@ -152,7 +153,7 @@ export class OpenChanges {
     const { results = [] } = changesOf(known).find((one) => identityOf(one) === identityOf(note)) ?? {};
     for (const { handler, outcome, ms } of note.results) {
       if (outcome !== 'accepted' || !results.some((one) => one.handler === handler && hasFailed(one))) continue;
-      const key = `${note.topic}/${handler}`;
+      const key = `${shownTopic(note.topic)}/${handler}`;
       this.#resentMs.set(key, Math.max(ms, this.resentMs(key)));
     }
   }

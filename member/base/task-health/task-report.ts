@@ -125,7 +125,8 @@ export function aboutTasks(
   { code, says, advice, namesTasks, ...rest }: Wording,
   tasks: readonly { readonly id: string; readonly name?: string; readonly error: string }[],
 ): Warning {
-  const [ids, names] = [tasks.map(({ id }) => id), tasks.map(({ id, name = id }) => name)];
+  const ids = tasks.map(({ id }) => id);
+  const names = tasks.map(({ id, name = id }) => name).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
   const lead =
     typeof says === 'string' ? says : ids.length === 1 ? `1 task ${says[0]}` : `${ids.length} tasks ${says[1]}`;
   const summary = namesTasks ? `${lead}: ${fewNames(names)}` : lead;

@@ -3,6 +3,7 @@ import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/ali
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { defineCommand } from './define-command.ts';
 import { optionSecrets } from '../../shared/text/secrets.ts';
 import { listed } from '../../state/selectors/words.ts';
@@ -15,6 +16,9 @@ export interface Row {
 
 const order: readonly ComparedItem['kind'][] = ['task', 'template', 'handler', 'option'];
 
+const nameOf = ({ id, texts }: ComparedItem): string =>
+  ruleNameOf(id, Object.values(texts).find(Boolean) ?? '').toLowerCase();
+
 /** Builds the comparison rows, omitting values that are expected to differ between members, such as addresses. */
 export function rowsOf({ items }: Comparison): readonly Row[] {
   return items
@@ -23,7 +27,9 @@ export function rowsOf({ items }: Comparison): readonly Row[] {
       const cells = cellsOf(item);
       return { item, cells, isDifferent: Object.values(cells).some(isDifference) };
     })
-    .toSorted((a, b) => order.indexOf(a.item.kind) - order.indexOf(b.item.kind) || (a.item.id < b.item.id ? -1 : 1));
+    .toSorted(
+      (a, b) => order.indexOf(a.item.kind) - order.indexOf(b.item.kind) || (nameOf(a.item) < nameOf(b.item) ? -1 : 1),
+    );
 }
 
 export function isDifference(cell: Cell | undefined): boolean {

@@ -1,5 +1,6 @@
 import { ChevronDown, Undo2, WandSparkles } from 'lucide-react';
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { LoadNotice } from './load-notice.tsx';
@@ -42,6 +43,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const { content, status, saved, holders, edit, onSaved, base, isOutdated, ...rest } = props;
   const { chips, menu, notice, last, isBeside = false, children, ...figures } = rest;
   const { id, script } = content;
+  const name = ruleNameOf(id, saved);
   const canChange = useCanChange();
   const define = useDefine();
   const order = { content, status, base, onDefined: () => onSaved(script) };
@@ -53,7 +55,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const look = script === saved ? 'plain' : 'primary';
   return (
     <section
-      aria-label={`Script of ${id}`}
+      aria-label={`Script of ${name}`}
       className="@container flex min-h-0 min-w-0 flex-1 flex-col"
       onKeyDown={(event) => {
         if (!canChange || !hasMod(event)) return;
@@ -71,7 +73,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
             title={id}
             className="max-w-full overflow-hidden text-md leading-5 font-semibold text-ellipsis whitespace-nowrap"
           >
-            {id}
+            {name}
           </span>
           <span className="flex max-w-full min-w-0 gap-1 @max-[700px]:[&>*]:h-4 @max-[700px]:[&>*]:px-0 @max-[700px]:[&>*]:shadow-none">
             {chips}
@@ -129,7 +131,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
       <LoadNotice content={content} holders={holders} isEdited={script !== saved} />
       <div className={classes('flex min-h-0 flex-1', !isBeside && 'flex-col')}>
         <TickEditor
-          label={`TICKscript of ${id}`}
+          label={`TICKscript of ${name}`}
           value={script}
           onChange={edit}
           className="flex-1 bg-sunken"

@@ -11,7 +11,6 @@ import { isProblem, isWorthNotice, problems } from './health/diagnosis.ts';
 import { lookOf } from './health/health-table.tsx';
 import type { HealthRow } from './health/use-health.ts';
 import type { Row, TemplateRow } from './task-rows.ts';
-import { isFromChronograf } from '../../../member/base/rule-name.ts';
 
 interface TaskListProps {
   readonly tasks: readonly HealthRow[];
@@ -41,8 +40,8 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
     ...tasks.map((row, index) => {
-      const isFirst = prefixOf(row.id) !== prefixOf(tasks[index - 1]?.id ?? '');
-      const group = isGrouped && isFirst ? prefixOf(row.id) : null;
+      const isFirst = prefixOf(row).toLowerCase() !== prefixOf(tasks[index - 1]).toLowerCase();
+      const group = isGrouped && isFirst ? prefixOf(row) : null;
       const events = figures.flatMap((each) => each.get(row.id)?.alerts ?? []);
       return { key: row.id, name: row.facts.name, row, kind: row.model.type, group, state: stateOf(row, events) };
     }),
@@ -98,8 +97,8 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
   );
 }
 
-function prefixOf(id: string): string {
-  return isFromChronograf(id) ? 'Chronograf' : (id.split('_')[0] ?? id);
+function prefixOf(row: HealthRow | undefined): string {
+  return row?.facts.name.split(/[_ ]/)[0] ?? '';
 }
 
 interface ItemRowProps {

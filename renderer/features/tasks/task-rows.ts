@@ -2,6 +2,7 @@
  * Merges the task and template lists from all members. The result records which members have each item, and which of
  * them have a different version.
  */
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
 export interface Row<T> {
@@ -20,7 +21,7 @@ export interface TaskRow extends Row<ListedTask> {
 
 export type TemplateRow = Row<ListedTemplate>;
 
-/** `lists` holds the tasks from each member that has responded. Rows are sorted by ID. */
+/** `lists` holds the tasks from each member that has responded. Rows are sorted by the tasks' names. */
 export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): readonly TaskRow[] {
   const enabled = new Map(
     [...lists].map(([member, tasks]) => [
@@ -46,7 +47,7 @@ function withoutEndings(script: string): string {
   return script.replace(/[^\S\n]+$/gm, '').trimEnd();
 }
 
-function joined<T extends { readonly id: string }>(
+function joined<T extends { readonly id: string; readonly script: string }>(
   lists: ReadonlyMap<string, readonly T[]>,
   versionOf: (item: T) => string,
 ): readonly Row<T>[] {
@@ -56,7 +57,9 @@ function joined<T extends { readonly id: string }>(
   }
   return [...found]
     .map(([id, versions]) => rowOf(id, versions, versionOf))
-    .toSorted((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
+    .map((row) => ({ row, name: ruleNameOf(row.id, row.model.script).toLowerCase() }))
+    .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
+    .map(({ row }) => row);
 }
 
 function rowOf<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {

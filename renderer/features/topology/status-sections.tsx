@@ -1,6 +1,6 @@
 /** The inspector's sections that show what the members report: problems, open alerts, and each member's figures. */
 import { useMemo, type ReactElement } from 'react';
-import { changeLines } from '../../../electron/contract/change-lines.ts';
+import { losses as takenAway } from '../../../electron/contract/change-lines.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
 import { useFiring } from '../../shared/alerts/use-firing.ts';
@@ -55,24 +55,22 @@ export function Notes({
     <details open={isOpen} className="group/notes mt-1.5 text-xs">
       <summary className="cursor-pointer truncate py-1 text-ink-2">
         {counted(notes.length, 'note')}
-        <span className="text-ink-3 group-open/notes:hidden">: {notes[0]?.text}</span>
+        <span className="text-ink-3 group-open/notes:hidden">
+          : <Named text={notes[0]?.text ?? ''} />
+        </span>
       </summary>
       <ProblemList problems={notes} label="Notes" mostShown={8} />
     </details>
   );
 }
 
-/** A deleted pager or a disabled rule may be a decision, but the next person on call must see it. */
 export function LossesSection(): ReactElement | null {
-  const pages = useMemberEvents('?since=1d', 10_000);
+  const pages = useMemberEvents(takenAway.query, 10_000);
   const now = useNow(5000);
-  const losses = useMemo(
-    () => changeLines(new Map(pages.map(({ name, changes }) => [name, changes]))).filter(({ isLoss }) => isLoss),
-    [pages],
-  );
+  const losses = useMemo(() => takenAway.in(new Map(pages.map(({ name, changes }) => [name, changes]))), [pages]);
   if (losses.length === 0) return null;
   return (
-    <Section title="Taken away in the last day">
+    <Section title={takenAway.title}>
       <ul className="flex flex-col gap-1 text-xs break-words">
         {losses.slice(0, mostLosses).map(({ at, text }) => (
           <li key={`${at} ${text}`}>

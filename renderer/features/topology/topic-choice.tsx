@@ -4,8 +4,10 @@
  */
 import { ChevronDown, Split } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
+import { mentionsRule } from '../../../member/base/rule-name.ts';
 import { useWorld } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
+import { Named, useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import type { Point } from '../../state/layout/map-geometry.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -30,7 +32,7 @@ export function TopicChoice(): ReactElement | null {
         >
           <Spoken name="Topic shown">
             <Icon of={Split} size={13} />
-            {name}
+            <Named text={name} />
             <Icon of={ChevronDown} size={13} />
           </Spoken>
         </button>
@@ -55,7 +57,7 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
           >
             <Spoken name={spoken}>
               <Icon of={Split} size={14} className="text-ink-2" />
-              {name}
+              <Named text={name} />
             </Spoken>
           </button>
         }
@@ -86,10 +88,9 @@ function useSteadyTopic(): void {
 
 function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger: ReactElement }): ReactElement {
   const topics = useWorld((world) => world.host?.topics ?? []);
-  const items = topics.map(({ topic }) => ({
-    name: topic,
-    isChecked: topic === name,
-    run: () => session.setState({ topic }),
-  }));
+  const named = useRuleNames(topics.some(({ topic }) => mentionsRule(topic)));
+  const items = topics
+    .map(({ topic }) => ({ name: named(topic), isChecked: topic === name, run: () => session.setState({ topic }) }))
+    .sort((a, b) => a.name.localeCompare(b.name));
   return <ButtonMenu label="Topic shown" groups={[items]} trigger={trigger} />;
 }

@@ -1,6 +1,7 @@
 /** The one click that gets alerts raised or delivered again. */
 import type { ReactElement } from 'react';
 import type { LabTask } from '../../../electron/contract/state.ts';
+import { isFromChronograf } from '../../../member/base/rule-name.ts';
 import type { Remedy } from '../../state/selectors/story-parts.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
@@ -8,6 +9,7 @@ import { useCanChange, useIsPast } from '../app/lab-context.tsx';
 import { connectTo, openNewHandler, openTask, session } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
 import { openNewTask } from '../rules/new-task.ts';
+import { useRuleNames } from '../tasks/rule-names.tsx';
 import { useTaskChanges } from '../tasks/task-changes.ts';
 
 interface Offer {
@@ -18,11 +20,12 @@ interface Offer {
 function useOffer(remedy: Remedy | null | undefined): Offer | null {
   const [actions, changes] = [useActions(), useTaskChanges()];
   const [canChange, isPast] = [useCanChange(), useIsPast()];
+  const named = useRuleNames(remedy?.cause === 'task' && isFromChronograf(remedy.task.id));
   const enable = async ({ id, disabledOn }: LabTask): Promise<void> => {
     for (const member of disabledOn) {
       const done = await changes.setStatus(member, id, 'enabled');
       if (!done.ok)
-        showNote({ title: `Could not enable ${id} on ${member}.`, original: done.error.message, tone: 'bad' });
+        showNote({ title: `Could not enable ${named(id)} on ${member}.`, original: done.error.message, tone: 'bad' });
     }
   };
   const leading = (label: string, open: () => void): Offer => ({
@@ -49,8 +52,8 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
       return leading('Add a handler', () => openNewHandler(remedy.topic));
     case 'task':
       return remedy.task.error === ''
-        ? { label: `Enable ${remedy.task.id}`, run: () => enable(remedy.task) }
-        : leading(`Open ${remedy.task.id}`, () => openTask(remedy.task.id));
+        ? { label: `Enable ${named(remedy.task.id)}`, run: () => enable(remedy.task) }
+        : leading(`Open ${named(remedy.task.id)}`, () => openTask(remedy.task.id));
   }
 }
 

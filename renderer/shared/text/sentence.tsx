@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { classes } from '../../ui/class-names.ts';
+import { Named } from '../tasks/rule-names.tsx';
 
 /** Text with bold parts. All digits have the same width, so the text doesn't shift when numbers change. */
 export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): ReactElement {
@@ -8,7 +9,9 @@ export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): R
     <>
       {parts.map((part, index) =>
         typeof part === 'string' ? (
-          <span key={index}>{part}</span>
+          <span key={index}>
+            <Named text={part} />
+          </span>
         ) : (
           <b
             key={index}
@@ -19,7 +22,7 @@ export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): R
               part.strong.length < 32 && 'whitespace-nowrap',
             )}
           >
-            {part.strong}
+            <Named text={part.strong} />
           </b>
         ),
       )}

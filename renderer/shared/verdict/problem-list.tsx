@@ -1,12 +1,14 @@
 import { useState, type ReactElement } from 'react';
-import { inList, type Problem, type Weight } from '../../../electron/contract/verdict/problem.ts';
+import { inList, tasksOf, type Problem, type Weight } from '../../../electron/contract/verdict/problem.ts';
+import { isFromChronograf } from '../../../member/base/rule-name.ts';
 import { dayAndTime } from '../../state/selectors/words.ts';
 import type { StatusShape } from '../../ui/glyphs.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useHost } from '../app/lab-context.tsx';
+import { openTask } from '../app/session.ts';
 import { IntendedButton } from './intended-button.tsx';
 import { VerdictGlyph } from './verdict-glyph.tsx';
-import { Named } from '../tasks/rule-names.tsx';
+import { Named, useRuleNames } from '../tasks/rule-names.tsx';
 
 const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
   failing: 'failing',
@@ -16,6 +18,7 @@ const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
 };
 /** The members go by what these tasks used to have, so somebody may know better. */
 const mayBeIntended: ReadonlySet<string> = new Set(['task-cut-off', 'no-data', 'data-awaited']);
+const mostLinks = 3;
 
 interface ProblemListProps {
   readonly problems: readonly Problem[];
@@ -59,9 +62,12 @@ function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
         <VerdictGlyph of={shapes[weight]} size={10} />
       </span>
       <div>
-        <p className={weight === 'note' ? 'text-ink-2' : 'font-[550]'}>{text}</p>
+        <p className={weight === 'note' ? 'text-ink-2' : 'font-[550]'}>
+          <Named text={text} />
+        </p>
         {facts.length > 0 && <p className="num text-2xs text-ink-3">{facts.join(', ')}</p>}
         {weight !== 'note' && <p className="text-ink-2">{remedy}</p>}
+        <TaskLinks ids={tasksOf(problem)} />
         {weight !== 'note' && mayBeIntended.has(code) && (
           <div className="py-1 empty:hidden">
             <IntendedButton tasks={subjects} />
@@ -83,5 +89,26 @@ function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
         )}
       </div>
     </li>
+  );
+}
+
+function TaskLinks({ ids }: { readonly ids: readonly string[] }): ReactElement | null {
+  const named = useRuleNames(ids.some(isFromChronograf));
+  if (ids.length === 0) return null;
+  const tasks = ids.map((id) => ({ id, name: named(id) })).sort((a, b) => a.name.localeCompare(b.name));
+  return (
+    <p className="flex flex-wrap gap-x-3">
+      {tasks.slice(0, mostLinks).map(({ id, name }) => (
+        <button
+          key={id}
+          type="button"
+          title={id}
+          onClick={() => openTask(id)}
+          className="h-6 max-w-full truncate text-ink-2 underline hover:text-ink-1"
+        >
+          Show {name}
+        </button>
+      ))}
+    </p>
   );
 }

@@ -279,6 +279,16 @@ describe('the first sentence says whether alerts are getting through', () => {
   const tookOver = [aStep('received', three, now - 5_000), aStep('took-over', three, now - 3_000, { rank: 1 })];
   const taken = { ...raised, steps: [...raised.steps, ...tookOver] };
 
+  test('on a connection, a delivery never stands in for the verdict', () => {
+    const connection = { settings: aConnection(), reach: [], lacks: [], rollout: null, tunnel: null };
+    const alerts = [
+      anAlert({ at: now - 4_000, outcome: 'once', deliveries: [{ member: idOf(3), at: now - 3_900, path: '/t' }] }),
+    ];
+    const members = believing('dead', { process: 'unreachable' }).map((member) => ({ ...member, seenAt: now }));
+    expect(headline({ members, alerts })).toMatch(/^Alerts are getting through/);
+    expect(headline({ members, alerts, connection })).toMatch(/^Alerts can still get through\. kapacitor-2 /);
+  });
+
   test('both owners have crashed', () => {
     const dead = [aView(two, 'dead'), aView(three, 'dead')];
     const members = [aMember(1, { views: dead }), aMember(2, crashed), aMember(3, crashed)];

@@ -63,12 +63,16 @@ function verdictStory(scene: Scene, { state, words, cause, problems, quiet }: Ve
       ? { ...agreementStory(scene), ...(quiet > 0 && { parts: [quietText({ quiet })] }) }
       : ((isAboutMembers ? troubleStory(scene) : null) ?? wrong(glyphs[state], [cause.text]));
   if (host.exercise !== undefined) return { ...look, parts: head };
+  // A heartbeat is delivered while half a cluster is dead, so on a connection no news stands in for the verdict.
+  const isLed = host.connection !== null && chosen === null;
+  const [lead, newsLook] = isLed && state !== 'good' ? [[head], look] : [[], news ?? look];
   // The app hears of a single alert sooner than the members' next reports do. A countdown names the silent owners itself.
-  if (news !== null && flow.kind === 'turn' && state !== 'failing' && chosen === null) return news;
+  if (news !== null && flow.kind === 'turn' && state !== 'failing' && chosen === null)
+    return { ...newsLook, parts: sentences([...lead, news.parts], []) };
   const isDelivery = flow.kind === 'through';
   const isProven = state === 'good' || state === 'degraded' || (state === 'at-risk' && isAboutMembers);
-  if (news !== null && (chosen !== null || (isProven && (isDelivery || news.tone === 'wrong'))))
-    return { ...(state === 'good' ? news : look), parts: sentences([news.parts, why.parts], [why.more]) };
+  if (news !== null && (chosen !== null || (isProven && (isDelivery ? !isLed : news.tone === 'wrong'))))
+    return { ...(state === 'good' ? news : look), parts: sentences([...lead, news.parts, why.parts], [why.more]) };
   const fresh = isDelivery ? accountStory(host, flow.account) : news;
   const isFresh = isProven || (flow.kind !== 'idle' && isActive(flow.account.alert, now - justMs));
   const agree = state === 'unknown' && !problems.some(({ code }) => aboutMembers.has(code) || code === 'no-answer');

@@ -12,6 +12,9 @@ import type { standingFailures } from '../firing.ts';
 /** A healthy receiver has answered by then. */
 const lateMs = 5_000;
 
+const perMemberRemedy =
+  'Repair the receiver or the script. Then use Send again in Firing, or kapacitor send-again, on each of these members: each runs this handler for itself.';
+
 const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
 
 export function deliveryFindings(
@@ -33,7 +36,9 @@ export function deliveryFindings(
       all.slice(0, 1).map(({ topic, handler, error }) => {
         const cause = harmlessCause(error);
         const summary = `the handler ${handler} of ${topic} has failed to deliver ${alerts(all.length)}`;
-        return finding('alerts-refused', [subject], cause === undefined ? summary : `${summary} (${cause})`);
+        const found = finding('alerts-refused', [subject], cause === undefined ? summary : `${summary} (${cause})`);
+        const isPerMember = state.topics.get(topic)?.isInline === true && state.view.isInitialized;
+        return isPerMember ? { ...found, remedy: perMemberRemedy } : found;
       }),
     ),
     ...late.map(({ topic, handler, waiting }) =>

@@ -120,7 +120,11 @@ export class StatusWatch {
       'last-point-ms': this.#tasks.lastPointAgeMs(),
       ...source.load(),
       tasks: taskCountsOf(this.tasks()),
-      ...listedWarnings(warnings, (one) => this.#times.lastedMs(one, nowMs)),
+      ...listedWarnings(
+        warnings,
+        (one) => this.#times.lastedMs(one, nowMs),
+        (id) => this.#tasks.get(id)?.name,
+      ),
     };
   }
 
@@ -163,7 +167,13 @@ export class StatusWatch {
   }
 
   noteChange(change: Omit<MemberChange, 'time'>): void {
-    this.#changes.add({ ...change, ms: Math.floor(this.#options.clock.wallMs()) });
+    // Only its script has a rule's name, and the script may just have been deleted.
+    const { name = change.subject } = (change.kind === 'task' && this.#tasks.get(change.subject)) || {};
+    this.#changes.add({
+      ...change,
+      ...(name !== change.subject && { name }),
+      ms: Math.floor(this.#options.clock.wallMs()),
+    });
   }
 
   /** Returns the tasks that this member lacks. */

@@ -8,6 +8,7 @@ import type { ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { isCancelled, useMemberApi } from '../../../shared/api/member-api.ts';
 import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
 import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -48,7 +49,10 @@ export function RefusedRecoveries({ lists }: Pick<ClusterFiring, 'lists'>): Reac
       {all.slice(0, mostLines).map((one) => (
         <TroubleLine key={`${one.handler} ${one.topic}`} isBad>
           <span className="line-clamp-2 min-w-0 flex-1 py-1" title={one.ids.join('\n')}>
-            <b className="font-semibold">{recoveriesText(one)}</b> {one.error}
+            <b className="font-semibold">
+              <Named text={recoveriesText(one)} />
+            </b>{' '}
+            {one.error}
           </span>
           {canChange && (
             <Button needs="silence" icon={Send} onClick={() => send(one)}>

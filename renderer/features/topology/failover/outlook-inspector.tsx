@@ -3,6 +3,7 @@ import { outlookText, takeoverTexts, unknowable } from '../../../../electron/con
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { select } from '../../../shared/app/session.ts';
 import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import { clock } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -59,7 +60,9 @@ function Sentences({
     <Section title={title}>
       <ul className="flex flex-col gap-1.5 text-xs break-words text-ink-2">
         {texts.map((text) => (
-          <li key={text}>{text}</li>
+          <li key={text}>
+            <Named text={text} />
+          </li>
         ))}
       </ul>
     </Section>

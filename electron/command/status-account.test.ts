@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { listedWarnings } from '../../member/api/listed-warnings.ts';
+import { finding } from '../../member/base/warning.ts';
+import { agreeingMembers, aHost, aReport, aWarning } from '../contract/testing/states.ts';
+import { tasksOf } from '../contract/verdict/problem.ts';
+import { accountFacts, accountText, readAccount } from './status-account.ts';
+
+const id = 'chronograf-v1-0a1b';
+const summary = `the handler post-0 of script:${id} has failed to deliver 1 alert`;
+const subjects = [`script:${id}/post-0`];
+
+test('names the rules of a member that does not, and lists what was taken away and not given back', async () => {
+  const report = aReport({ warnings: [aWarning('alerts-refused', summary, subjects)] });
+  const members = agreeingMembers(3).map((member) => ({ ...member, report }));
+  const time = new Date(Date.now() - 7_200_000).toISOString();
+  const changes = [
+    { time, kind: 'task', act: 'enabled', subject: 'back' },
+    { time: new Date(Date.now() - 9_000_000).toISOString(), kind: 'task', act: 'disabled', subject: 'back' },
+    { time, user: 'ada', kind: 'task', act: 'deleted', subject: 'chronograf-v1-2c3d', name: 'Disk full' },
+  ];
+  const read = async (member, path) =>
+    member === 'kapacitor-3'
+      ? { ok: false, error: 'status 403' }
+      : {
+          ok: true,
+          value: path.startsWith('/tasks')
+            ? { tasks: [{ id, script: "var name = 'Queue long'" }] }
+            : { events: [], more: false, changes },
+        };
+  const account = await readAccount(aHost({ members }), read);
+  const text = accountText(account);
+  expect(text).toContain(
+    `failing: The handler post-0 of Queue long has failed to deliver 1 alert.\n  Queue long/post-0 (${subjects[0]})`,
+  );
+  expect(text).toContain(
+    'Taken away in the last day:\n  2 h ago: ada deleted the task Disk full.\n  The changes on kapacitor-3 could not be read.',
+  );
+  expect(accountFacts(account)).toMatchObject({ problems: [{ subjects }], takenAway: [{ time }] });
+  expect(tasksOf(account.verdict.problems[0])).toEqual([id]);
+});
+
+test("a member's summary has the rule's name, and its subjects keep the ID", () => {
+  const { warnings } = listedWarnings(
+    [finding('alerts-refused', subjects, summary)],
+    () => 0,
+    () => 'Queue long',
+  );
+  expect(warnings).toMatchObject([
+    { subjects, summary: 'the handler post-0 of Queue long has failed to deliver 1 alert' },
+  ]);
+});
