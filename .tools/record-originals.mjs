@@ -1,5 +1,5 @@
 // Records what two real originals and their InfluxDB answer to a survey, twice and eleven seconds apart. The tests replay that.
-// Run it where ports 8086 to 8088, 9092 and 9192 are free: npx tsx .tools/record-originals.mjs KAPACITORD
+// Run it where ports 8086 to 8088, 9092 and 9192 are free: npx tsx .tools/record-originals.mjs KAPACITORD [every-way]
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readRaised } from '../electron/connections/raised-alerts.ts';
 import { countersPath, scriptsPath } from '../electron/watch/survey/answers.ts';
+import { recordEveryWay } from './record-every-way.mjs';
 
 const dir = mkdtempSync(join(tmpdir(), 'kapacitor-originals-'));
 const [influx, refusing] = ['http://127.0.0.1:8086', '127.0.0.1:8087'];
@@ -62,12 +63,16 @@ async function call(url, body) {
 }
 const ask = (q) => call(`${influx}/query`, new URLSearchParams({ q }));
 
-async function setUp(api, isFirst) {
+async function startServer(api, slack) {
   const { host, port } = new URL(api);
   const folders = `[storage]\nboltdb = "${dir}/${port}.db"\n[replay]\ndir = "${dir}/${port}"\n[task]\ndir = "${dir}/${port}"`;
-  const services = `[[influxdb]]\nenabled = true\nurls = ["${influx}"]\nsubscriptions-sync-interval = "1h"\n[[slack]]\nenabled = true\nurl = "http://${refusing}"`;
+  const services = `[[influxdb]]\nenabled = true\nurls = ["${influx}"]\nsubscriptions-sync-interval = "1h"\n[[slack]]\n${slack}`;
   const own = `hostname = "127.0.0.1"\ndata_dir = "${dir}/${port}"\n[http]\nbind-address = "${host}"\n[reporting]\nenabled = false`;
   await start(process.argv[2], `${port}.conf`, [own, folders, services].join('\n'), `${api}/ping`);
+}
+
+async function setUp(api, isFirst) {
+  await startServer(api, `enabled = true\nurl = "http://${refusing}"`);
   await call(`${api}/alerts/topics/first/handlers`, '{"id":"on","kind":"publish","options":{"topics":["ops"]}}');
   await call(
     `${api}/alerts/topics/ops/handlers`,
@@ -128,6 +133,16 @@ async function write(first, last) {
   }
 }
 
+async function recordTroubles() {
+  for (const api of apis) await setUp(api, api === apis[0]);
+  await ask(`CREATE SUBSCRIPTION old ON telegraf.autogen DESTINATIONS ANY 'http://user:s3cr3t@${refusing}'`);
+  await write(0, 65);
+  const first = await reading(answersOf);
+  await write(65, 76);
+  const second = await reading(async (api) => ({ [countersPath]: await call(api + countersPath) }));
+  return [first, second];
+}
+
 const receiver = createServer((_request, response) => response.writeHead(404).end('no_service')).listen(
   8087,
   '127.0.0.1',
@@ -141,16 +156,11 @@ try {
     `${influx}/ping`,
   );
   await ask('CREATE DATABASE telegraf; CREATE DATABASE jobs');
-  for (const api of apis) await setUp(api, api === apis[0]);
-  await ask(`CREATE SUBSCRIPTION old ON telegraf.autogen DESTINATIONS ANY 'http://user:s3cr3t@${refusing}'`);
-  await write(0, 65);
-  const first = await reading(answersOf);
-  await write(65, 76);
-  const second = await reading(async (api) => ({ [countersPath]: await call(api + countersPath) }));
-  writeFileSync(
-    join(import.meta.dirname, '../electron/connections/testdata/originals.json'),
-    `${JSON.stringify([first, second])}\n`,
-  );
+  const isEveryWay = process.argv[3] === 'every-way';
+  const [file, recorded] = isEveryWay
+    ? ['watch/survey/testdata/every-way.json', await recordEveryWay({ apis, influx, receiver, startServer, call })]
+    : ['connections/testdata/originals.json', await recordTroubles()];
+  writeFileSync(join(import.meta.dirname, '../electron', file), `${JSON.stringify(recorded)}\n`);
 } finally {
   receiver.close().closeAllConnections();
   await Promise.all(children.filter((child) => child.kill('SIGKILL')).map((child) => once(child, 'exit')));

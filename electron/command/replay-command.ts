@@ -3,6 +3,7 @@
  * compare the alerts from two versions of the script. No alerts are sent.
  */
 import { spawn } from 'node:child_process';
+import { declaresDatabases } from '../../member/base/dbrp-statement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { childEnvironment } from '../system/child-environment.ts';
@@ -72,7 +73,7 @@ async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Res
     if (!file.ok) return err(`${compare ?? ''} could not be read: ${file.error}`);
     const edited = file.value;
     // If the script has its own `dbrp` statements, the task's `dbrps` must not be passed as well.
-    return ok({ task: wanted, script, edited, dbrps: /^\s*dbrp\s/m.test(script) ? [] : dbrps, vars, data, isJson });
+    return ok({ task: wanted, script, edited, dbrps: declaresDatabases(script) ? [] : dbrps, vars, data, isJson });
   }
   return err(`no running member has a recording ${recording}; see kapacitor list recordings`);
 }

@@ -32,14 +32,14 @@ function rules(...words: readonly string[]): number | string {
   return command.ok ? runRules(command.value, { resources }, output) : command.error;
 }
 
-test('lists each rule with its measurement', () => {
-  expect(rules()).toBe(0);
+test('lists each rule with its measurement', async () => {
+  expect(await rules()).toBe(0);
   expect(printed[0]).toMatch(/^disk_full +disk +A disk is almost full\.$/m);
 });
 
 test('a new project with added rules has no findings, and passes its tests in both environments', async () => {
   expect(runInit(dir, resources, output)).toBe(0);
-  expect(rules('add', 'cpu_busy', 'http_failing', '--project', dir)).toBe(0);
+  expect(await rules('add', 'cpu_busy', 'http_failing', '--project', dir)).toBe(0);
   const findings = checkFiles(filesBelow(dir).found, { isCluster: true }).flatMap((file) => file.findings);
   expect(findings.filter(({ severity }) => severity !== 'note')).toEqual([]);
   for (const environment of ['staging', 'prod']) {
@@ -55,25 +55,25 @@ test.each([
   'disk_full.tick',
   'disabled/tasks/disk_full.yaml',
   'tests/disk_full.test.yml',
-])('adds nothing if the project has %s', (path) => {
+])('adds nothing if the project has %s', async (path) => {
   fs.mkdirSync(dirname(join(dir, path)), { recursive: true });
   fs.writeFileSync(join(dir, path), 'mine');
-  expect(rules('add', 'cpu_busy', 'disk_full', '--project', dir)).toBe(1);
+  expect(await rules('add', 'cpu_busy', 'disk_full', '--project', dir)).toBe(1);
   expect(printed).toEqual([`${dir} already has ${path}, so nothing was written`]);
   expect(pathsBelow(fs, dir)).toEqual([path]);
 });
 
-test('names the mistake in a command line', () => {
-  expect(rules('add', 'disk_ful')).toBe('there is no rule "disk_ful"; did you mean disk_full?');
-  expect(rules('add')).toContain('kapacitor-lab rules add disk_full');
-  expect(rules('add', 'disk_full', '--project', join(dir, 'none'))).toBe(1);
+test('names the mistake in a command line', async () => {
+  expect(await rules('add', 'disk_ful')).toBe('there is no rule "disk_ful"; did you mean disk_full?');
+  expect(await rules('add')).toContain('kapacitor-lab rules add disk_full');
+  expect(await rules('add', 'disk_full', '--project', join(dir, 'none'))).toBe(1);
 });
 
 const scriptOf = (rule: string): string => fs.readFileSync(join(dir, `tasks/${rule}.tick`), 'utf8');
 
-test('the database is chosen once, and host_silent suggests data_silent', () => {
-  rules('add', 'disk_full', '--dbrp', '"my.db".week', '--project', dir);
-  rules('add', 'host_silent', '--project', dir);
+test('the database is chosen once, and host_silent suggests data_silent', async () => {
+  await rules('add', 'disk_full', '--dbrp', '"my.db".week', '--project', dir);
+  await rules('add', 'host_silent', '--project', dir);
   for (const rule of ['disk_full', 'host_silent']) expect(scriptOf(rule)).toContain('\ndbrp "my.db"."week"\n');
   expect(printed.join()).toContain('Add data_silent too');
 });
@@ -90,23 +90,23 @@ test("an environment chooses the rules' database, and their tests still pass", a
     expect(hasPassed(result) || name).toBe(true);
 });
 
-test('names the copies that have a newer version, and shows a difference that keeps their vars', () => {
-  rules('add', 'disk_full', 'cpu_busy', '--dbrp', 'metrics.week', '--project', dir);
+test('names the copies that have a newer version, and shows a difference that keeps their vars', async () => {
+  await rules('add', 'disk_full', 'cpu_busy', '--dbrp', 'metrics.week', '--project', dir);
   const old = scriptOf('disk_full')
     .replace(/\/\/ Ready-made.*\n/, '')
     .replace('hold = 5m', 'hold = 1m');
   fs.writeFileSync(join(dir, 'tasks/disks.tick'), old);
   fs.writeFileSync(join(dir, 'tasks/cpu_busy.tick'), scriptOf('cpu_busy').replace('90.0', '80.0'));
-  rules('--project', dir);
+  await rules('--project', dir);
   expect(printed.at(-2)).toBe('\nThese rules of yours have a newer version:\n  tasks/disks.tick');
   printed = [];
-  rules('diff', '--project', dir);
+  await rules('diff', '--project', dir);
   expect(printed.join().match(/^[-+].*/gm)).toEqual([
     '--- a/tasks/disks.tick',
     '+++ b/tasks/disks.tick',
     expect.stringContaining('+// Ready-made rule, version '),
   ]);
-  expect([scriptOf('disks'), rules('diff', 'ping_lost', '--project', dir)]).toEqual([old, 1]);
+  expect([scriptOf('disks'), await rules('diff', 'ping_lost', '--project', dir)]).toEqual([old, 1]);
 });
 
 test.for(ruleId.options)('each earlier version of %s is recorded, and its vars still exist', (id) => {

@@ -69,11 +69,11 @@ export const rulesCommand = command({
 
 const needsOurMembers = 'It is not for the original Kapacitor.';
 
-export function runRules(command: RulesCommand, programs: RulePrograms, output: Output): number | Promise<number> {
+export async function runRules(command: RulesCommand, programs: RulePrograms, output: Output): Promise<number> {
   const { action, folder } = command;
   if (!fs.existsSync(folder))
     return refuse(`there is no folder ${folder}; kapacitor-lab init makes a new project`, output);
-  const copies = ruleCopies(folder, programs.resources);
+  const copies = await ruleCopies(folder, programs.resources);
   if (!copies.ok && (action === 'diff' || action === 'update')) return refuse(copies.error, output);
   if (!copies.ok) output.trouble(copies.error);
   const order = { ...command, ...programs, copies: copies.ok ? copies.value : [] };

@@ -2,12 +2,16 @@
 import { z } from 'zod';
 import { belongsAt } from '../../member/base/placement.ts';
 import { ok, type Result } from '../../member/base/result.ts';
+import { alertsIn } from '../../member/base/routes/outline.ts';
 import { cellsOf } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
+import { compiler } from '../watch/outlines.ts';
 import { copyDefinitions } from './write/copy.ts';
 import { taskFacts } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import type { KapacitorApi } from './server/kapacitor-api.ts';
+
+type Task = Definitions['tasks'][number];
 
 export interface MemberContent {
   readonly name: string;
@@ -44,7 +48,9 @@ export interface ReadContent {
 }
 
 /** `sharesHandlers` means that the members form a cluster, in which all of them have the same handlers. */
-export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true): Comparison {
+export async function comparisonOf(read: readonly ReadContent[], sharesHandlers = true): Promise<Comparison> {
+  const { outlineOfTask } = await compiler();
+  const hasAlerts = (task: Task): boolean => alertsIn(outlineOfTask(task)).length > 0;
   const contents = read.flatMap(({ content }) => (content.ok ? [content.value] : []));
   const unread = read.flatMap(({ name, content }) => (content.ok ? [] : [{ member: name, reason: content.error }]));
   const texts = contents.map((content) => ({ content, own: textsOf(content) }));
@@ -61,7 +67,7 @@ export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true
       isOwn: isOption && contents.some(({ isOwn }) => isOwn(id)),
       texts: Object.fromEntries(readable.map(({ content, own }) => [content.name, own.get(name) ?? null])),
     };
-    const newest = sharesHandlers && item.kind === 'task' ? newestOf(item, contents) : undefined;
+    const newest = sharesHandlers && item.kind === 'task' ? newestOf(item, contents, hasAlerts) : undefined;
     return newest === undefined ? item : { ...item, newest };
   });
   // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
@@ -76,7 +82,11 @@ export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true
 }
 
 /** Undefined unless one member alone has the version that was saved last, and that version is meant for others too. */
-function newestOf({ id, texts }: ComparedItem, contents: readonly MemberContent[]): ComparedItem['newest'] {
+function newestOf(
+  { id, texts }: ComparedItem,
+  contents: readonly MemberContent[],
+  hasAlerts: (task: Task) => boolean,
+): ComparedItem['newest'] {
   const holders = contents.filter(({ name }) => texts[name] !== null);
   const timeOf = ({ saved }: MemberContent): number => saved?.times.get(id) ?? Number.NaN;
   const last = holders.find((one) =>
@@ -85,8 +95,7 @@ function newestOf({ id, texts }: ComparedItem, contents: readonly MemberContent[
   const task = last?.definitions.tasks.find((one) => one.id === id);
   if (last === undefined || task === undefined) return undefined;
   // A draft, or a task that only writes points, may be on one member on purpose.
-  const isRule = task.status === 'enabled' && /\|\s*(?:alert|deadman)\s*\(/.test(task.script);
-  if (holders.length === 1 && !isRule) return undefined;
+  if (holders.length === 1 && !(task.status === 'enabled' && hasAlerts(task))) return undefined;
   const behind = contents.filter((one) => one !== last && belongsAt(task.members ?? [], one.saved?.api ?? one.name));
   return behind.length === 0 ? undefined : { member: last.name, behind: behind.map(({ name }) => name) };
 }

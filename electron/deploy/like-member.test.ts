@@ -37,7 +37,7 @@ test.each([
   expect(planned(order)).toEqual(expected);
 });
 
-function compared(savedLast: string) {
+async function compared(savedLast: string) {
   const read = members.map(({ name, before }) => {
     const saved = { api: name, times: new Map(before.tasks.map(({ id }) => [id, name === savedLast ? 2 : 1])) };
     return {
@@ -45,21 +45,22 @@ function compared(savedLast: string) {
       content: { ok: true, value: { name, definitions: before, values: null, isOwn: () => false, saved } },
     };
   });
-  return comparisonOf(read).items;
+  return (await comparisonOf(read)).items;
 }
 
-test('a rule that was last saved on one member is new or changed there', () => {
-  expect(compared('a:9092').map((item) => `${item.id}: ${Object.values(cellsOf(item)).join()}`)).toEqual([
+test('a rule that was last saved on one member is new or changed there', async () => {
+  expect((await compared('a:9092')).map((item) => `${item.id}: ${Object.values(cellsOf(item)).join()}`)).toEqual([
     'edited: changed,same,same',
     'new: new,missing,missing',
     'pair: new,missing,not placed here',
     'gone: missing,same,same',
     'own: not placed here,not placed here,same',
   ]);
-  expect(cellsOf(compared('b:9092')[0])['a:9092']).toBe('differs');
+  expect(cellsOf((await compared('b:9092'))[0])['a:9092']).toBe('differs');
 });
 
-test('one member gets a new rule only if it is named', () => {
-  const ids = (only: string[]) => itemsToAlign(compared('a:9092'), 'b:9092', 'a:9092', only).map(({ id }) => id);
+test('one member gets a new rule only if it is named', async () => {
+  const items = await compared('a:9092');
+  const ids = (only: string[]) => itemsToAlign(items, 'b:9092', 'a:9092', only).map(({ id }) => id);
   expect([ids([]), ids(['task/new'])]).toEqual([['edited'], ['new']]);
 });

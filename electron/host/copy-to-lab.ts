@@ -18,6 +18,8 @@ import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { copyService, leftBehind, usedIn, type AlertService } from '../connections/alert-services.ts';
 import type { ClusterSetup } from '../connections/read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';
+import { compiler, inTurns } from '../watch/outlines.ts';
+import type { Outline } from '../../member/base/routes/outline.ts';
 import { isFromChronograf, ruleNameOf } from '../../member/base/rule-name.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
@@ -141,19 +143,23 @@ export async function copyIntoLab(
   if (!recorded.ok) return recorded;
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
-  const tasks = new Map(setup.tasks.map((task) => [task.id, task]));
+  const caveats = new Map<string, string | undefined>();
+  const { outlineOfTask } = await compiler();
+  await inTurns(setup.tasks, (task) =>
+    caveats.set(task.id, caveatOf(task, outlineOfTask(task), plan.value?.data.kind ?? 'none')),
+  );
   return ok(
     items.map((item) => {
-      const task = item.kind === 'task' && item.outcome !== 'failed' ? tasks.get(item.id) : undefined;
-      const caveat = task && caveatOf(task, plan.value?.data.kind ?? 'none');
+      const caveat = item.kind === 'task' && item.outcome !== 'failed' ? caveats.get(item.id) : undefined;
       return caveat === undefined ? item : { ...item, caveat };
     }),
   );
 }
 
 /** Why a task can't do its work in a lab with this source of data. Undefined if it may. */
-export function caveatOf({ dbrps, script }: TaskDefinition, data: LabPlan['data']): string | undefined {
-  if (/\|\s*sideload\s*\(/.test(script)) return 'its sideload files were not copied';
+function caveatOf({ dbrps }: TaskDefinition, outline: Outline, data: LabPlan['data']): string | undefined {
+  if (outline.known !== 'nothing' && outline.nodes.some(({ kind }) => kind === 'sideload'))
+    return 'its sideload files were not copied';
   if (data === 'url') return undefined;
   const isFed = data !== 'none' && dbrps.some(({ db, rp }) => db === samplePlace.db && rp === samplePlace.rp);
   const remedy = data === 'spawn' ? '' : " until you let it follow production's data, under Data";

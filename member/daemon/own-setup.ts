@@ -8,14 +8,13 @@ import type { ServiceUse } from '../cluster/differences.ts';
 import type { Setup, SetupOption, SetupTask, StoppedTask } from '../cluster/setup.ts';
 import { elementsOf, isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices, handlerKind } from '../handlers/registry.ts';
-import { readParameters } from '../pipeline/graph/parameters.ts';
 import { folderDigest } from '../shell/sideload/file-digests.ts';
 import type { SideloadSources } from '../shell/sideload/sideload-sources.ts';
 import type { TaskService } from '../shell/tasks/task-service.ts';
 import type { Catalog } from '../tasks/catalog.ts';
+import { codeOf } from '../tasks/outline-task.ts';
 import type { Task } from '../tasks/task.ts';
 import type { TaskVar } from '../tasks/task-vars.ts';
-import { parseScript } from '../tick/syntax/parser.ts';
 import type { SetupSource } from './compose/setup-watch.ts';
 
 type Element = Readonly<Record<string, unknown>>;
@@ -87,13 +86,9 @@ function msOf(timeNs: bigint): number {
 
 /** Ignores comments and layout, the descriptions of vars, and whether the script or the request names the databases. */
 function taskDigest({ script, vars, dbrps }: Task): string {
-  const program = parseScript(script);
-  const code = program.ok
-    ? readParameters(program.value.statements.filter(({ kind }) => kind !== 'dbrp' && kind !== 'comment')).hash
-    : script;
   const valueOf = (one: TaskVar): unknown => [one.type, one.type === 'list' ? one.value.map(valueOf) : one.value];
   const values = Object.fromEntries(Array.from(vars, ([name, one]) => [name, valueOf(one)]));
-  return digestOf([code, values, dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort()]);
+  return digestOf([codeOf(script), values, dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort()]);
 }
 
 function optionsOf(config: MemberConfig): readonly SetupOption[] {

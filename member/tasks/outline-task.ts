@@ -1,18 +1,54 @@
 /** Outlines a task as the API lists it. The host and the page know scripts only through this. */
-import type { Outline } from '../base/routes/outline.ts';
+import type { KnownOutline, Outline } from '../base/routes/outline.ts';
 import type { WireValue } from '../base/wire-value.ts';
-import { outlineOf } from '../pipeline/outline/outline.ts';
+import { fatalText } from '../pipeline/check/alert-traps.ts';
+import { inputShapes } from '../pipeline/check/shapes.ts';
+import { noNames } from '../pipeline/editing/data-names.ts';
+import { readParameters } from '../pipeline/graph/parameters.ts';
+import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
+import { outlineOf, outlineOfDefinition } from '../pipeline/outline/outline.ts';
+import { defineWithStandIns } from '../pipeline/outline/stand-ins.ts';
+import { parseScript } from '../tick/syntax/parser.ts';
 import { jsonVars } from './json-vars.ts';
 
 export interface TaskToOutline {
   readonly id: string;
   readonly script: string;
-  readonly vars?: WireValue | undefined;
+  /** As in the API's JSON. They are checked here. */
+  readonly vars?: unknown;
   /** A template's vars need no values. */
   readonly isTemplate?: boolean;
 }
 
 export function outlineOfTask({ id, script, vars: json, isTemplate = false }: TaskToOutline): Outline {
-  const vars = jsonVars(json);
+  const vars = jsonVars(json as WireValue | undefined);
   return vars.ok ? outlineOf(id, script, { vars: vars.value, isTemplate }) : { known: 'nothing', why: 'not-compiled' };
+}
+
+export interface Examined {
+  readonly outline: KnownOutline;
+  /** Why an original will stop the task when it raises an alert. */
+  readonly fatalText: string | undefined;
+}
+
+/** For a task on an original. Undefined if the script is hidden, or if our compiler refuses it. */
+export function examineTask({ id, script, vars: json }: TaskToOutline): Examined | undefined {
+  const vars = jsonVars(json as WireValue | undefined);
+  if (!vars.ok) return undefined;
+  const { defined, standIns } = defineWithStandIns(script, { vars: vars.value });
+  if (!defined.ok) return undefined;
+  const { nodes } = defined.value;
+  const inputOf = inputShapes(nodes, noNames);
+  return {
+    outline: outlineOfDefinition(id, defined.value, standIns),
+    fatalText: nodes.flatMap((node) => (node instanceof AlertNode && fatalText(node, inputOf(node))) || [])[0],
+  };
+}
+
+/** Equal for scripts that differ only in comments, layout and `dbrp` statements. Empty if a script has nothing else. */
+export function codeOf(script: string): string {
+  const program = parseScript(script);
+  if (!program.ok) return script;
+  const statements = program.value.statements.filter(({ kind }) => kind !== 'dbrp' && kind !== 'comment');
+  return statements.length === 0 ? '' : readParameters(statements).hash;
 }

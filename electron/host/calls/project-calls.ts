@@ -54,7 +54,7 @@ export function projectCalls(lab: Lab): CallGroup<'project'> {
       const tested = tests?.files.flatMap(({ uses }) => uses.map((path) => parse(path).name)) ?? [];
       const own = withSamples
         ? all
-        : withoutUntouchedSamples(all, await readSamples(lab.programs.resources, inbox), tested);
+        : await withoutUntouchedSamples(all, await readSamples(lab.programs.resources, inbox), tested);
       if (!withSamples && own.tasks.length + own.templates.length + own.handlers.length === 0)
         throw new HostFailure('refused', 'this lab has only its samples, so there is nothing of yours to export');
       return accepted(await exportProject(own, dir, tests, inbox));

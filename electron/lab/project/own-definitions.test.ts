@@ -12,7 +12,7 @@ test.for([
   ['a changed sample', [{ ...high, script: `${high.script}// mine` }, inline], [inbox], [], ['cpu_high', 'inbox']],
   ['a tested sample', [high, inline], [inbox], ['cpu_inline'], ['cpu_inline']],
   ["a handler on a sample's topic", [high, inline], [{ ...inbox, id: 'chat' }], [], ['cpu_high', 'chat']],
-])('a lab with %s exports only what the user needs', ([, tasks, handlers, tested, ids]) => {
-  const own = withoutUntouchedSamples({ tasks, handlers }, samples, tested);
+])('a lab with %s exports only what the user needs', async ([, tasks, handlers, tested, ids]) => {
+  const own = await withoutUntouchedSamples({ tasks, handlers }, samples, tested);
   expect([...own.tasks, ...own.handlers].map(({ id }) => id)).toEqual(ids);
 });

@@ -1,6 +1,8 @@
 /** Separates the user's work from the samples that every lab has. */
 import { isDeepStrictEqual } from 'node:util';
+import type { Route } from '../../../member/base/routes/route.ts';
 import type { Definitions } from '../../deploy/server/definitions.ts';
+import { compiler, routing } from '../../watch/outlines.ts';
 import type { Samples } from '../data/samples.ts';
 
 type Task = Definitions['tasks'][number] | Samples['tasks'][number];
@@ -15,20 +17,29 @@ const essenceOf = ({ id, script, status, dbrps, vars = {} }: Task) => [
 ];
 
 /** A sample stays if it was changed, if its ID is in `tested`, or if the user's own definitions use its topic. */
-export function withoutUntouchedSamples<All extends Definitions>(
+export async function withoutUntouchedSamples<All extends Definitions>(
   all: All,
   samples: Samples,
   tested: readonly string[],
-): All {
+): Promise<All> {
   const isOwnHandler = ({ topic, id, kind, match, options }: All['handlers'][number]): boolean =>
     match !== '' || !samples.handlers.some((sample) => isDeepStrictEqual(sample, { topic, id, kind, options }));
-  const heard = all.handlers.filter(isOwnHandler).map(({ topic }) => `'${topic}'`);
-  const tasks = all.tasks.filter(
-    (task) =>
-      tested.includes(task.id) ||
-      heard.some((topic) => task.script.includes(topic)) ||
-      !samples.tasks.some((sample) => isDeepStrictEqual(essenceOf(sample), essenceOf(task))),
-  );
-  const used = JSON.stringify([tasks, all.handlers.map((one) => isOwnHandler(one) && one.options)]);
-  return { ...all, tasks, handlers: all.handlers.filter((one) => isOwnHandler(one) || used.includes(one.topic)) };
+  const [{ outlineOfTask }, { routesOf, topicRoutes, wiringOf }] = await Promise.all([compiler(), routing()]);
+  const [wiring, own] = [wiringOf(all.handlers as Parameters<typeof wiringOf>[0]), all.handlers.filter(isOwnHandler)];
+  const topicsOn = (routes: readonly Route[]): readonly string[] =>
+    routes.flatMap(({ via }) => via.map(({ topic }) => topic));
+  const kept = all.tasks
+    .map((task) => ({ task, topics: topicsOn(routesOf(outlineOfTask(task), wiring)) }))
+    .filter(
+      ({ task, topics }) =>
+        tested.includes(task.id) ||
+        own.some(({ topic }) => topics.includes(topic)) ||
+        !samples.tasks.some((sample) => isDeepStrictEqual(essenceOf(sample), essenceOf(task))),
+    );
+  const used = new Set([
+    ...kept.flatMap(({ topics }) => topics),
+    ...own.flatMap(({ topic }) => topicsOn(topicRoutes(topic, wiring))),
+  ]);
+  const handlers = all.handlers.filter((one) => own.includes(one) || used.has(one.topic));
+  return { ...all, tasks: kept.map(({ task }) => task), handlers };
 }

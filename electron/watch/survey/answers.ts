@@ -42,17 +42,21 @@ export const scriptPage = z.object({
   ),
 });
 
-/** Of the options, only the topics are kept to which a handler passes alerts on. */
+/** The options may hold secrets, so they stay in memory. */
 export const handlerList = z.object({
   handlers: z.array(
     z.object({
       id: z.string(),
       kind: z.string(),
-      options: z.object({ topic: z.unknown().optional(), topics: z.unknown().optional() }).nullish(),
+      match: z.string().default(''),
+      options: z.record(z.string(), z.json()).nullable().default(null),
     }),
   ),
 });
-export type ListedHandler = z.infer<typeof handlerList>['handlers'][number];
+
+export const configList = z.object({
+  sections: z.record(z.string(), z.object({ elements: z.array(z.object({ options: z.looseObject({}) })).nullish() })),
+});
 
 export const serverVars = z.looseObject({
   version: z.string(),

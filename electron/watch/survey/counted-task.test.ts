@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeTask } from '../../../member/base/task-health/judge.ts';
+import { examineTask } from '../../../member/tasks/outline-task.ts';
 import { CountedHistory } from './counted-task.ts';
-import { outlineOf } from './script-outline.ts';
 
 const wired = {
   isEnabled: true,
@@ -17,7 +17,7 @@ function after(script: string, readings: object[]) {
   for (const [index, nodes] of readings.entries())
     counted.take(
       { executing: true, 'last-enabled': '', stats: { 'node-stats': nodes } },
-      outlineOf(script, {}),
+      { outline: examineTask({ id: 't', script })?.outline ?? null, digest: '' },
       3_600_000 + 10_000 * index,
       10_000,
     );
@@ -25,6 +25,7 @@ function after(script: string, readings: object[]) {
 }
 
 const stream = (points: number, groups = 1) => ({
+  stream0: {},
   from1: { collected: points, emitted: points },
   alert2: { collected: points, working_cardinality: groups },
 });
@@ -46,12 +47,23 @@ test.each([
 
 test('a query that is usually empty is not broken by errors of the past', () => {
   const stateWith = (errors: number) =>
-    after("batch|query('q').every(1m)|alert()", [{ query1: { errors }, alert2: {} }]).state;
+    after("batch|query('SELECT v FROM a.b.c').every(1m)|alert()", [{ batch0: {}, query1: { errors }, alert2: {} }])
+      .state;
   expect([stateWith(5), stateWith(59)]).toEqual(['waiting', 'broken']);
 });
 
-test('a node that fails behind the last alert loses writes, and no alert', () => {
-  const nodes = { ...stream(9), eval3: { collected: 2, errors: 2 }, influxdb_out4: {} };
-  expect(after('stream|from()|alert()|eval()|influxDBOut()', [nodes]).state).toBe('stuck');
-  expect(after('stream|from()|alert()|eval()|influxDBOut()', [{ ...nodes, alert5: {} }]).state).toBe('broken');
+test('a node that fails beside or behind the alerts loses writes, and no alert', () => {
+  const nodes = { ...stream(9), eval3: { collected: 2, errors: 2 }, influxdb_out4: {}, alert5: {} };
+  const start = "var data = stream|from()\ndata|alert()\nvar sum = data|eval(lambda: 1).as('a')\nsum|influxDBOut()\n";
+  expect(after(`${start}data|alert()`, [nodes]).state).toBe('stuck');
+  expect(after(`${start}sum|alert()`, [nodes]).state).toBe('broken');
+});
+
+test('the errors of a task without an outline prove nothing', () => {
+  const nodes = (count: number) => ({ ...stream(count), alert2: { collected: count, errors: count } });
+  const readings = [10, 20, 30].map(nodes);
+  expect([after('stream|from()|alert()', readings).state, after('stream|later()', readings).state]).toEqual([
+    'broken',
+    'unverified',
+  ]);
 });

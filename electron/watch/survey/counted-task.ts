@@ -1,23 +1,20 @@
 /** Turns the counters that a server lists for one task into its history. Has no side effects. */
 import { maskedText } from '../../../member/base/find-secrets.ts';
+import type { KnownOutline } from '../../../member/base/routes/outline.ts';
 import { TaskHistory } from '../../../member/base/task-health/task-history.ts';
-import {
-  nodeNumber,
-  writePreparers,
-  type ErringNode,
-  type Flow,
-  type Vitals,
-} from '../../../member/base/task-health/vitals.ts';
+import type { ErringNode, Flow, Vitals } from '../../../member/base/task-health/vitals.ts';
 import type { CountedTask } from './answers.ts';
-import type { OutlinedNode, ScriptOutline } from './script-outline.ts';
+import type { Definition } from './definitions.ts';
 
-interface CountedNode extends Readonly<OutlinedNode> {
-  readonly name: string;
-  readonly count: (key: string) => number;
-}
+type Counters = ReadonlyMap<string, Readonly<Record<string, number | undefined>>>;
+type Counts = Omit<ErringNode, 'name' | 'error'>;
+type Script = Pick<Definition, 'outline' | 'digest'>;
 
-/** After these, a batch still has the points that its query has returned. */
-const keepingPoints = ['batch', 'query', 'eval', 'default'];
+/** After these, a batch has at most the points that its query has returned. */
+const keepingPoints: ReadonlySet<string> = new Set(['eval', 'default']);
+/** A node's name is its kind and a number. */
+const kindOf = (name: string): string => name.replace(/\d+$/, '');
+const isQuery = (name: string): boolean => /^query_?(flux)?$/i.test(kindOf(name));
 /** Groups keep growing if they have risen in this many readings, by this much, and have not fallen. */
 const growing = { rises: 3, groups: 50, share: 0.1 };
 
@@ -25,13 +22,17 @@ export class CountedHistory {
   readonly history = new TaskHistory();
   #last: { readonly enabled: string; readonly total: number } | null = null;
   #runs = 0;
+  #isInDoubt = false;
+  /** The errors of the nodes whose counts prove nothing, at the last reading. */
+  #unproven = new Map<string, number>();
   readonly #emptyAnswers = new Map<string, number>();
   #groups = { from: Infinity, to: Infinity, rises: 0, firstMs: 0, lastMs: 0 };
 
   /** `ageMs` is how long the task has been running, and `elapsedMs` the time since the last reading. */
-  take(task: CountedTask, outline: ScriptOutline | null, ageMs: number, elapsedMs: number): void {
-    const nodes = nodesOf(task, outline);
-    if (nodes.length === 0) {
+  take(task: CountedTask, script: Script | undefined, ageMs: number, elapsedMs: number): void {
+    const nodes: Counters = new Map(Object.entries((task.executing && task.stats?.['node-stats']) || {}));
+    this.#isInDoubt = false;
+    if (nodes.size === 0) {
       this.#last = null;
       return this.history.sample(null, elapsedMs);
     }
@@ -43,10 +44,15 @@ export class CountedHistory {
     }
     const isFirst = this.#last === null && this.#runs === 1;
     this.#last = now;
-    const vitals = this.#vitalsOf(task, nodes, outline, ageMs);
+    const vitals = this.#vitalsOf(task, nodes, script, ageMs);
     if (isFirst) this.history.adopt(vitals, ageMs);
     else this.history.sample(vitals, elapsedMs);
-    this.#noteGroups(Math.max(...nodes.map(({ count }) => count('working_cardinality'))));
+    this.#noteGroups(Math.max(...Array.from(nodes.values(), (counts) => counts['working_cardinality'] ?? 0)));
+  }
+
+  /** Whether a node on the way to an alert has just had errors, and the counters don't show on how many of its points. */
+  get isInDoubt(): boolean {
+    return this.#isInDoubt;
   }
 
   /** The app watches for minutes, and not for days like a member, so it takes less for growth. */
@@ -64,53 +70,54 @@ export class CountedHistory {
       this.#groups = { from: groups, to: groups, rises: 0, firstMs: nowMs, lastMs: nowMs };
   }
 
-  #vitalsOf(task: CountedTask, nodes: readonly CountedNode[], outline: ScriptOutline | null, ageMs: number): Vitals {
-    const ofKind = (...kinds: readonly string[]) => nodes.filter(({ kind }) => kinds.includes(kind));
-    const queries = ofKind('query', 'queryflux');
-    const { digest = '', everyMs = 0, periodMs = 0, expectedMs = null } = outline ?? {};
-    const flow = (name: string, points: number, period: number): Flow => ({
-      lineage: `${digest} ${name}`,
+  #vitalsOf(task: CountedTask, nodes: Counters, script: Script | undefined, ageMs: number): Vitals {
+    // An original goes on running the old script until somebody reloads the task.
+    const outline = script?.outline?.nodes.every(({ name }) => nodes.has(name)) === true ? script.outline : null;
+    const count = (name: string, key: string): number => nodes.get(name)?.[key] ?? 0;
+    const everyMsOf = (name: string): number => outline?.sources.find(({ node }) => node === name)?.everyMs ?? 0;
+    const flow = (name: string, points: number, periodMs: number): Flow => ({
+      lineage: `${script?.digest ?? ''} ${name}`,
       points,
       calm: points,
-      periodMs: period,
+      periodMs,
     });
-    const countsOf = (node: CountedNode): Omit<ErringNode, 'name' | 'error'> => {
-      const { name, kind, conditions, count } = node;
-      if (kind === 'influxdbout')
-        return { received: 0, emitted: count('points_written'), failed: count('write_errors') };
-      // An alert node counts one error for each condition.
-      const failed = Math.ceil(count('errors') / Math.max(1, conditions));
-      if (queries.includes(node))
-        return {
-          received: 0,
-          emitted: count('emitted') + this.#emptyAnswersOf(name, everyMs && ageMs / everyMs - failed),
-          failed,
-        };
-      // Errors are counted by the point, and everything else by the batch.
-      const above = nodes.slice(0, nodes.indexOf(node));
-      if (queries.length === 1 && above.every((one) => keepingPoints.includes(one.kind)))
-        return { received: sum(queries, 'points_queried'), emitted: count('alerts_triggered'), failed };
-      return { received: count('collected'), emitted: count('emitted') + count('alerts_triggered'), failed };
+    const countsOf = (name: string): Counts | null => {
+      if (!isQuery(name)) return comparableCounts(name, count, outline);
+      const [failed, everyMs] = [count(name, 'errors'), everyMsOf(name)];
+      const empty = this.#emptyAnswersOf(name, everyMs && ageMs / everyMs - failed);
+      return { received: 0, emitted: count(name, 'emitted') + empty, failed };
     };
+    const names = [...nodes.keys()];
+    const inputs = names.filter((name) => kindOf(name) === 'from' || isQuery(name));
+    const isQuiet = (name: string): boolean => outline?.nodes.find((node) => node.name === name)?.isQuiet === true;
+    const erring = names.filter((name) => count(name, 'errors') > 0 && !isQuiet(name));
+    const idle = outline?.nodes.flatMap(({ name, feedsAlert }) => (feedsAlert ? [] : name)) ?? [];
+    const unproven = erring.filter((name) => countsOf(name) === null && !idle.includes(name));
+    this.#isInDoubt = unproven.some((name) => count(name, 'errors') > (this.#unproven.get(name) ?? Infinity));
+    this.#unproven = new Map(unproven.map((name) => [name, count(name, 'errors')]));
     return {
       run: this.#runs,
-      expectedMs,
-      arrived: sum(ofKind('stream'), 'collected'),
-      input: flow('input', sum([...ofKind('from'), ...queries], 'emitted'), queries.length > 0 ? everyMs : 0),
-      // The counters don't say which alert belongs to a deadman.
-      alerts: (ofKind('stats').length > 0 ? [] : ofKind('alert')).map((node) => {
-        const { received, failed } = countsOf(node);
-        const raised = node.count('alerts_triggered') - node.count('oks_triggered');
-        return { ...flow(node.name, received - failed, periodMs), calm: node.count('collected') - raised };
-      }),
-      erring: nodes
-        .filter(({ isQuiet, count }) => !isQuiet && count('errors') > 0)
-        .map((node) => ({
-          name: node.name,
-          ...countsOf(node),
-          error: maskedText(task['last-errors']?.[node.name]?.error ?? ''),
-        })),
-      preparers: writePreparers(nodes.map(({ name }) => name)),
+      expectedMs: outline?.expectedMs ?? null,
+      arrived: count('stream0', 'collected'),
+      input: flow(
+        'input',
+        inputs.reduce((all, name) => all + count(name, 'emitted'), 0),
+        Math.max(0, ...inputs.map(everyMsOf)),
+      ),
+      alerts: (outline?.alerts ?? [])
+        .filter(({ isDeadman }) => !isDeadman)
+        .map(({ node, periodMs }) => {
+          const { received = count(node, 'collected'), failed = 0 } = countsOf(node) ?? {};
+          const raised = count(node, 'alerts_triggered') - count(node, 'oks_triggered');
+          return { ...flow(node, received - failed, periodMs), calm: count(node, 'collected') - raised };
+        }),
+      erring: erring.map((name) => ({
+        name,
+        // Without a proof, the node counts as working between its errors.
+        ...(countsOf(name) ?? { received: 0, emitted: count(name, 'errors'), failed: count(name, 'errors') }),
+        error: maskedText(task['last-errors']?.[name]?.error ?? ''),
+      })),
+      preparers: outline === null || outline.alerts.length === 0 ? [] : idle,
       query: null,
       pointSeconds: null,
     };
@@ -124,18 +131,32 @@ export class CountedHistory {
   }
 }
 
-const sum = (nodes: readonly CountedNode[], key: string): number =>
-  nodes.reduce((all, { count }) => all + count(key), 0);
+const sum = (nodes: Counters, key: string): number =>
+  [...nodes.values()].reduce((all, counts) => all + (counts[key] ?? 0), 0);
 
-/** Nodes are numbered as the script creates them, so the second `eval` of the counters is the second of the script. */
-function nodesOf({ stats, executing }: CountedTask, outline: ScriptOutline | null): readonly CountedNode[] {
-  const left = [...(outline?.nodes ?? [])];
-  return Object.entries((executing && stats?.['node-stats']) || {})
-    .sort(([a], [b]) => nodeNumber(a) - nodeNumber(b))
-    .map(([name, values]) => {
-      const kind = name.replaceAll(/_|\d+$/g, '').toLowerCase();
-      const at = left.findIndex((one) => one.kind === kind);
-      const [outlined] = at < 0 ? [] : left.splice(at, 1);
-      return { name, kind, conditions: 0, isQuiet: false, ...outlined, count: (key) => values[key] ?? 0 };
-    });
+/** Errors are counted by the point, and what a node gets by the point or by the batch. Null if they can't be compared. */
+function comparableCounts(
+  name: string,
+  count: (name: string, key: string) => number,
+  outline: KnownOutline | null,
+): Counts | null {
+  if (kindOf(name) === 'influxdb_out')
+    return { received: 0, emitted: count(name, 'points_written'), failed: count(name, 'write_errors') };
+  const nodeOf = (wanted: string | undefined) => outline?.nodes.find((one) => one.name === wanted);
+  const [node, alert] = [nodeOf(name), outline?.alerts.find((one) => one.node === name)];
+  if (outline === null || node === undefined) return null;
+  // An alert node counts one error for each condition.
+  const conditions = alert?.levels.filter((level) => level !== 'OK').length ?? 1;
+  const failed = Math.ceil(count(name, 'errors') / Math.max(1, conditions));
+  const [emitted, raised] = [count(name, 'emitted'), count(name, 'alerts_triggered')];
+  // An `httpPost` fails once for a whole batch.
+  if (node.unit === 'points' || node.kind === 'http_post')
+    return { received: count(name, 'collected'), emitted: emitted + raised, failed };
+  let above = nodeOf(node.parents[0]);
+  while (above !== undefined && keepingPoints.has(above.kind)) above = nodeOf(above.parents[0]);
+  if (above !== undefined && isQuery(above.name) && node.parents.length === 1)
+    return { received: count(above.name, 'points_queried'), emitted: raised, failed };
+  // One that makes a point from each batch, such as `mean`, has failed with all of them if it has made none.
+  const reduces = outline.nodes.some(({ parents, unit }) => unit === 'points' && parents.includes(name));
+  return node.unit === 'batches' && reduces ? { received: 0, emitted, failed } : null;
 }

@@ -1,35 +1,36 @@
-/** Keeps what a server's scripts and handlers say. They rarely change, so each round reads only a few of them again. */
+/** Keeps what a server's scripts, handlers and services say. They rarely change, so each round reads only a few of them again. */
+import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import type { z } from 'zod';
 import { hiddenText } from '../../../member/api/hidden.ts';
 import { topicPath } from '../../../member/api/paths.ts';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
-import { forwardingKinds } from '../../../member/base/history-words.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
+import type { KnownOutline } from '../../../member/base/routes/outline.ts';
+import type { Route } from '../../../member/base/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
-import {
-  handlerList,
-  pageSize,
-  scriptPage,
-  scriptsPath,
-  type Ask,
-  type CountedTask,
-  type ListedHandler,
-} from './answers.ts';
-import { outlineOf, type ScriptOutline } from './script-outline.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
+import { compiler, inTurns, routing } from '../outlines.ts';
+import { configList, handlerList, pageSize, scriptPage, scriptsPath, type Ask, type CountedTask } from './answers.ts';
 
 export interface Definition {
   readonly name: string;
   readonly isStream: boolean;
   readonly places: readonly Place[];
-  /** Null if the login may not read scripts. */
-  readonly outline: ScriptOutline | null;
+  /** Null if the login may not read the script, or if our compiler doesn't know one of its nodes. */
+  readonly outline: KnownOutline | null;
+  /** See `Examined`. */
+  readonly fatalText: string | undefined;
+  /** The same for scripts that differ only in comments and layout. Empty for a hidden one. */
+  readonly digest: string;
+  /** Changes with each character of the script and its vars. */
+  readonly version: string;
   readonly mark: string;
 }
 
-export interface Sender {
-  readonly topic: string;
-  readonly id: string;
-  readonly kind: string;
-}
+type ListedTask = z.infer<typeof scriptPage>['tasks'][number];
+type Handlers = NonNullable<ReturnType<Wiring['handlersOf']>>;
 
 /** How many topics one round reads for the first time, and how many again. A command has no later rounds. */
 const topicsPerRound = { once: 50, fresh: 6, again: 2 };
@@ -37,77 +38,124 @@ const topicsPerRound = { once: 50, fresh: 6, again: 2 };
 const roundsPerPage = 12;
 
 const markOf = (task: CountedTask): string => `${task.modified} ${task['last-enabled']}`;
-const targetsOf = ({ kind, options }: ListedHandler): readonly string[] =>
-  forwardingKinds.has(kind) ? [options?.topics, options?.topic].flat().filter((one) => typeof one === 'string') : [];
+const hashOf = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 
 export class Definitions {
   readonly #tasks = new Map<string, Definition>();
   /** The topic that was read longest ago comes first. */
-  readonly #handlers = new Map<string, readonly ListedHandler[]>();
+  readonly #handlers = new Map<string, Handlers>();
+  /** `topics` are those on which the routes depend. */
+  readonly #routed = new Map<string, { readonly routes: readonly Route[]; readonly topics: ReadonlySet<string> }>();
+  /** The topics whose handlers have changed since the last routing, and the tasks whose scripts or services have. */
+  readonly #changed = { topics: new Set<string>(), tasks: new Set<string>() };
+  #config: { readonly sections: unknown; readonly services: Services } | null = null;
   #rounds = 0;
 
   get(id: string): Definition | undefined {
     return this.#tasks.get(id);
   }
 
-  /** The handlers that send what comes into this topic, also in the topics that it feeds. Null if some are unknown. */
-  sendersOf(first: string): readonly Sender[] | null {
-    const topics = [...this.#reachedFrom([first])];
-    if (!topics.every((topic) => this.#handlers.has(topic))) return null;
-    return topics.flatMap((topic) =>
-      (this.#handlers.get(topic) ?? []).flatMap(({ id, kind }) =>
-        forwardingKinds.has(kind) ? [] : { topic, id, kind },
-      ),
-    );
+  routesOf(id: string): readonly Route[] {
+    return this.#routed.get(id)?.routes ?? [];
+  }
+
+  /** Without them, a task may have a global handler, and a handler's service may be off. */
+  get knowsServices(): boolean {
+    return this.#config !== null;
   }
 
   async read(tasks: readonly CountedTask[], ask: Ask, isOnce: boolean): Promise<Result<void, string>> {
     const marks = new Map(tasks.map((task) => [task.id, markOf(task)]));
-    for (const id of this.#tasks.keys()) if (!marks.has(id)) this.#tasks.delete(id);
+    for (const id of this.#tasks.keys()) if (!marks.has(id) && this.#tasks.delete(id)) this.#routed.delete(id);
+    if (this.#rounds % roundsPerPage === 0) await this.#readServices(ask);
     const duePage = (++this.#rounds / roundsPerPage) % Math.ceil(tasks.length / pageSize);
     for (let offset = 0; offset < tasks.length; offset += pageSize) {
       const isKnown = tasks.slice(offset, offset + pageSize).every(({ id }) => this.get(id)?.mark === marks.get(id));
       if (isKnown && offset !== duePage * pageSize) continue;
       const page = await ask(scriptsPath(offset), scriptPage);
       if (!page.ok) return page;
-      for (const { id, type, dbrps, script, vars } of page.value.body.tasks) {
-        const outline = outlineOf(script, vars ?? {});
-        this.#tasks.set(id, {
-          name: ruleNameOf(id, script),
-          isStream: type === 'stream',
-          places: dbrps ?? [],
-          outline: outline.nodes.length === 0 ? null : outline,
-          mark: marks.get(id) ?? '',
-        });
-      }
+      const reader = await compiler();
+      await inTurns(page.value.body.tasks, (task) => this.#take(task, marks.get(task.id) ?? '', reader));
     }
     await this.#readHandlers(ask, isOnce);
     return ok(undefined);
   }
 
-  /** The tasks of a topic that can't be read are judged as having unknown receivers. */
+  #take(task: ListedTask, mark: string, { examineTask, codeOf }: Awaited<ReturnType<typeof compiler>>): void {
+    const { id, type, dbrps, script, vars } = task;
+    const values = Object.entries(vars ?? {})
+      .map(([name, { value }]) => JSON.stringify([name, value]))
+      .sort();
+    const own = { isStream: type === 'stream', places: dbrps ?? [], version: hashOf([script, values]), mark };
+    const known = this.get(id);
+    if (known?.version === own.version) return void this.#tasks.set(id, { ...known, ...own });
+    const [{ outline = null, fatalText } = {}, code] = [examineTask(task), codeOf(script)];
+    const digest = code === '' || script === hiddenText ? '' : hashOf([code, values]);
+    this.#tasks.set(id, { ...own, name: ruleNameOf(id, script), outline, fatalText, digest });
+    this.#changed.tasks.add(id);
+  }
+
+  /** A server refuses this to a limited login, and if `[config-override]` is off. */
+  async #readServices(ask: Ask): Promise<void> {
+    const read = await ask('/config', configList);
+    const sections = read.ok ? read.value.body.sections : undefined;
+    if (isDeepStrictEqual(sections, this.#config?.sections)) return;
+    const { listedServices } = await import('../../../member/handlers/routes/listed-services.ts');
+    const options = Object.entries(sections ?? {}).map(
+      ([name, { elements }]) => [name, (elements ?? []).map((element) => element.options)] as const,
+    );
+    this.#config = sections === undefined ? null : { sections, services: listedServices(new Map(options)) };
+    for (const id of this.#tasks.keys()) this.#changed.tasks.add(id);
+  }
+
+  /** The routes say which topics matter. One that can't be read ends them as `unread`. */
   async #readHandlers(ask: Ask, isOnce: boolean): Promise<void> {
-    const named = [...this.#tasks.values()].flatMap(({ outline }) => outline?.topics ?? []);
-    const used = this.#reachedFrom(named);
-    for (const topic of this.#handlers.keys()) if (!used.has(topic)) this.#handlers.delete(topic);
-    const isNew = (topic: string): boolean => !this.#handlers.has(topic) && topic !== hiddenText;
-    const due = new Set([...[...this.#handlers.keys()].slice(0, topicsPerRound.again), ...[...used].filter(isNew)]);
-    let left = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
-    for (const topic of due) {
-      if (left-- === 0) return;
-      const listed = await ask(`${topicPath(topic)}/handlers`, handlerList);
-      this.#handlers.delete(topic);
-      if (!listed.ok) continue;
-      this.#handlers.set(topic, listed.value.body.handlers);
-      for (const next of listed.value.body.handlers.flatMap(targetsOf).filter(isNew)) due.add(next);
+    const most = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
+    const asked = new Set<string>();
+    let again = [...this.#handlers.keys()].slice(0, topicsPerRound.again);
+    for (;;) {
+      await this.#route();
+      const used = new Set([...this.#routed.values()].flatMap(({ topics }) => [...topics]));
+      for (const topic of this.#handlers.keys()) if (!used.has(topic)) this.#handlers.delete(topic);
+      const fresh = [...used].filter((topic) => !this.#handlers.has(topic) && topic !== hiddenText);
+      const due = [...again, ...fresh].filter((topic) => used.has(topic) && !asked.has(topic));
+      if (due.length === 0 || asked.size === most) return;
+      for (const topic of due.slice(0, most - asked.size)) {
+        asked.add(topic);
+        await this.#readTopic(topic, ask);
+      }
+      again = [];
     }
   }
 
-  #reachedFrom(first: readonly string[]): ReadonlySet<string> {
-    // A set's loop also visits what is added during it.
-    const topics = new Set(first);
-    for (const topic of topics)
-      for (const next of this.#handlers.get(topic)?.flatMap(targetsOf) ?? []) topics.add(next);
-    return topics;
+  async #readTopic(topic: string, ask: Ask): Promise<void> {
+    const listed = await ask(`${topicPath(topic)}/handlers`, handlerList);
+    const handlers = listed.ok ? listed.value.body.handlers.map((handler) => ({ ...handler, topic })) : undefined;
+    if (!isDeepStrictEqual(handlers, this.#handlers.get(topic))) this.#changed.topics.add(topic);
+    this.#handlers.delete(topic);
+    if (handlers !== undefined) this.#handlers.set(topic, handlers);
+  }
+
+  async #route(): Promise<void> {
+    const changed = this.#changed;
+    if (changed.tasks.size + changed.topics.size === 0) return;
+    const { routesOf } = await routing();
+    await inTurns(this.#tasks, ([id, { outline }]) => {
+      const before = this.#routed.get(id)?.topics ?? [];
+      if (!changed.tasks.has(id) && ![...before].some((topic) => changed.topics.has(topic))) return;
+      const topics = new Set<string>();
+      const handlersOf = (topic: string): Handlers | null => {
+        // Hardly anybody adds handlers to a script's own topic, and asking would take a request for each alert node.
+        if (taskOfTopic(topic) === id) return [];
+        topics.add(topic);
+        return this.#handlers.get(topic) ?? null;
+      };
+      const routes =
+        outline === null ? [] : routesOf(outline, { handlersOf, services: this.#config?.services ?? null });
+      this.#routed.set(id, { routes, topics });
+    });
+    changed.tasks.clear();
+    changed.topics.clear();
   }
 }

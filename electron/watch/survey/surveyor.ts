@@ -2,6 +2,7 @@
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
+import { isSending, receiverName, type Route, type SendingRoute } from '../../../member/base/routes/route.ts';
 import { judgeTask } from '../../../member/base/task-health/judge.ts';
 import type { TaskRecord } from '../../../member/base/task-health/record.ts';
 import { growthWarnings, taskWarnings, type JudgedTask } from '../../../member/base/task-health/task-report.ts';
@@ -10,7 +11,8 @@ import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
 import { countedTasks, countersPath, type Ask, type CountedTask } from './answers.ts';
 import { CountedHistory } from './counted-task.ts';
-import { Definitions, type Sender } from './definitions.ts';
+import { Definitions } from './definitions.ts';
+import { originalWarnings } from './original-warnings.ts';
 import { ServerFigures } from './server-figures.ts';
 
 /** What the app knows of the server from elsewhere. */
@@ -52,7 +54,9 @@ export class Surveyor {
       definition: this.#definitions.get(task.id),
     }));
     const looped = new Set(
-      tasks.flatMap(({ task, definition }) => (task.executing && definition?.outline?.loopbacks) || []),
+      tasks
+        .flatMap(({ task, definition }) => (task.executing && definition?.outline?.outputs) || [])
+        .flatMap(({ kind, into }) => (kind === 'loopback' && into?.db) || []),
     );
     return tasks
       .flatMap(({ task, definition }) => (task.status === 'enabled' && definition?.isStream ? [definition.places] : []))
@@ -76,7 +80,7 @@ export class Surveyor {
       body.tasks.map((task) => {
         const counted = this.#tasks.get(task.id)?.counted ?? new CountedHistory();
         const ageMs = Math.max(0, at - Math.max(startedAt, this.#timeOf(task['last-enabled'])));
-        counted.take(task, this.#definitions.get(task.id)?.outline ?? null, ageMs, Math.max(0, elapsedMs));
+        counted.take(task, this.#definitions.get(task.id), ageMs, Math.max(0, elapsedMs));
         return [task.id, { task, counted }];
       }),
     );
@@ -94,13 +98,20 @@ export class Surveyor {
   judge({ report, topics }: Known): { readonly tasks: SurveyedTask[]; readonly warnings: readonly Warning[] } {
     const all = [...this.#tasks.values()];
     const fed = new Set(
-      all.flatMap(({ task }) => (task.executing && this.#definitions.get(task.id)?.outline?.topics) || []),
+      all
+        .flatMap(({ task }) => (task.executing && this.#definitions.get(task.id)?.outline?.alerts) || [])
+        .map(({ topic }) => topic),
     );
     const inline = new Set(topics.flatMap((topic) => /^main:(.+):[^:]+$/.exec(topic)?.[1] ?? []));
     const both = all.map((one) => this.#judgeOne(one.task, one.counted, { report, fed, inline }));
     const judged = both.map((one) => one.judged);
     const growing = growthWarnings(judged, (id) => this.#tasks.get(id)?.counted.growth());
-    return { tasks: both.map(({ shown }) => shown), warnings: [...taskWarnings(judged), ...growing] };
+    const running = all.flatMap(({ task: { id, executing }, counted: { isInDoubt } }) => {
+      const { name = id, fatalText } = this.#definitions.get(id) ?? {};
+      return executing ? { id, name, fatalText, isInDoubt, routes: this.#definitions.routesOf(id) } : [];
+    });
+    const warnings = [...taskWarnings(judged), ...growing, ...(report === null ? originalWarnings(running) : [])];
+    return { tasks: both.map(({ shown }) => shown), warnings };
   }
 
   #judgeOne(
@@ -109,25 +120,31 @@ export class Surveyor {
     { report, fed, inline }: Pick<Known, 'report'> & Readonly<Record<'fed' | 'inline', ReadonlySet<string>>>,
   ): { readonly judged: JudgedTask; readonly shown: SurveyedTask } {
     const { id, status, executing, error, stats } = task;
-    const { name = id, places = [], outline = null } = this.#definitions.get(id) ?? {};
-    const kinds = outline?.services.length ? outline.services : inline.has(id) ? ['global'] : [];
-    const ways = outline?.topics?.map((topic) => ({ topic, senders: this.#definitions.sendersOf(topic) }));
-    const senders: readonly Sender[] = [
-      ...kinds.map((kind) => ({ topic: '', id: kind, kind })),
-      ...(ways?.flatMap((way) => way.senders ?? []) ?? []),
-    ];
-    const isKnown = senders.length > 0 || ways?.every((way) => way.senders !== null) === true;
-    const nodes = outline?.nodes.map(({ kind }) => kind) ?? Object.keys(stats?.['node-stats'] ?? {});
+    const { name = id, places = [], outline = null, digest = '' } = this.#definitions.get(id) ?? {};
+    const routes = this.#definitions.routesOf(id);
+    const senders = routes.filter(isSending).filter(({ levels }) => levels.some((level) => level !== 'OK'));
+    // If the configuration is hidden, only the topic of a script without handlers shows that there is a global one.
+    const hasGlobal = !this.#definitions.knowsServices && inline.has(id) && !routes.some(isOwn);
+    const isUnread = ({ end }: Route): boolean => end.kind === 'unread';
+    const isKnown = senders.length > 0 || (outline !== null && !hasGlobal && !routes.some(isUnread));
+    const named = outline?.alerts.filter(({ topic }) => topic !== '') ?? [];
+    const unheard = named.filter(
+      ({ node }) => !hasGlobal && !routes.some((route) => route.node === node && (isSending(route) || isUnread(route))),
+    );
     const own = history.recordOf({
       isEnabled: status === 'enabled',
-      hasAlerts: nodes.some((node) => node.startsWith('alert')),
+      hasAlerts:
+        outline === null
+          ? Object.keys(stats?.['node-stats'] ?? {}).some((node) => /^alert\d+$/.test(node))
+          : outline.alerts.length > 0,
       isInternal: false,
       stop: !executing && error !== '' ? maskedText(error) : null,
       source: null,
       isBehindPeers: false,
-      receivers: isKnown && executing ? senders.map((one) => receiverOf(id, one, report)) : null,
-      unheard: kinds.length > 0 ? [] : (ways?.flatMap((way) => (way.senders?.length === 0 ? way.topic : [])) ?? []),
-      unfed: ways?.find((way) => !fed.has(way.topic) && (way.senders?.length ?? 0) > 0)?.topic ?? null,
+      receivers: isKnown && executing ? senders.map((route) => receiverOf(route, report)) : null,
+      unheard: [...new Set(unheard.map(({ topic }) => topic))],
+      unfed:
+        named.find(({ topic }) => !fed.has(topic) && senders.some(({ via }) => via[0]?.topic === topic))?.topic ?? null,
     });
     const databases = places.map(({ db, rp }) => `${db}.${rp}`);
     const record = report?.tasks ? withReport(own, id, databases, report) : own;
@@ -136,11 +153,11 @@ export class Surveyor {
       id,
       name,
       findings: [...findings],
-      digest: outline === null ? '' : [outline.digest, ...databases.toSorted()].join(),
+      digest: digest === '' ? '' : [digest, ...databases.toSorted()].join(),
       changedAt: Math.max(this.#timeOf(task.modified), this.#timeOf(task['last-enabled'])),
       databases,
-      services: [...new Set(senders.map(({ kind }) => kind))],
-      hasOwnHandlers: kinds.length > 0,
+      services: [...new Set(senders.map(({ end }) => end.destination.kind)), ...(hasGlobal ? ['global'] : [])],
+      hasOwnHandlers: hasGlobal || routes.some(isOwn),
     };
     return { judged: { id, name, record, findings }, shown };
   }
@@ -151,13 +168,17 @@ export class Surveyor {
   }
 }
 
-function receiverOf(task: string, { topic, id }: Sender, report: ShownReport | null) {
-  const isMeant = (subject: string): boolean =>
-    topic === '' ? subject.startsWith(`main:${task}:`) : subject === `${topic}/${id}`;
+const isOwn = ({ via }: Route): boolean => via[0] !== undefined && via[0].origin !== 'topic';
+
+function receiverOf(route: SendingRoute, report: ShownReport | null) {
+  const { topic, handler } = route.via.at(-1) ?? {};
+  const isMeant = (subject: string): boolean => subject === `${topic}/${handler}`;
   const isRefusing = report?.tasks
     ? report.warnings.some(({ impact, subjects }) => impact === 'stops' && subjects.some(isMeant))
     : null;
-  return { name: topic === '' ? `${id} in its script` : `${id} of ${topic}`, isRefusing, silence: 'none' } as const;
+  const { obstacle } = route.end;
+  const refusal = obstacle === null || report !== null ? { isRefusing } : { isRefusing: true, error: obstacle };
+  return { name: receiverName(route), ...refusal, silence: 'none' } as const;
 }
 
 /** A member of 0.6.0 has watched its tasks for longer than the app, and more closely. */

@@ -90,3 +90,11 @@ export interface AlertSource {
   /** True if a level is sent only when it changes, and never repeated. */
   readonly isSentOnce?: boolean;
 }
+
+export const alertsIn = (outline: Outline): readonly OutlinedAlert[] =>
+  outline.known === 'nothing' ? [] : outline.alerts;
+
+/** The topics that a script names with `.topic()`. */
+export const topicsIn = (outline: Outline): readonly string[] => [
+  ...new Set(alertsIn(outline).flatMap(({ topic }) => topic || [])),
+];

@@ -4,7 +4,7 @@ import { grouped } from '../../base/grouped.ts';
 import type { AlertLevel, AlertSource, Outline, OutlinedAlert } from '../../base/routes/outline.ts';
 import type { Destination, Route, Step } from '../../base/routes/route.ts';
 import { chosenEntry } from '../assumed-services.ts';
-import { MatchOutcome } from '../check/match-outcome.ts';
+import { anyAlert, MatchOutcome } from '../check/match-outcome.ts';
 import { fedTopics, optionOf } from '../check/routes.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { handlerKind } from '../registry.ts';
@@ -49,6 +49,9 @@ export function routesFrom(topic: string, source: AlertSource, wiring: Wiring): 
   walk.fromTopic(topic, source, []);
   return walk.routes;
 }
+
+/** The routes that any alert of a topic may take. */
+export const topicRoutes = (topic: string, wiring: Wiring): readonly Route[] => routesFrom(topic, anyAlert, wiring);
 
 export function destinationOf(spec: HandlerSpec, services: Services | null): Destination {
   const role = handlerKind(spec.kind)?.role ?? 'unknown';

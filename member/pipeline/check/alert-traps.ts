@@ -8,7 +8,7 @@ import { AlertNode } from '../nodes/alert/alert.ts';
 import { topicProblem } from '../nodes/alert/topic-problem.ts';
 import { insertion, warning, type Checked, type Finding, type Fix } from './finding.ts';
 import type { Shape } from './shapes.ts';
-import { mentions, textTraps } from './text-traps.ts';
+import { mentions, nameUnknownToOriginals, textTraps } from './text-traps.ts';
 
 export function* alertTraps(checked: Checked): Generator<Finding> {
   for (const node of checked.definition.nodes) {
@@ -24,6 +24,14 @@ export function* alertTraps(checked: Checked): Generator<Finding> {
       yield warning('template-types', span, `The ${key} ${trouble.text}`, replaced(trouble, checked.text.script));
     }
   }
+}
+
+/** Why one of the alert's texts can't be rendered. Our members then send a plain text, but an original stops the task. */
+export function fatalText(node: AlertNode, input: Shape): string | undefined {
+  const unknown = nameUnknownToOriginals(node);
+  if (unknown !== undefined) return `.${unknown.key}() uses .${unknown.name}, which does not exist`;
+  const key = (['message', 'details'] as const).find((one) => templateTrouble(node[one], input, false)?.isFatal);
+  return key && `.${key}() compares a field with a value of another type`;
 }
 
 function* sharedId(node: AlertNode, { inputOf, text, spanOf, options }: Checked): Generator<Finding> {
@@ -94,6 +102,7 @@ interface Trouble {
   readonly text: string;
   readonly action: string;
   readonly corrected: string;
+  readonly isFatal?: true;
 }
 
 /** Renders each action that reads fields with values of their types. Actions in a branch are tried too. */
@@ -123,6 +132,7 @@ function templateTrouble(template: string, { fields, isClosed }: Shape, isDeadma
         text: `can't be rendered, so the alert is lost: ${kind}, and is compared with another type.`,
         action,
         corrected,
+        isFatal: true,
       };
     }
     const garbled = /%!\w\(/.exec(shown)?.[0];

@@ -13,14 +13,25 @@ export function mentions(template: string, map: 'Tags' | 'Fields'): readonly str
   return [...lookups].map(([, short, quoted]) => short ?? quoted ?? '');
 }
 
-export function* textTraps(node: AlertNode, checked: Checked): Generator<Finding> {
-  const { text, spanOf } = checked;
-  const texts = [
+const textsOf = (node: AlertNode) =>
+  [
     ['id', node.messageId, idNames],
     ['message', node.message, messageNames],
     ['details', node.details, [...messageNames, 'Message']],
   ] as const;
-  for (const [key, template, names] of texts) {
+
+/** The first name in an alert's texts that InfluxData's Kapacitor lacks. Only our members have `.Link`. */
+export function nameUnknownToOriginals(node: AlertNode): { readonly key: string; readonly name: string } | undefined {
+  return textsOf(node).flatMap(([key, template, names]) =>
+    alertActions(template)
+      .flatMap(namesIn)
+      .flatMap((name) => (name === 'Link' || !names.includes(name) ? { key, name } : [])),
+  )[0];
+}
+
+export function* textTraps(node: AlertNode, checked: Checked): Generator<Finding> {
+  const { text, spanOf } = checked;
+  for (const [key, template, names] of textsOf(node)) {
     const span = text.property(spanOf(node), key)?.name ?? spanOf(node);
     const actions = alertActions(template);
     const fix = (action: string, wrong: string, right: string | undefined): Fix | undefined => {

@@ -80,8 +80,15 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
         collected.set(id, Math.max(count, collected.get(id) ?? 0));
     const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
     const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
-    const rows = withNames(named, [...handlers.values()].flat().flatMap(fedTopics)).map((topic) => {
-      const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], handlers);
+    const links = [...handlers.values()]
+      .flat()
+      .flatMap((spec) => fedTopics(spec).map((to) => ({ from: spec.topic, to })));
+    const feeders = grouped(
+      links.filter(({ from, to }) => from !== to),
+      ({ to }) => to,
+    );
+    const rows = withNames(named, [...feeders.keys()]).map((topic) => {
+      const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], feeders.get(topic.topic) ?? []);
       return {
         ...topic,
         name: nameOf(topic.topic).toLowerCase(),
@@ -111,11 +118,9 @@ function sourcesOf(
   topic: string,
   alerts: readonly AlertRecord[],
   naming: readonly { readonly id: string }[],
-  handlers: ReadonlyMap<string, readonly HandlerSpec[]>,
+  feeding: readonly { readonly from: string }[],
 ): readonly Source[] {
-  const through = [...handlers].filter(
-    ([from, all]) => from !== topic && all.some((handler) => fedTopics(handler).includes(topic)),
-  );
+  const through = [...new Set(feeding.map(({ from }) => from))];
   // If another topic forwards to this one, don't infer sources from events. A forwarded event still names its original
   // task, which would wrongly appear to publish here directly.
   const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.topic === topic && alert.task !== '');
@@ -123,7 +128,7 @@ function sourcesOf(
   const names = new Set([...inline, ...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
   return [
     ...Array.from(names, (name) => ({ kind: 'task' as const, name })),
-    ...through.map(([name]) => ({ kind: 'topic' as const, name })),
+    ...through.map((name) => ({ kind: 'topic' as const, name })),
   ];
 }
 

@@ -70,13 +70,19 @@ describe('who gets which event', () => {
         publish('cpu-alerts', 'on-call', 'level() == CRITICAL'),
         handler('mail', '"host" == \'web-03\' AND changed()', { topic: 'on-call' }),
         publish('on-call', 'archive'),
+        handler('file', 'changed()', { topic: 'archive' }),
+        publish('archive', 'nowhere'),
       ),
       events,
     );
-    expect(rows.map(({ handler: { id }, through, receives, goesOn }) => [id, through?.id, receives, goesOn])).toEqual([
+    expect(
+      rows.map(({ handler: { id }, through, receives, goesOn }) => [id, through.at(-1)?.id, receives, goesOn]),
+    ).toEqual([
       ['to-on-call', undefined, [false, true, true, false], []],
       ['mail', 'to-on-call', [false, true, false, false], []],
-      ['to-archive', 'to-on-call', [false, true, true, false], ['archive']],
+      ['to-archive', 'to-on-call', [false, true, true, false], []],
+      ['file', 'to-archive', [false, true, false, false], []],
+      ['to-nowhere', 'to-archive', [false, true, true, false], ['nowhere']],
     ]);
   });
 

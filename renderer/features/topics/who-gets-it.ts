@@ -5,10 +5,12 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
+import type { Step } from '../../../member/base/routes/route.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { topicSources } from '../../../member/handlers/check/topic-sources.ts';
+import { topicRoutes } from '../../../member/handlers/routes/routes.ts';
 import { isUntilOk } from '../../../member/handlers/until-ok.ts';
 import { contextOf, matcherOf } from '../../shared/alerts/handler-match.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
@@ -59,11 +61,8 @@ export function isUnknown(match: string, context: MatchContext | null): boolean 
 
 export interface HandlerRow {
   readonly handler: HandlerSpec;
-  /**
-   * The `publish` handler through which events reach this row's handler. Null if this row's handler belongs directly to
-   * the topic on screen.
-   */
-  readonly through: HandlerSpec | null;
+  /** The `publish` handlers through which events reach it. Empty for a handler of the topic on screen. */
+  readonly through: readonly HandlerSpec[];
   readonly receives: readonly boolean[];
   /**
    * The topics that this handler forwards events to. Left empty if the table already shows those topics' handlers in
@@ -74,27 +73,34 @@ export interface HandlerRow {
 
 type HandlersByTopic = ReadonlyMap<string, readonly HandlerSpec[]>;
 
-/**
- * Lists a topic's handlers. Each `publish` handler is followed by the handlers of its target topics, one level deep.
- */
+/** Lists a topic's handlers. Each `publish` handler is followed by those that get its events, however far away they are. */
 export function handlerRows(
   topic: string,
   handlers: HandlersByTopic,
   events: readonly EventColumn[],
 ): readonly HandlerRow[] {
-  return (handlers.get(topic) ?? []).flatMap((handler): HandlerRow[] => {
-    const receives = receivedBy(handler, events);
-    const below = handler.kind === 'publish' ? fedTopics(handler).filter((fed) => fed !== topic) : [];
-    const fed = below.flatMap((next) => handlers.get(next) ?? []);
-    return [
-      { handler, through: null, receives, goesOn: fed.length === 0 ? fedTopics(handler) : [] },
-      ...fed.map((inner) => ({
-        handler: inner,
-        through: handler,
-        receives: receivedBy(inner, events, receives),
-        goesOn: fedTopics(inner),
-      })),
-    ];
+  const specOf = (step: Step) => handlers.get(step.topic)?.find(({ id }) => id === step.handler) ?? [];
+  return (handlers.get(topic) ?? []).flatMap((first) => {
+    const handlersOf = (name: string) => (name === topic ? [first] : (handlers.get(name) ?? []));
+    const ways = new Map<HandlerSpec, readonly HandlerSpec[]>([[first, []]]);
+    for (const { via } of topicRoutes(topic, { handlersOf, services: null })) {
+      const way = [first, ...via.slice(1).flatMap(specOf)];
+      for (const [at, handler] of way.entries()) {
+        if (!ways.has(handler)) ways.set(handler, way.slice(0, at));
+        // A group or a summary sends other events than these.
+        if (handler.kind !== 'publish') break;
+      }
+    }
+    const parents = new Set(Array.from(ways.values(), (through) => through.at(-1)));
+    return Array.from(ways, ([handler, through]) => ({
+      handler,
+      through,
+      receives: [...through, handler].reduce<readonly boolean[]>(
+        (offered, one) => receivedBy(one, events, offered),
+        [],
+      ),
+      goesOn: parents.has(handler) ? [] : fedTopics(handler),
+    }));
   });
 }
 
@@ -172,11 +178,11 @@ function eventsNote(
 function receivedBy(
   handler: HandlerSpec,
   events: readonly EventColumn[],
-  isOffered?: readonly boolean[],
+  isOffered: readonly boolean[],
 ): readonly boolean[] {
   const followed = new Set<string>();
   return events.map(({ id, level, context }, index) => {
-    if (isOffered?.[index] === false) return false;
+    if (isOffered[index] === false) return false;
     const gets = doesMatch(handler.match, context) || (followed.has(id) && context?.changed === true);
     if (level === 'OK') followed.delete(id);
     else if (gets && isUntilOk(handler)) followed.add(id);

@@ -76,11 +76,11 @@ export function WhoTable({ rows, events, chosen, onNew, topic, ...rest }: WhoTab
         </div>
         {rows.map((row, index) => (
           <Row
-            key={`${row.handler.topic}/${row.handler.id}/${row.through?.id ?? ''}`}
+            key={[...row.through, row.handler].map(({ topic, id }) => `${topic}/${id}`).join()}
             row={row}
             events={events}
             columns={columns}
-            isLastInside={rows[index + 1]?.through !== row.through}
+            isLastInside={!hasSiblingAfter(rows, index)}
             isChosen={isChosen(row)}
             isStop={hasChosen ? isChosen(row) : index === 0}
             {...rest}
@@ -95,6 +95,13 @@ export function WhoTable({ rows, events, chosen, onNew, topic, ...rest }: WhoTab
       )}
     </>
   );
+}
+
+const indentPx = 22;
+
+function hasSiblingAfter(rows: readonly HandlerRow[], index: number): boolean {
+  const depth = rows[index]?.through.length ?? 0;
+  return rows.slice(index + 1).find(({ through }) => through.length <= depth)?.through.length === depth;
 }
 
 interface RowProps extends Pick<WhoTableProps, 'events' | 'onChoose' | 'onShowTopic' | 'onDelete'> {
@@ -121,7 +128,7 @@ function Row(props: RowProps): ReactElement {
       <RowHead {...props} />
       {events.map(({ key, name, level, at, context }, index) => {
         const isReceived = row.receives[index] === true;
-        const isOpen = [row.through, row.handler].some((one) => one !== null && isUnknown(one.match, context));
+        const isOpen = [...row.through, row.handler].some((one) => isUnknown(one.match, context));
         const otherwise = isOpen ? 'unknown, because the match reads a field or a missing tag' : 'does not match';
         return (
           <div
@@ -150,12 +157,13 @@ function RowHead({ row, isLastInside, isChosen, isStop, onChoose, onShowTopic, o
   return (
     <div
       role="rowheader"
+      style={{ marginLeft: indentPx * Math.max(0, through.length - 1) }}
       className={classes(
         'relative flex min-w-0 flex-col justify-center py-[7px] pr-3',
-        through === null ? 'min-h-[54px]' : 'min-h-[50px] pl-[30px]',
+        through.length === 0 ? 'min-h-[54px]' : 'min-h-[50px] pl-[30px]',
       )}
     >
-      {through !== null && (
+      {through.length > 0 && (
         <>
           <span className="absolute top-0 left-2 h-1/2 w-3.5 rounded-bl-md border-b-[1.5px] border-l-[1.5px] border-line-3" />
           {!isLastInside && <span className="absolute top-0 left-2 h-full border-l-[1.5px] border-line-3" />}
@@ -191,7 +199,7 @@ function RowHead({ row, isLastInside, isChosen, isStop, onChoose, onShowTopic, o
           handler.match === '' ? quiet : 'mono text-ink-2',
         )}
       >
-        {handler.match.trim() || (through === null ? 'every event' : `every event in ${handler.topic}`)}
+        {handler.match.trim() || (through.length === 0 ? 'every event' : `every event in ${handler.topic}`)}
       </span>
       {goesOn.map((topic) => (
         <button

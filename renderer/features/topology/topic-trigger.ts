@@ -2,13 +2,14 @@
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import type { Incident } from '../../../electron/contract/sample-data.ts';
 import { incidentRule, isMadeFrom } from '../../../electron/contract/shipped-rules.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { shippedScript } from '../../shared/rules/shipped-scripts.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
 
 /** The tasks that feed a topic. The handlers in a script have a topic that is named after their task. */
 export function tasksOf(topic: string, tasks: readonly ListedTask[]): readonly ListedTask[] {
-  const own = tasks.filter((task) => factsOf(task).topics.includes(topic) || topic.startsWith(`main:${task.id}:`));
+  const own = tasks.filter((task) => factsOf(task).topics.includes(topic) || taskOfTopic(topic) === task.id);
   const enabled = own.filter(({ status }) => status === 'enabled');
   // If all are disabled, the attempt shows that, where a test alert would hide it.
   return enabled.length > 0 ? enabled : own;

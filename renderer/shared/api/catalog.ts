@@ -7,6 +7,7 @@ import { z } from 'zod';
 import type { Reading } from '../../../electron/contract/firing.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
+import { learnFacts } from '../tasks/task-facts.ts';
 import { listedTask, listedTemplate, noLimit, type ListedTask, type ListedTemplate } from './tasks.ts';
 import { SharedSource, useUnread, useValues } from './use-source.ts';
 import { useAnswering } from './use-live.ts';
@@ -93,6 +94,7 @@ export async function readCatalog(reading: Reading, before: Catalog | null): Pro
   const tasks = await readList(reading, taskList, { items: old.tasks, marks });
   if (!tasks.ok) return tasks;
   if (before?.tasks === tasks.value.items && before.templates === templates.value.items) return ok(before);
+  await learnFacts(tasks.value.items);
   return ok({
     tasks: tasks.value.items,
     templates: templates.value.items,

@@ -1,14 +1,14 @@
-/** What a task's script says about it, with its variables filled in. */
+/** What a task's script says about it, from its outline. */
+import { alertsIn, topicsIn } from '../../../member/base/routes/outline.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
-import { handlerKinds } from '../../../member/handlers/registry.ts';
-import type { CallNode, Node } from '../../../member/tick/syntax/node.ts';
-import { parseScript } from '../../../member/tick/syntax/parser.ts';
+import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { ListedTask } from '../api/tasks.ts';
 
 export interface TaskFacts {
   /** The name of a rule that Chronograf has made, or else the task's ID. */
   readonly name: string;
   readonly topics: readonly string[];
+  /** Those that it reads. */
   readonly measurements: readonly string[];
   /** True if the script has a handler of its own, such as `.slack()`. */
   readonly hasHandlers: boolean;
@@ -16,51 +16,42 @@ export interface TaskFacts {
 
 type Task = Pick<ListedTask, 'id' | 'script' | 'vars'>;
 
-const handlerNames = new Set(handlerKinds.flatMap(({ script }) => script?.name ?? []));
-
 const known = new WeakMap<Task, TaskFacts>();
+/** By ID. Each member lists the same task, and lists it anew when it is enabled. */
+const last = new Map<string, Task>();
 
 export function factsOf(task: Task): TaskFacts {
-  const facts = known.get(task) ?? readFacts(task);
+  const facts = known.get(task) ?? factsOfTwin(task) ?? readFacts(task);
   known.set(task, facts);
+  last.set(task.id, task);
   return facts;
 }
 
-function readFacts({ id, script, vars }: Task): TaskFacts {
-  const program = parseScript(script);
-  const declared = new Map<string, string | undefined>();
-  const calls: CallNode[] = [];
-  let hasHandlers = false;
-  const valueOf = (node: Node | undefined): string | undefined => {
-    if (node?.kind === 'string') return node.value;
-    if (node?.kind === 'identifier') return givenValue(vars?.[node.name]?.value) ?? declared.get(node.name);
-    const [left, right] = node?.kind === 'binary' ? [valueOf(node.left), valueOf(node.right)] : [];
-    return typeof left === 'string' && typeof right === 'string' ? left + right : undefined;
-  };
-  for (const statement of program.ok ? program.value.statements : []) {
-    if (statement.kind === 'declaration')
-      declared.set(statement.name.name, givenValue(vars?.[statement.name.name]?.value) ?? valueOf(statement.value));
-    for (
-      let link = statement.kind === 'declaration' ? statement.value : statement;
-      link.kind === 'chain';
-      link = link.left
-    ) {
-      if (link.right.kind !== 'call') continue;
-      calls.push(link.right);
-      hasHandlers ||= link.operator === '.' && handlerNames.has(link.right.name);
-    }
-  }
-  const values = (property: string) =>
-    calls.flatMap(({ name, args }) => (name === property ? (valueOf(args[0]) ?? []) : []));
-  const texts = (property: string): string[] => [...new Set(values(property))];
+function factsOfTwin({ id, script, vars }: Task): TaskFacts | undefined {
+  const twin = last.get(id);
+  return twin?.script === script && JSON.stringify(twin.vars) === JSON.stringify(vars) ? known.get(twin) : undefined;
+}
+
+function readFacts(task: Task): TaskFacts {
+  const outline = outlineOfTask(task);
+  const sources = outline.known === 'nothing' ? [] : outline.sources;
   return {
-    name: ruleNameOf(id, script),
-    topics: texts('topic'),
-    measurements: texts('measurement'),
-    hasHandlers,
+    name: ruleNameOf(task.id, task.script),
+    topics: topicsIn(outline),
+    measurements: [...new Set(sources.flatMap(({ measurement }) => measurement || []))],
+    hasHandlers: alertsIn(outline).some(({ handlers }) => handlers.length > 0),
   };
 }
 
-function givenValue(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined;
+const longestTurnMs = 10;
+
+/** Thousands of scripts take seconds. This lets the browser draw meanwhile, so that no render has to compile them. */
+export async function learnFacts(tasks: readonly Task[]): Promise<void> {
+  let startMs = performance.now();
+  for (const task of tasks) {
+    factsOf(task);
+    if (performance.now() - startMs < longestTurnMs || typeof scheduler === 'undefined') continue;
+    await scheduler.yield();
+    startMs = performance.now();
+  }
 }

@@ -1,0 +1,77 @@
+/** Replays two originals that run one rule in each shape and wiring. What their receiver got afterwards is the truth. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { namedSummary } from '../../../member/base/warning.ts';
+import { countersPath } from './answers.ts';
+import { Surveyor } from './surveyor.ts';
+
+const { paged, servers } = JSON.parse(readFileSync(new URL('testdata/every-way.json', import.meta.url), 'utf8'));
+
+async function surveyed({ counters, answers }, hidden = /^$/) {
+  let reading;
+  const [surveyor, known] = [new Surveyor(() => reading.date), { report: null, topics: [] }];
+  const ask = async (path, schema) => {
+    const body = path === countersPath ? reading.body : answers[path];
+    if (body === undefined || hidden.test(path)) return { ok: false, error: 'status 403' };
+    return { ok: true, value: { body: schema.parse(body), bytes: 0, serverAt: reading.date } };
+  };
+  for (reading of counters) await surveyor.read(ask, known, true);
+  return surveyor.judge(known);
+}
+
+const found = await Promise.all(servers.map((server) => surveyed(server)));
+const [tasks, warnings] = [found.flatMap((one) => one.tasks), found.flatMap((one) => one.warnings)];
+const isAbout = (id: string) => (warning) => warning.subjects.some((subject) => subject.includes(id));
+/** The task's cause, and its warnings with their impacts. */
+const saidOf = ({ id, findings }): string =>
+  [findings[0].cause, ...warnings.filter(isAbout(id)).map(({ code, impact = '' }) => `${code} ${impact}`.trim())].join(
+    ', ',
+  );
+
+test('a rule that pages has no problem, and never counts as verified', () => {
+  const said = tasks.filter(({ id }) => paged.includes(id)).map((task) => [task.id, saidOf(task)]);
+  expect(said.length).toBeGreaterThan(50);
+  expect(Object.fromEntries(said.filter(([, text]) => text !== 'unverified'))).toMatchInlineSnapshot(`
+    {
+      "plain.offBeside.whole": "refused",
+      "window.script.odd": "unverified, task-failing none",
+    }
+  `);
+});
+
+test('a rule that pages nobody is named beforehand', () => {
+  const said = tasks.filter(({ id }) => !paged.includes(id)).map((task) => [task.id, saidOf(task)]);
+  expect(Object.fromEntries(said)).toMatchInlineSnapshot(`
+    {
+      "batch.script.renamed": "failing, task-failing",
+      "chronograf.script.renamed": "failing, task-failing",
+      "mean.script.renamed": "failing, task-failing",
+      "plain.deleted.whole": "unheard, topic-unheard",
+      "plain.excluded.whole": "unheard",
+      "plain.link.whole": "unverified, task-stopped risks",
+      "plain.message.whole": "unverified, task-stopped risks",
+      "plain.off.whole": "refused, handler-unusable",
+      "plain.offInTopic.whole": "refused, handler-unusable",
+      "plain.script.renamed": "failing, task-failing",
+      "template.script.renamed": "failing, task-failing",
+      "window.script.renamed": "unverified, task-failing none",
+    }
+  `);
+  expect(warnings.map(namedSummary)).toMatchInlineSnapshot(`
+    [
+      "5 tasks are failing on every point: batch.script.renamed, chronograf.script.renamed, mean.script.renamed and 2 more",
+      "the topic plain.deleted.whole has no handler",
+      "the handlers chat of plain.offInTopic.whole, slack of plain.off.whole can't send, because [[slack]] is not enabled in the configuration",
+      "1 task will stop with an error at an alert, because .details() uses .Link, which does not exist: plain.link.whole",
+      "1 task will stop with an error at an alert, because .message() uses .Value, which does not exist: plain.message.whole",
+      "2 tasks have errors, and this server's counters don't show whether any point gets through: window.script.odd, window.script.renamed",
+    ]
+  `);
+});
+
+test('handlers and services that may not be read are unknown, and not missing', async () => {
+  const { tasks: all, warnings: left } = await surveyed(servers[0], /handlers|config/);
+  const causes = all.filter(({ id }) => id.endsWith('.whole')).map(({ findings }) => findings[0].cause);
+  expect(new Set(causes)).toEqual(new Set(['unverified']));
+  expect(left.filter(({ code }) => /unusable|unheard/.test(code))).toEqual([]);
+});
