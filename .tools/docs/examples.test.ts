@@ -23,14 +23,15 @@ function checked(folder) {
   }));
 }
 
-test('the stream test and the batch test in script-tests.md pass as printed', async () => {
+test('the tests in script-tests.md pass as printed', async () => {
   const { folder, printed } = exampleOf('script-tests.md');
   const lines = [];
   for await (const { name, result, warnings } of runTestsIn(folder, expect.unreachable)) {
     expect({ name, passed: hasPassed(result), warnings }).toEqual({ name, passed: true, warnings: [] });
-    lines.push(`passed  ${name}, ${result.value.fired} alerts\n`);
+    const { fired, points } = result.value;
+    lines.push(`passed  ${name}, ${points ? `${points.written} points` : `${fired} alerts`}\n`);
   }
-  expect(printed).toBe(`${lines.join('')}\n2 tests, all passed\n`);
+  expect(printed).toBe(`${lines.join('')}\n3 tests, all passed\n`);
 });
 
 test('the test in series.md passes as printed', async () => {

@@ -16,7 +16,7 @@ import { LateConnection } from './late-connection.ts';
 import { ruleScript } from './other-rules.ts';
 import { deletePager, harmlessCases, otherRule, ruleFaults, running, writing } from './rule-cases.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
-import { acceptLosses, tellIntended } from '../../electron/deploy/server/intended.ts';
+import { tellIntended } from '../../electron/deploy/server/intended.ts';
 import { ok } from '../../member/base/result.ts';
 import { intendedRoute } from '../../member/shell/http/routes/intended.ts';
 
@@ -185,14 +185,14 @@ function reached({ name, member: { status } }) {
   return { name, api: { call } };
 }
 
-test('intended ends a cut, and so does an apply, unless the cut is older', async () => {
+test('intended ends a cut, and so does an apply of 0.7.0, unless the cut is older', async () => {
   const cluster = await played(named('the only handler is deleted'));
   const [told, applied, appliedLater] = cluster.members.map(reached);
   const states = () => cluster.members.map(({ member }) => member.status.task(otherRule).findings[0].state);
   expect(states()).toEqual(['cut', 'cut', 'cut']);
   expect(await tellIntended(told, { tasks: [otherRule, 'typo'] })).toEqual(ok(['typo']));
-  expect(await acceptLosses([applied], () => 70_000)).toEqual([]);
-  expect(await acceptLosses([appliedLater], () => 10_000)).toEqual([]);
+  expect(await tellIntended(applied, { 'cut-within-ms': 72_000 })).toEqual(ok([]));
+  expect(await tellIntended(appliedLater, { 'cut-within-ms': 12_000 })).toEqual(ok([]));
   await pass(cluster, 6);
   expect(states()).toEqual(['unwired', 'unwired', 'cut']);
 });

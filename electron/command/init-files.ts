@@ -27,7 +27,7 @@ const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
 /** The shipped rules that a new project has. Telegraf reports their data without any setting. */
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
-export const initSettings = (id: string): string => `version: 4
+export const initSettings = (id: string): string => `version: 5
 # Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.
 id: ${id}
 ${usualSettings}`;

@@ -1,7 +1,9 @@
 /** What `plan` and `apply` show of a plan. It has no secrets. Has no side effects. */
 import { grouped } from '../../member/base/grouped.ts';
+import { ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import { error, type Change } from '../deploy/change.ts';
-import { asSent } from '../deploy/definition.ts';
+import { asSent, isTask } from '../deploy/definition.ts';
 import type { Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
 import type { SilencePlan, SilenceStep } from '../deploy/silences/silence-plan.ts';
@@ -29,6 +31,24 @@ export function shownPlan(plan: Plan, silences: SilencePlan, windows: WindowChec
       ...silences.extras.map(({ name, ...extra }) => ({ kind: 'silence' as const, id: name, topic: null, ...extra })),
     ],
   };
+}
+
+/** Returns a function that puts the names of Chronograf's rules into a text, in place of their IDs. */
+export function ruleNamer({ members, changes }: Pick<Plan, 'members' | 'changes'>): (text: string) => string {
+  const tasks = [...members.flatMap(({ before }) => before.tasks), ...changes.map(({ own }) => own).filter(isTask)];
+  const names = new Map(tasks.map(({ id, script }) => [id, onOneLine(ruleNameOf(id, script))]));
+  return (text) => withRuleNames(text, (id) => names.get(id));
+}
+
+/** The plan for people. A title keeps the ID, because files and `prune` go by it, and so do the paths in findings. */
+export function withNames(plan: ShownPlan, named: (text: string) => string): ShownPlan {
+  const titled = <T extends { readonly id: string }>(one: T): T =>
+    named(one.id) === one.id ? one : { ...one, id: `${named(one.id)} (${one.id})` };
+  const changes = plan.changes.map((change) => ({
+    ...titled(change),
+    checks: change.checks.map((check) => (check.of === 'merge' ? { ...check, text: named(check.text) } : check)),
+  }));
+  return { ...plan, changes, extras: plan.extras.map(titled) };
 }
 
 export function shownChanges(changes: readonly Change[]): ShownPlan['changes'] {

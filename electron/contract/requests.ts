@@ -76,6 +76,14 @@ const testAlert = z.object({
   request: z.array(z.string()).optional(),
 });
 
+const testPoint = z.object({
+  time: z.string(),
+  dbrp: z.string().optional(),
+  measurement: z.string(),
+  tags: z.record(z.string(), z.string()),
+  fields: z.record(z.string(), z.union([z.number(), z.string(), z.boolean()])),
+});
+
 /** The calls that read all definitions from every member of a remote cluster. */
 const longComparison = z.enum(['rollout.compare', 'align.compare']);
 
@@ -96,6 +104,7 @@ export const testResult = z.object({
   fired: z.number().int().default(0),
   missing: z.array(testAlert).default([]),
   unexpected: z.array(testAlert).default([]),
+  points: z.object({ written: z.number(), missing: z.array(testPoint), unexpected: z.array(testPoint) }).optional(),
   warnings: z.array(z.string()).optional(),
 });
 

@@ -10,9 +10,12 @@ import { reportOf } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
+import { comparable } from './folder/digests.ts';
+import { withGuessedDatabases } from './folder/guessed-databases.ts';
 import { projectEntries } from './folder/project-changes.ts';
 import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
 import { readProjectOnce } from './folder/project-reader.ts';
+import { Outlines } from './routes/outlines.ts';
 import { cleanText } from './secrets.ts';
 import type { LongWork, ReachedMember } from './server/reached-member.ts';
 import { sharingDoubts } from './server/script-sharing.ts';
@@ -54,19 +57,21 @@ export async function preparePlan(
   if (!compared.ok) return compared;
   const { members, ...plan } = compared.value;
   work?.onProgress('Checking the changes');
-  const changes = await withLeftOverTasks(plan.changes, plan.extras, programs.checkScripts);
-  if (!changes.ok) return changes;
-  const checked = await checkedRollout(changes.value, members, programs, {
-    ...influx,
-    project: source.dir,
-    isRequired: source.project.requiresTrial === true,
-  });
+  const outlines = new Outlines();
+  const changes = await withLeftOverTasks(plan.changes, plan.extras, outlines);
+  const { version, requiresTrial: isRequired = false } = source.project;
+  // The files show what most digests stand for, so routes can be followed with such a login too.
+  const revealed = source.isBlind === true ? comparable(source.entries, members).members : members;
+  const read = members.map((member, at) => ({ ...member, before: revealed[at]?.before ?? member.before }));
+  const order = { ...influx, project: source.dir, isRequired, version };
+  const checked = await checkedRollout(changes, read, programs, order, outlines);
   if (!checked.ok) return checked;
   const sideload = await compareSideloads(source.project.sideloads ?? [], reached);
   const warnings = [...(await sharingDoubts(source.project.sharesHandlers, reached)), ...(await warningsOf(reached))];
   return ok({
     ...plan,
     ...checked.value,
+    changes: withGuessedDatabases(checked.value.changes, source),
     sideload,
     remarks: [...plan.remarks, ...warnings],
     warnings: [...plan.warnings, ...warnings],

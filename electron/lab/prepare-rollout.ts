@@ -30,7 +30,7 @@ import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { preparePlan, readPlanSource } from '../deploy/plan.ts';
 import { readProjectRecord } from './project/project-record.ts';
 
-interface Prepared extends Omit<CheckedRollout, 'alerts'>, Pick<RolloutOptions, 'alerts'> {
+interface Prepared extends Omit<CheckedRollout, 'alerts' | 'routes'>, Pick<RolloutOptions, 'alerts' | 'routes'> {
   readonly project?: ProjectReview;
   readonly record: RolloutOptions['record'];
   /** The lines that name the files of a project that were left out. */
@@ -96,7 +96,7 @@ async function prepareProject(
   const influx = isTrusted ? { address: files.value.project.influx, variables: process.env } : {};
   const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
-  const { members, changes, alerts, remarks, uncompared, extras, sideload } = plan.value;
+  const { members, changes, alerts, routes, remarks, uncompared, extras, sideload } = plan.value;
   const hasSilences = files.value.project.files.some(({ kind }) => kind === 'silence');
   const windows = hasSilences ? ['A rollout leaves out the files in silences/. kapacitor-lab apply deploys them.'] : [];
   const left = [...plan.value.left, ...sideload.left];
@@ -105,6 +105,7 @@ async function prepareProject(
     members,
     changes,
     alerts,
+    routes,
     record: async (done) =>
       ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
     ignored: ignoredLines(files.value.project.ignored),

@@ -36,7 +36,7 @@ export const projectFile = z.object({
   stamp: z.string().optional(),
   /** For a task that is on only some members: patterns for their names or addresses. */
   members: z.array(z.string()).optional(),
-  /** For a task: true if no file names its database, so that it has the default. */
+  /** For a task: true if no file names its database, so that it has the default, or that of the environment. */
   guessesDatabase: z.boolean().optional(),
   /** For a handler: the options that have `${NAME}` in them. */
   variableOptions: z.array(z.string()).optional(),
@@ -84,7 +84,7 @@ export interface Project<File = ProjectFile> {
   /** The patterns for the IDs that `--prune` may delete. */
   readonly prune: readonly string[];
   /** From the project's settings. */
-  readonly version: 1 | 2 | 3 | 4;
+  readonly version: 1 | 2 | 3 | 4 | 5;
   readonly id?: string | undefined;
   /** True if a change that a plan could not try on real data is blocked. */
   readonly requiresTrial?: boolean;

@@ -18,6 +18,8 @@ const patterns = {
   /** Has the words that name the cluster. */
   'unknown-scaling-cluster': /^(.*), cannot get client$/s,
   'not-one-select': /^query (?:must be a single|is not a) select statement/,
+  /** From InfluxDB 1, 2 or 3. */
+  'no-database': /(?:database|retention policy) not found|could not find bucket/,
   'unset-var': /^missing value for var /,
   'reference-as-string': /^(?=.*\*ast\.ReferenceNode).*type string/s,
   /** A lambda that no value can satisfy. */

@@ -1,18 +1,15 @@
 #!/usr/bin/env node
 /**
  * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input.
- * With `--for 1.5` or `--for 1.8`, it names how that original differs, and with
- * `--outlets`, which alerts each task can raise. A rollout runs this as a separate program, because the script engine
- * is bundled only with the member code.
+ * With `--for 1.5` or `--for 1.8`, it names how that original differs. A rollout runs this as a separate program,
+ * because a check starts each script, which must not hold up the app.
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
-import { checkForOriginal, checkScript, outletsOf, type ScriptToCheck } from '../tasks/script-check.ts';
+import { checkForOriginal, checkScript, type ScriptToCheck } from '../tasks/script-check.ts';
 
 async function main(): Promise<void> {
-  const scripts = JSON.parse(await text(process.stdin)) as readonly (ScriptToCheck & { readonly id: string })[];
-  if (process.argv.includes('--outlets'))
-    return void process.stdout.write(`${JSON.stringify(scripts.map(outletsOf))}\n`);
+  const scripts = JSON.parse(await text(process.stdin)) as readonly ScriptToCheck[];
   const original = (['1.5', '1.8'] as const).find((release) => process.argv.includes(release));
   const results = scripts.map((script) =>
     original === undefined ? checkScript(script) : checkForOriginal(script, original),

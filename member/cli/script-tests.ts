@@ -27,6 +27,7 @@ import {
 } from '../shell/script-tests/test-folder.ts';
 import { updateTest } from '../shell/script-tests/update-file.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
+import { pointText, type TestPoint } from '../tasks/script-tests/test-points.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 
 const { values, positionals } = parseArgs({ strict: false, allowPositionals: true });
@@ -157,18 +158,28 @@ function jsonOf(test: FinishedTest): object {
 
 function textOf({ name, result, isOfProject }: FinishedTest): string {
   if (!result.ok) return `FAILED  ${name}: ${result.error}\n`;
-  const { fired, missing, unexpected } = result.value;
-  if (missing.length + unexpected.length === 0)
-    return `passed  ${name}, ${amount(fired, isOfProject ? 'message' : 'alert')}\n`;
+  const { fired, missing, unexpected, points } = result.value;
+  const counts = [
+    ...(points !== undefined && fired === 0 ? [] : [amount(fired, isOfProject ? 'message' : 'alert')]),
+    ...(points === undefined ? [] : [amount(points.written, 'point')]),
+  ];
+  if (hasPassed(result)) return `passed  ${name}, ${counts.join(', ')}\n`;
   const [lacks, adds] = isOfProject
     ? ['- expected, not sent', '+ sent, not expected']
     : ['- expected, did not fire', '+ fired, not expected   '];
   const rows = [
-    ...missing.map((alert) => ({ alert, sign: lacks })),
-    ...unexpected.map((alert) => ({ alert, sign: adds })),
-  ].toSorted((a, b) => (a.alert.time < b.alert.time ? -1 : a.alert.time > b.alert.time ? 1 : 0));
-  return `FAILED  ${name}\n${rows.map(({ alert, sign }) => `  ${sign}  ${lineOf(alert)}\n`).join('')}`;
+    ...missing.map((alert) => ({ time: alert.time, line: `${lacks}  ${lineOf(alert)}` })),
+    ...unexpected.map((alert) => ({ time: alert.time, line: `${adds}  ${lineOf(alert)}` })),
+    ...(points?.missing ?? []).map((one) => ({ time: one.time, line: `- expected, not written   ${pointLine(one)}` })),
+    ...(points?.unexpected ?? []).map((one) => ({
+      time: one.time,
+      line: `+ written, not expected   ${pointLine(one)}`,
+    })),
+  ].toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
+  return `FAILED  ${name}\n${rows.map(({ line }) => `  ${line}\n`).join('')}`;
 }
+
+const pointLine = (point: TestPoint): string => `${point.time}  ${pointText(point)}`;
 
 function lineOf({ time, level, id, message, handler, reason }: TestAlert): string {
   const parts = [handler ?? '', time, level.padEnd(8), id, message === null ? '' : `"${message}"`];

@@ -27,6 +27,7 @@ import { topicRoutes } from '../shell/http/routes/topics.ts';
 import { userRoutes } from '../shell/http/routes/users.ts';
 import type { WriteApi } from '../shell/http/routes/write-api.ts';
 import { writeRoutes } from '../shell/http/routes/write.ts';
+import { globalHandlers } from './global-handlers.ts';
 import { dutiesOf } from './compose/status/duties.ts';
 import { debugVars, healthApi } from './monitored.ts';
 import { sourcesOf } from './own-sources.ts';
@@ -56,6 +57,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     ...silenceRoutes(member.silences, member.topics),
     ...handlerTestRoutes({
       ...handlers,
+      globalKinds: () => globalHandlers(live.current()).map(({ kind }) => kind),
       handlers: {
         get: (topic, id) =>
           member.handlers.get(topic, id) ??

@@ -56,6 +56,7 @@ test.for([
   ['a filter that only drops the good points', `|where(lambda: "a" > 5)`, ['b=1', 'a=1', 'b=1'], undefined],
   ['an alert that can judge some points', alert, ['a=1', 'c=0,w=0', 'a=1'], undefined],
   ['a node that works again', `|eval(lambda: "x" * 2.0).as('y')`, ['a=1', 'a=1', 'x=1'], undefined],
+  ['a node behind an alert', `${alert}|eval(lambda: "x" * 2.0).as('y')`, ['c=1', 'c=1'], undefined],
   ['a quiet node', `|eval(lambda: "x" * 2.0).as('y').quiet()`, ['a=1', 'a=1'], undefined],
 ] as const)('failing on every point: %s', ([, node, points, failing]) => {
   const script = new RunningScript(`stream|from()${node}`);

@@ -52,7 +52,7 @@ export interface PipelineRun {
    */
   error(): string | null;
   stats(): RunStats;
-  /** The first node that fails on every point that it gets, unless the script says `.quiet()` there. */
+  /** The first node that fails on every point that it gets. Nodes with `.quiet()`, and those beside a rule's alerts, are left out. */
   failingNode(): (PointError & { readonly name: string }) | undefined;
   vitals(): RunVitals;
   /** Undefined unless the number of groups keeps growing. */

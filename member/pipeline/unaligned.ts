@@ -1,15 +1,53 @@
-/** Finds the nodes that make the members of a cluster compute different events from the same data. */
+/** Finds the nodes that make the members of a cluster compute different events or points from the same data. */
+import { perMemberKinds } from '../base/script-topic.ts';
+import { parseSelect } from '../influx/influxql/parse.ts';
+import { operandsOf } from '../influx/influxql/tree.ts';
 import { ancestorsOf } from './graph/walk.ts';
 import type { PipelineNode } from './graph/node.ts';
 import { AlertNode } from './nodes/alert/alert.ts';
+import { InfluxqlNode } from './nodes/influxql/influxql.ts';
+import { readDimensions } from './nodes/query/query-settings.ts';
+import { QueryNode } from './nodes/query/query.ts';
 
 /**
  * The names of the windows and queries that feed an alert on a shared topic, and whose times depend on when the task
  * was started. Each member's events then have other times, so the owners take them for different events (rule D15).
+ * With `sharesHandlers`, the handlers in a script are on such a topic too.
  */
-export function unalignedNodes(nodes: readonly PipelineNode[]): readonly string[] {
-  const feeding = ancestorsOf(nodes.filter((node) => node instanceof AlertNode && node.topic !== ''));
+export function unalignedNodes(nodes: readonly PipelineNode[], sharesHandlers = false): readonly string[] {
+  const isShared = ({ topic, handlers }: AlertNode): boolean =>
+    topic !== '' || (sharesHandlers && handlers.some(({ kind }) => !perMemberKinds.includes(kind)));
+  const feeding = ancestorsOf(nodes.filter((node) => node instanceof AlertNode && isShared(node)));
   return nodes.filter((node) => node.isUnaligned && feeding.has(node)).map(({ name }) => name);
+}
+
+/**
+ * The same for those whose results are written to InfluxDB. It merges the members' copies only if their times are equal.
+ * Points that keep their own times are equal anyway, and below an alert, each member writes its own events.
+ */
+export function unalignedWriters(nodes: readonly PipelineNode[]): readonly string[] {
+  const above = (some: readonly PipelineNode[]) =>
+    ancestorsOf(some, (node) => (node instanceof AlertNode ? [] : node.parents));
+  const written = above(nodes.filter(({ kind }) => kind === 'influxdb_out'));
+  const summed = above([...written].filter(givesTimeOfBatch));
+  return nodes
+    .filter((node) => node.isUnaligned && (summed.has(node) || (written.has(node) && givesTimeOfRange(node))))
+    .map(({ name }) => name);
+}
+
+const givesTimeOfBatch = (node: PipelineNode): boolean =>
+  node instanceof InfluxqlNode && node.wants === 'batch' && node.provides === 'stream' && !node.usesPointTimes;
+
+const aggregates = /^(count|sum|mean|median|mode|spread|stddev|integral|distinct|min|max|first|last|percentile)$/;
+
+function givesTimeOfRange(node: PipelineNode): boolean {
+  if (!(node instanceof QueryNode)) return false;
+  const [select, dimensions] = [parseSelect(node.query), readDimensions(node.dimensions)];
+  if (!select.ok || !dimensions.ok) return false;
+  if (dimensions.value.some(({ kind }) => kind === 'time')) return node.isGroupAligned;
+  return select.value.fields
+    .flatMap(({ expression }) => operandsOf(expression))
+    .some((one) => one.kind === 'call' && aggregates.test(one.name));
 }
 
 export function unalignedWarning(node: string): string {

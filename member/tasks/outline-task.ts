@@ -52,3 +52,9 @@ export function codeOf(script: string): string {
   const statements = program.value.statements.filter(({ kind }) => kind !== 'dbrp' && kind !== 'comment');
   return statements.length === 0 ? '' : readParameters(statements).hash;
 }
+
+/** Whether the script declares a var without a value, as a template does. */
+export function hasUnsetVars(script: string): boolean {
+  const parsed = parseScript(script);
+  return parsed.ok && parsed.value.statements.some(({ kind }) => kind === 'type-declaration');
+}

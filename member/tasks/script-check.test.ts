@@ -23,4 +23,8 @@ test('does not guess whether the members have a user-defined function', () => {
     result: 'unknown',
     text: expect.stringContaining('@movingAvg.'),
   });
+  expect(check('stream|from()@movingAvg()|alrt()')).toMatchObject({
+    result: 'error',
+    text: expect.stringContaining('alrt'),
+  });
 });

@@ -1,10 +1,7 @@
 /** Compiles a script the way a member does when defining a task or template, but without defining anything. */
 import type { WireValue } from '../base/wire-value.ts';
-import { definePipeline } from '../pipeline/define.ts';
-import type { DefineError } from '../pipeline/definition.ts';
-import { encodeUtf8 } from '../tick/text/utf8.ts';
+import { defineWithStandIns } from '../pipeline/outline/stand-ins.ts';
 import { jsonVars } from './json-vars.ts';
-import { alertOutlets } from '../pipeline/check/alert-outlets.ts';
 import { findProblems } from '../pipeline/check/check-script.ts';
 import type { Original } from '../pipeline/check/finding.ts';
 import { handlerDifferences, type HandlerToCheck } from '../pipeline/check/handler-differences.ts';
@@ -22,29 +19,14 @@ export interface ScriptCheck {
   readonly isWarning?: true;
 }
 
-/** Null if the script does not compile here. */
-export function outletsOf({
-  id,
-  script,
-  vars: json,
-}: ScriptToCheck & { readonly id: string }): ReturnType<typeof alertOutlets> | null {
-  const vars = jsonVars(json);
-  const defined = vars.ok ? definePipeline(script, { vars: vars.value }) : vars;
-  return defined.ok ? alertOutlets(id, defined.value) : null;
-}
-
 export function checkScript({ script, vars: json, isTemplate }: ScriptToCheck): ScriptCheck {
   const vars = jsonVars(json);
   if (!vars.ok) return doesNotCompile(vars.error);
-  const defined = definePipeline(script, { vars: vars.value, isTemplate });
-  if (defined.ok) return { result: 'good', text: 'The script compiles.' };
-  const unknown = functionAt(script, defined.error);
-  return unknown === null
-    ? doesNotCompile(defined.error.message)
-    : {
-        result: 'unknown',
-        text: `The script was not compiled, because only the members know its function @${unknown}.`,
-      };
+  const { defined, standIns } = defineWithStandIns(script, { vars: vars.value, isTemplate });
+  if (!defined.ok) return doesNotCompile(defined.error.message);
+  if (standIns.length === 0) return { result: 'good', text: 'The script compiles.' };
+  const functions = standIns.map((name) => `@${name}`).join(' and ');
+  return { result: 'unknown', text: `The rest of the script compiles, but only the members know ${functions}.` };
 }
 
 /** A topic handler has no script. */
@@ -69,12 +51,4 @@ export function checkForOriginal(subject: OriginalSubject, original: Original): 
 
 function doesNotCompile(message: string): ScriptCheck {
   return { result: 'error', text: `The script does not compile: ${message}` };
-}
-
-/** The name of the user-defined function that the error refers to, or null. `char` is a 1-based byte position. */
-function functionAt(script: string, { line, char }: DefineError): string | null {
-  const bytes = encodeUtf8(script.split('\n')[line - 1] ?? '');
-  if (bytes[char - 2] !== '@'.charCodeAt(0)) return null;
-  const end = bytes.subarray(char - 1).findIndex((byte) => !/\w/.test(String.fromCharCode(byte)));
-  return String.fromCharCode(...bytes.subarray(char - 1, end === -1 ? undefined : char - 1 + end));
 }

@@ -1,10 +1,8 @@
-/** Runs `check-scripts`, because this process does not include the TICKscript engine. */
+/** Runs `check-scripts`, and the other programs that run scripts, which must not hold up the app. */
 import { execFile } from 'node:child_process';
-import { z } from 'zod';
-import { alertOutlet, type AlertOutlet } from '../../../member/api/alert-outlets.ts';
+import type { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
-import type { TaskDefinition } from '../server/definitions.ts';
 
 const compileLimitMs = 60_000;
 
@@ -28,15 +26,4 @@ export function runChecker<T>(
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(JSON.stringify(input));
   });
-}
-
-/** A task and the alerts that it can raise. Those are null if its script can't be compiled here. */
-export type Outlined = Pick<TaskDefinition, 'id'> & { readonly outlets: readonly AlertOutlet[] | null };
-
-export async function outlined(
-  program: string,
-  tasks: readonly TaskDefinition[],
-): Promise<Result<readonly Outlined[], string>> {
-  const answer = await runChecker(z.array(z.array(alertOutlet).nullable()), [program, '--outlets'], tasks);
-  return answer.ok ? ok(tasks.map(({ id }, at) => ({ id, outlets: answer.value[at] ?? null }))) : answer;
 }

@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest';
+import { Outlines } from '../routes/outlines.ts';
 import { goneChecks } from './gone-checks.ts';
 
-const [asking, plain] = ['var alertsEndWhenGone = 10m', 'stream'].map((script) => ({
-  steps: [{ wanted: { script } }],
+const [asking, plain] = ['', '// '].map((start) => ({
+  steps: [
+    {
+      wanted: {
+        script: `${start}var alertsEndWhenGone = 10m\nvar alertsGoneWithin = ['host']\nstream|from().groupBy('host')|alert()`,
+      },
+    },
+  ],
 }));
 
 test.each([
@@ -11,6 +18,6 @@ test.each([
   ['members that name no release', { members: [{}] }, [asking]],
   ['a new cluster', { members: [{ release: '0.6.0' }, { release: '0.10.0' }] }, []],
 ])('a plan for %s says whether gone series stay open', async (_, view, noted) => {
-  const checks = await goneChecks([asking, plain], [{ api: { read: () => Promise.resolve(view) } }]);
+  const checks = await goneChecks([asking, plain], [{ api: { read: () => Promise.resolve(view) } }], new Outlines());
   expect([...checks.keys()]).toEqual(noted);
 });

@@ -11,6 +11,9 @@ import { runChecker } from './checker.ts';
 import { goneChecks } from './gone-checks.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
+import { Outlines } from '../routes/outlines.ts';
+import { RouteChanges } from '../routes/route-changes.ts';
+import { tasksAfter } from './stranded.ts';
 import { affectedTasks } from '../definition.ts';
 import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
@@ -23,6 +26,12 @@ export interface CheckedRollout {
   readonly members: readonly RolloutMember[];
   readonly changes: readonly Change[];
   readonly alerts: OpenAlerts;
+  readonly routes: RouteChanges;
+}
+
+interface CheckOrder extends TrialOrder {
+  /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
+  readonly version?: number;
 }
 
 export type ReadMember = ReachedMember & { readonly before: Definitions };
@@ -48,22 +57,31 @@ export async function checkedRollout(
   changes: readonly Change[],
   read: readonly ReadMember[],
   programs: Pick<Programs, 'checkScripts' | 'backtest'>,
-  trial: TrialOrder = {},
+  order: CheckOrder = {},
+  outlines = new Outlines(),
 ): Promise<Result<CheckedRollout, string>> {
-  const checked = await checkChanges(await withReplacements(changes, read), read, programs, trial);
+  const checked = await checkChanges(await withReplacements(changes, read), read, programs, order, outlines);
   if (!checked.ok) return checked;
   const steps = checked.value.flatMap((change) => change.steps);
-  const alerts = new OpenAlerts(read, programs.checkScripts);
-  const warned = await alerts.withWarnings(checked.value);
-  if (!warned.ok) return warned;
+  const [alerts, routes] = [new OpenAlerts(read, outlines), new RouteChanges(read, outlines)];
+  const ofRoutes = await routes.checks(checked.value, order.version ?? 1);
+  const warned = await alerts.withWarnings(
+    checked.value.map((change) => withChecks(change, ofRoutes.get(change) ?? [])),
+  );
   const members = await Promise.all(
     read.map(async (member): Promise<RolloutMember> => {
-      const health = healthOf(member.name, member.api, Date.now);
-      const earlierTasks = (await health.tasks(affectedTasks(steps, member.before))) ?? new Map();
+      const affected = affectedTasks(steps, member.before);
+      const after = tasksAfter(
+        member.before,
+        steps.filter((step) => step.member === member.name),
+      );
+      const changed = await outlines.ofAll(after.filter(({ id }) => affected.has(id)));
+      const health = healthOf(member.name, member.api, Date.now, new Map(changed.map((one) => [one.id, one.outline])));
+      const earlierTasks = (await health.tasks(affected)) ?? new Map();
       return { ...member, health, earlier: await health.counts(), earlierTasks };
     }),
   );
-  return ok({ members, changes: warned.value, alerts });
+  return ok({ members, changes: warned, alerts, routes });
 }
 
 /** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
@@ -77,15 +95,13 @@ async function withReplacements(changes: readonly Change[], members: readonly Re
   return all;
 }
 
-/**
- * Adds the check results to each change. Helpers compile and try the scripts in child
- * processes, because this process does not include the TICKscript engine.
- */
+/** Adds the check results to each change. Helpers check and try the scripts in child processes. */
 async function checkChanges(
   changes: readonly Change[],
   members: readonly ReadMember[],
   { checkScripts: program, backtest }: Pick<Programs, 'checkScripts' | 'backtest'>,
   trial: TrialOrder,
+  outlines: Outlines,
 ): Promise<Result<readonly Change[], string>> {
   // The same change can result in a different script or different variables on each member. Compile each distinct
   // version once.
@@ -111,7 +127,7 @@ async function checkChanges(
       );
   const tried = await trialChecks(changes, members, backtest, trial);
   const sending = await sendingChecks(changes, members);
-  const gone = await goneChecks(changes, members);
+  const gone = await goneChecks(changes, members, outlines);
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { outletsOf } from '../../../member/tasks/script-check.ts';
+import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import { strandedBy } from './stranded.ts';
 
 const byHost = `.id('cpu:{{ index .Tags "host" }}')`;
 const task = (id, alert = `${byHost}.topic('t')`, from = ".measurement('cpu').groupBy('host')") => ({
   id,
-  outlets: outletsOf({ id, script: `stream|from()${from}|alert().crit(lambda: TRUE)${alert}`, vars: {} }),
+  outline: outlineOfTask({ id, script: `stream|from()${from}|alert().crit(lambda: TRUE)${alert}`, vars: {} }),
 });
 const open = (id, topic = 't') => ({ topic, id, task: 'a', tags: { host: 'web', rack: 'r1' } });
 const named = `.id('{{ .TaskName }}').topic('t')`;
@@ -19,6 +19,13 @@ it.each([
     open('cpu:web'),
     task('a'),
     [task('a', `.id('{{.Name}}:{{.Tags.host}}').topic('t')`)],
+    undefined,
+  ],
+  [
+    'has only global handlers, and is edited',
+    open('cpu:web', 'main:a:alert2'),
+    task('a', byHost),
+    [task('a', `${byHost}.all()`)],
     undefined,
   ],
   ['is renamed', open('cpu:web'), task('a'), [task('b')], undefined],
@@ -44,7 +51,8 @@ it.each([
     [task('a', `${byHost}.log('/b')`, '|log()')],
     undefined,
   ],
-  ["can't be compiled here", open('cpu:web'), task('a'), [task('a', '@udf()')], undefined],
+  ["can't be compiled here", open('cpu:web'), task('a'), [task('a', '|laterNode()')], undefined],
+  ['gets a UDF, and another topic', open('cpu:web'), task('a'), [task('a', `${byHost}.topic('u')`, '@udf()')], 'a'],
   ['had taken it over from another one', open('cpu:web'), task('b'), [], 'b'],
   ['makes other IDs', open('mem:web'), task('b'), [], undefined],
   ['is deleted from an original', { topic: 't', id: 'cpu:web' }, task('a'), [], 'a'],

@@ -1,12 +1,14 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
 import { isDeepStrictEqual } from 'node:util';
-import type { AlertOutlet } from '../../../member/api/alert-outlets.ts';
 import type { FiringAlert } from '../../../member/api/firing.ts';
+import type { IdPart } from '../../../member/base/routes/outline.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Step } from '../change.ts';
 import { definitionsOf, isTask } from '../definition.ts';
+import { alertsIn, type Outlined } from '../routes/outlines.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import type { Outlined } from './checker.ts';
+
+type Id = readonly IdPart[];
 
 /** An original doesn't say which task has raised an alert. */
 export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
@@ -33,9 +35,17 @@ export function strandedBy(
   running: readonly Outlined[],
 ): string | undefined {
   const scripted = taskOfTopic(alert.topic);
-  const topic = scripted === undefined ? alert.topic : `main:${scripted}`;
-  const here = ({ outlets }: Outlined): readonly AlertOutlet[] => (outlets ?? []).filter((one) => one.topic === topic);
-  const fits = (outlet: AlertOutlet): boolean => patternOf(outlet, alert).test(alert.id);
+  // A script without handlers has such a topic for those that the configuration adds to every alert node.
+  const isGlobal = gone.some(
+    (task) => task.id === scripted && alertsIn(task).every(({ handlers }) => handlers.length === 0),
+  );
+  const here = (task: Outlined): readonly Id[] =>
+    alertsIn(task)
+      .filter(({ topic, handlers }) =>
+        scripted === undefined ? topic === alert.topic : task.id === scripted && (isGlobal || handlers.length > 0),
+      )
+      .map(({ id }) => id);
+  const fits = (id: Id): boolean => patternOf(id, alert).test(alert.id);
   const named = gone.filter(({ id }) => id === alert.task);
   // After a rename, an alert keeps the old task's name until its next event.
   const owners = named.length > 0 ? named : gone.filter((task) => here(task).some(fits));
@@ -43,19 +53,19 @@ export function strandedBy(
   if (owner === undefined) return undefined;
   const all = owners.flatMap(here);
   const makers = all.some(fits) ? all.filter(fits) : all;
-  const isExact = ({ id }: AlertOutlet): boolean =>
+  const isExact = (id: Id): boolean =>
     id.every(({ kind, text }) => kind === 'text' || (kind === 'tag' && alert.tags?.[text] !== undefined));
   const canEnd = (task: Outlined): boolean =>
-    (task.id === owner.id && task.outlets === null) ||
+    (task.id === owner.id && task.outline.known === 'nothing') ||
     here(task).some(
-      (outlet) =>
-        makers.some((maker) => isDeepStrictEqual(maker, outlet)) ||
-        (fits(outlet) && (isExact(outlet) || (task.id === owner.id && owner.outlets === null))),
+      (id) =>
+        makers.some((maker) => isDeepStrictEqual(maker, id)) ||
+        (fits(id) && (isExact(id) || (task.id === owner.id && owner.outline.known === 'nothing'))),
     );
   return running.some(canEnd) ? undefined : owner.id;
 }
 
-function patternOf({ id }: AlertOutlet, { tags }: OpenAlert): RegExp {
+function patternOf(id: Id, { tags }: OpenAlert): RegExp {
   const known = id.map(({ kind, text }) => (kind === 'text' ? text : kind === 'tag' ? tags?.[text] : undefined));
   return new RegExp(`^${known.map((text) => text?.replace(/[^\w\s]/g, String.raw`\$&`) ?? '.*').join('')}$`, 's');
 }

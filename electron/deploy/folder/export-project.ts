@@ -12,6 +12,7 @@ import { settingsFile, testEnding } from '../../../member/base/project-files.ts'
 import { windowMarkOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
+import { compiler } from '../../watch/outlines.ts';
 import { withoutShortTimes } from '../lab/short-times.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
@@ -39,14 +40,15 @@ trial: optional
 
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
 
-function addTask(files: Files, task: TaskDefinition, notes: string[]): void {
+async function addTask(files: Files, task: TaskDefinition, notes: string[]): Promise<void> {
+  const { hasUnsetVars } = await compiler();
   const { id, script, dbrps, members } = task;
   const folder = task.status === 'enabled' ? 'tasks' : 'disabled';
   if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, and is not started.`);
   const vars = Object.fromEntries(Object.entries(task.vars).map(([name, { type, value }]) => [name, { type, value }]));
   const values = { ...(Object.keys(vars).length === 0 ? {} : { vars }), ...(members === undefined ? {} : { members }) };
   // `[load]` defines a script before it reads the values, so a variable without a default needs a template.
-  const needsTemplate = task['template-id'] === '' && /^\s*var\s+\w+\s+[a-z]+\s*$/m.test(script);
+  const needsTemplate = task['template-id'] === '' && hasUnsetVars(script);
   const template = needsTemplate
     ? posix.basename(freePath(files, `templates/${id}`, '.tick'), '.tick')
     : task['template-id'];
@@ -144,7 +146,7 @@ export async function exportProject(
   const files: Files = new Map();
   const notes = all.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}`);
   for (const { id, script } of definitions.templates) files.set(`templates/${id}.tick`, script);
-  for (const task of definitions.tasks) addTask(files, task, notes);
+  for (const task of definitions.tasks) await addTask(files, task, notes);
   for (const { topic, id, kind, match, options } of definitions.handlers) {
     const path = freePath(files, `handlers/${`${topic}-${id}`.replace(/[^\w-]+/g, '_')}`, '.yaml');
     files.set(

@@ -3,6 +3,7 @@ import type { ProjectSilence } from '../../../member/api/project.ts';
 import { reachResults, type ReachJob, type WindowFinding } from '../../../member/api/trial.ts';
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
+import { passesOn } from '../../../member/handlers/routes/routes.ts';
 import { isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { runChecker } from '../checks/checker.ts';
@@ -74,9 +75,7 @@ async function jobOf(
       .filter(isTask)
       .filter(({ status }) => status === 'enabled')
       .map(versionOf),
-    routes: [...own, ...foreign]
-      .filter(isHandler)
-      .filter(({ kind }) => ['publish', 'group', 'aggregate'].includes(kind)),
+    routes: [...own, ...foreign].filter(isHandler).filter(passesOn),
     foreignTasks: foreign
       .filter(isTask)
       .filter(({ status }) => status === 'enabled')

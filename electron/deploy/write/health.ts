@@ -1,5 +1,6 @@
 /** Checks whether a member is still healthy after a change. Only the tasks that the change affects are read. */
 import { z } from 'zod';
+import type { Outline } from '../../../member/base/routes/outline.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import { taskCounts, taskStats } from '../../contract/task-counts.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
@@ -45,8 +46,13 @@ const silentLimitMs = 10_000;
 const mostSingleReads = 10;
 const everything = '1000000';
 
-/** `now` returns the wall-clock time in milliseconds. */
-export function healthOf(name: string, api: KapacitorApi, now: () => number): Health {
+/** `now` returns the wall-clock time in milliseconds. `outlines` has the new versions of the tasks. */
+export function healthOf(
+  name: string,
+  api: KapacitorApi,
+  now: () => number,
+  outlines: ReadonlyMap<string, Outline> = new Map(),
+): Health {
   const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
     const isLong = ids.size > mostSingleReads;
     // The short list only shows that the member responds.
@@ -58,9 +64,9 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
     const each = await Promise.all(Array.from(ids, (id) => api.read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
     return each.filter((task) => task !== null);
   };
-  const tasks: Health['tasks'] = async (ids) => {
+  const tasks = async (ids: ReadonlySet<string>, spared?: (id: string) => Outline | undefined) => {
     const all = await listed(ids);
-    return all && new Map(all.map((task) => [task.id, readingOf(task, now())]));
+    return all && new Map(all.map((task) => [task.id, readingOf(task, now(), spared?.(task.id))]));
   };
   const received = async (): Promise<Received | null> => {
     const points = receivedPoints(await api.read('/debug/vars', z.unknown()));
@@ -77,7 +83,10 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
       return async (isOver) => {
         // A task can only have missed points that came after its change and before it is read, however long a step takes.
         const last = isOver && first !== null ? await received() : null;
-        const readings = await tasks(ids);
+        // A plan has warned of a rule whose output fails. That undoes only a change that has broken a working one.
+        const readings = await tasks(ids, (id) =>
+          (pasts.get(id)?.inputPerMs ?? 0) > 0 ? undefined : outlines.get(id),
+        );
         if (readings === null)
           return now() - answeredAt < silentLimitMs
             ? { kind: 'silent' }
@@ -111,8 +120,13 @@ function trafficBetween(first: Received, last: Received, places: readonly string
   return { ms: last.at - first.at, points: total(last) - total(first) };
 }
 
-function readingOf(task: z.infer<typeof listedTask>, at: number): TaskReading {
-  const counts = taskCounts(task.stats);
+/** With an outline, the errors of a rule's nodes that feed no alert don't count. */
+function readingOf(task: z.infer<typeof listedTask>, at: number, outline: Outline | undefined): TaskReading {
+  const nodes = { ...task.stats?.['node-stats'] };
+  if (outline !== undefined && outline.known !== 'nothing' && outline.alerts.length > 0)
+    for (const { name, feedsAlert } of outline.nodes)
+      if (!feedsAlert && name in nodes) nodes[name] = { ...nodes[name], errors: 0 };
+  const counts = taskCounts({ 'node-stats': nodes });
   const lastError = task['last-errors']?.[counts?.worstNode ?? '']?.error ?? null;
   const places = (task.dbrps ?? []).map(({ db, rp }) => `${db}.${rp}`);
   return { at, places, error: task.error, enabledAt: Date.parse(task['last-enabled']) || 0, counts, lastError };

@@ -2,56 +2,52 @@
  * While an owner of a topic is away, the topic's handlers can't be changed (rule D24). What needs such a change must
  * wait too, or its alerts would go to the old receiver, or to none.
  */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { error, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
-import { outlined } from '../checks/checker.ts';
 import { tasksAfter } from '../checks/stranded.ts';
-import { affectedTasks, definitionsOf, isHandler, textsIn } from '../definition.ts';
-import type { HandlerDefinition } from '../server/definitions.ts';
+import { affectedTasks, definitionsOf, isHandler } from '../definition.ts';
+import { alertsIn, Outlines, wiringFor } from '../routes/outlines.ts';
 
 /** For each change, the new and changed handlers that its alerts reach. */
 export type Needs = ReadonlyMap<Change, readonly Change[]>;
 
-export async function handlerNeeds(
-  changes: readonly Change[],
-  members: readonly Member[],
-  program: string,
-): Promise<Result<Needs, string>> {
+export async function handlerNeeds(changes: readonly Change[], members: readonly Member[]): Promise<Needs> {
   const steps = changes.flatMap((change) => change.steps);
   const running = members.flatMap(({ name, before }) => {
     const own = steps.filter(({ member }) => member === name);
     const affected = affectedTasks(own, before);
     return tasksAfter(before, own).filter(({ id, status }) => affected.has(id) && status === 'enabled');
   });
-  const tasks = await outlined(program, running);
-  if (!tasks.ok) return tasks;
+  const tasks = await new Outlines().ofAll(running);
   const handlers = [
     ...members.flatMap(({ before }) => before.handlers),
     ...definitionsOf(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
   ];
   const handlerChanges = changes.filter(({ kind, state }) => kind === 'handler' && state !== 'removed');
-  const reachedFrom = (first: readonly string[]): readonly Change[] => {
-    const topics = new Set<string | null>(first);
-    for (const topic of topics)
-      for (const next of handlers.filter((one) => one.topic === topic).flatMap(targetsOf)) topics.add(next);
-    return handlerChanges.filter(({ topic }) => topics.has(topic));
-  };
+  const wiring = wiringFor(handlers);
+  const changesIn = (topics: readonly (string | null)[]) =>
+    handlerChanges.filter(({ topic }) => topics.includes(topic));
   const needsOf = ({ kind, id, own }: Change): readonly Change[] => {
-    if (own !== null && isHandler(own)) return reachedFrom(targetsOf(own));
-    const outlets = tasks.value
-      .filter((_, at) => kind !== 'handler' && running[at]?.[kind === 'task' ? 'id' : 'template-id'] === id)
-      .map((task) => task.outlets);
+    if (own !== null && isHandler(own)) {
+      const alone = wiringFor([own]);
+      const through: Wiring = {
+        ...wiring,
+        handlersOf: (topic) => (topic === own.topic ? alone : wiring).handlersOf(topic),
+      };
+      return changesIn(topicsFrom(own.topic, through).slice(1));
+    }
+    const rules = tasks.filter(
+      (_, at) => kind !== 'handler' && running[at]?.[kind === 'task' ? 'id' : 'template-id'] === id,
+    );
     // A script that can't be compiled here may use any topic.
-    return outlets.includes(null)
-      ? handlerChanges
-      : reachedFrom(outlets.flatMap((all) => all ?? []).map(({ topic }) => topic));
+    if (rules.some(({ outline }) => outline.known === 'nothing')) return handlerChanges;
+    const topics = rules.flatMap((rule) =>
+      alertsIn(rule).flatMap(({ topic, node }) => [topic, `main:${rule.id}:${node}`]),
+    );
+    return changesIn(topics.flatMap((topic) => topicsFrom(topic, wiring)));
   };
-  return ok(new Map(changes.map((change) => [change, needsOf(change)])));
-}
-
-function targetsOf({ kind, options }: HandlerDefinition): readonly string[] {
-  return /^(publish|group|aggregate)$/.test(kind) ? textsIn([options?.['topics'], options?.['topic']]) : [];
+  return new Map(changes.map((change) => [change, needsOf(change)]));
 }
 
 /** The refused changes, and those that must wait for them. */

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
+import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import { readDefinitions, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { KapacitorApi } from '../server/kapacitor-api.ts';
@@ -43,6 +44,7 @@ async function rolledOut(
   watchMs = 5_000,
   edit = (one: TaskDefinition): TaskDefinition[] => [{ ...one, script: better }],
   handlers = [],
+  more = {},
 ): Promise<RolloutState> {
   now = -60_000;
   const members = await Promise.all(
@@ -70,6 +72,7 @@ async function rolledOut(
       atSecond(now / 1_000, rollout);
     },
     onState: () => undefined,
+    ...more,
   });
   await rollout.run();
   return rollout.state;
@@ -84,6 +87,46 @@ describe('a rollout', () => {
     expect(state).toMatchObject({ status: 'done', reason: null });
     expect(changed).toEqual([1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 3, 3, 3]);
     expect(scripts()).toEqual([better, better, better]);
+  });
+
+  it('tells every member its planned losses after each write', async () => {
+    const losses = [{ task: 'cpu', left: { key: 'k', role: 'chat', count: 1 } }];
+    for (const { definitions } of cluster) definitions.set('/cluster', { report: { tasks: { states: {} } } });
+    const routes = {
+      losses: async () =>
+        new Map([
+          ['kapacitor-1', losses],
+          ['kapacitor-3', losses],
+        ]),
+    };
+    const told = () => cluster.map(({ asked }) => asked.filter(({ path }) => path === '/cluster/intended'));
+    const counts = [];
+    await rolledOut(
+      () =>
+        counts.push(
+          told()
+            .map(({ length }) => length)
+            .join(),
+        ),
+      1_000,
+      undefined,
+      [],
+      { routes },
+    );
+    expect(counts).toEqual(['1,0,1', '2,0,2', '3,0,3']);
+    expect(told()[0][0].body).toEqual({ losses });
+  });
+
+  it.each([
+    ['eval3', 'fine'],
+    ['alert2', 'problem'],
+  ])('judges a new rule whose node %s always fails as %s', async (node, kind) => {
+    const outline = outlineOfTask({ id: 'cpu', script: `stream|from()|alert()|eval(lambda: float("v")).as('v')` });
+    const { api } = await definitionsOf(cluster[0]);
+    const judge = await healthOf('a', api, () => now, new Map([['cpu', outline]])).watch(new Set(['cpu']), new Map());
+    const stats = { 'node-stats': { from1: { emitted: 9 }, [node]: { collected: 9, errors: 9 } } };
+    cluster[0].definitions.set('/tasks/cpu', { ...task(script), stats });
+    expect((await judge(true)).kind).toBe(kind);
   });
 
   it("shows each member's load before and after the changes", async () => {

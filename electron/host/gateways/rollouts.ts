@@ -109,7 +109,7 @@ export class Rollouts {
 
   private async create(order: RequestInput<'rollout.start'>): Promise<Rollout> {
     const { lab, items, watchMs } = order;
-    const { members, changes, record, alerts } = await this.prepare(order);
+    const { members, changes, record, alerts, routes } = await this.prepare(order);
     if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
     const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
     if (away.length > 0)
@@ -122,6 +122,7 @@ export class Rollouts {
       changes: chosen.value,
       record,
       alerts,
+      routes,
       sharesHandlers: this.options.members().isCluster,
       watchMs,
       now: Date.now,

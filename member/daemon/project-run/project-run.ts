@@ -19,6 +19,7 @@ import type { Dbrp } from '../../pipeline/definition.ts';
 import { ScheduledQueryNode } from '../../pipeline/nodes/query/scheduled-query.ts';
 import { effectPorts, type EffectPorts } from '../../pipeline/preview/effects.ts';
 import type { RunWatch } from '../../pipeline/run.ts';
+import { besideAlerts } from '../../pipeline/outline/alert-feeders.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { NodeCounts, NodeProblem } from '../../tasks/script-tests/node-doubts.ts';
 import { createAlertPort } from '../compose/alert-port.ts';
@@ -167,22 +168,24 @@ export class ProjectRun {
   }
 
   nodeCounts(tasks: readonly RunnableTask[]): readonly NodeCounts[] {
-    return tasks.flatMap(({ id, definition }) =>
-      (this.#tasks.runner.stats(id)?.nodes ?? []).map(({ name, kind, values, lastError }) => {
+    return tasks.flatMap(({ id, definition }) => {
+      const beside = besideAlerts(definition.nodes);
+      return (this.#tasks.runner.stats(id)?.nodes ?? []).map(({ name, kind, values, lastError }) => {
         const { collected = 0, emitted = 0, errors = 0 } = values;
         const isQuiet = definition.nodes.some((node) => node.name === name && node.isQuiet);
         const error = isQuiet || lastError === undefined ? null : `${lastError.message}: ${lastError.error}`;
         return {
           name: `${name} of the task ${id}`,
           kind,
+          isBesideAlerts: beside.has(name),
           collected,
           emitted,
           errors,
           lastError: error,
           missing: lastError?.missing,
         };
-      }),
-    );
+      });
+    });
   }
 
   /** Only the handlers go on from here. */
@@ -215,7 +218,7 @@ export class ProjectRun {
   /** Requests to other services succeed. Only `kapacitorLoopback` has an effect. */
   #effectsOf({ id, sideload }: RunnableTask): EffectPorts {
     const soon = (run: () => void): void => this.lone.process.later(0, run);
-    const unwatched = { sent: () => undefined, log: () => undefined };
+    const unwatched = { sent: () => undefined, wrote: () => undefined, log: () => undefined };
     const write: EffectPorts['loopback']['write'] = (body) => {
       const { database: db = '', retentionPolicy: rp = '' } = body.blocks[0] ?? {};
       soon(() => this.#tasks.write({ db, rp }, body));

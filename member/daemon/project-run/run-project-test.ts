@@ -2,14 +2,15 @@
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { nearest } from '../../config/nearest.ts';
+import { passesOn, routesOf, wiringOf } from '../../handlers/routes/routes.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
+import { outlineOfDefinition } from '../../pipeline/outline/outline.ts';
 import { readSilence } from '../../shell/silences/silence-request.ts';
 import { requestOfTyped } from '../../shell/silences/typed-silence.ts';
 import type { RunnableProject, RunnableTask } from '../../shell/project/runnable-project.ts';
 import type { ProjectTestContent, RunProjectTest } from '../../shell/script-tests/test-folder.ts';
-import { doubtfulErrors, nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
+import { asideErrors, doubtfulErrors, nodeDoubts } from '../../tasks/script-tests/node-doubts.ts';
 import type { ProjectTest } from '../../tasks/script-tests/project-test.ts';
 import { testLimits } from '../../tasks/script-tests/run-test.ts';
 import type { TestAlert } from '../../tasks/script-tests/script-test.ts';
@@ -68,6 +69,7 @@ export const runProjectTest: RunProjectTest = mindingWindows(async (test, conten
     unexpected,
     exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers },
     bystanders: aside.value,
+    remarks: asideErrors(run.nodeCounts(tried)),
     doubts: [
       ...(checked.length === 0 ? misspeltMeasurements(writes, project) : []),
       ...ofNodes,
@@ -82,12 +84,10 @@ function endsEarly({ handler, level, id, time }: Message): string {
 
 /** The handlers that send to a receiver, by the names that tests use. */
 export function sendingHandlers({ handlers, tasks }: RunnableProject): readonly string[] {
-  const inline = tasks.flatMap(({ id, definition }) =>
-    definition.nodes
-      .flatMap((node) => (node instanceof AlertNode ? node.handlers : []))
-      .map(({ kind }) => `main:${id}/${kind}`),
-  );
-  const own = handlers.filter(({ kind }) => !/^(publish|group|aggregate)$/.test(kind)).map(nameOfHandler);
+  const inline = tasks
+    .flatMap(({ id, definition }) => routesOf(outlineOfDefinition(id, definition), wiringOf([])))
+    .flatMap(({ via }) => via.map(({ topic, handler, kind }) => nameOfHandler({ topic, id: handler, kind })));
+  const own = handlers.filter((one) => !passesOn(one)).map(nameOfHandler);
   return [...new Set([...own, ...inline])];
 }
 

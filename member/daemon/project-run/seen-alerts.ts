@@ -32,11 +32,13 @@ export function visibleAlerts({ nodes }: PipelineDefinition): readonly AlertNode
 
 export class SeenAlerts {
   readonly #project: RunnableProject;
+  readonly #topicsBefore: ReturnType<typeof topicsBefore>;
   /** For each alert's ID, the last event of each node at each level. */
   readonly #raised = new Map<string, Raised[]>();
 
   constructor(project: RunnableProject) {
     this.#project = project;
+    this.#topicsBefore = topicsBefore(project.handlers);
   }
 
   /** Returns the key of the node that has published it. */
@@ -56,7 +58,7 @@ export class SeenAlerts {
     if (isGroup === true) return this.#listedIn(topics.published(topic, id)?.origin?.roster, topics);
     if (task !== '') return this.#reaching(topic, keyOf(id), level).filter((one) => one.task === task);
     // The details of a summary are the messages that it has collected.
-    const way = topicsBefore(topic, this.#project.handlers);
+    const way = this.#topicsBefore(topic);
     const collected = `\n${details}\n`;
     return [...this.#raised.values()]
       .flat()
@@ -73,7 +75,7 @@ export class SeenAlerts {
   }
 
   #reaching(topic: string, key: string, level: Level): readonly Raised[] {
-    const way = topicsBefore(topic, this.#project.handlers);
+    const way = this.#topicsBefore(topic);
     return (this.#raised.get(key) ?? []).filter((one) => one.level === level && way.has(one.topic));
   }
 

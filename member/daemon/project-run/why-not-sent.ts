@@ -4,6 +4,7 @@ import { remarksOn, resultText } from '../../api/history-text.ts';
 import type { HandlerResult, HistoryChange } from '../../api/history.ts';
 import { forwardingKinds } from '../../base/history-words.ts';
 import { fedTopics } from '../../handlers/check/routes.ts';
+import { topicsFrom, wiringOf } from '../../handlers/routes/routes.ts';
 import { isSameSecond, type ExpectedMessage } from '../../tasks/script-tests/project-test.ts';
 import { nameOfHandler } from './project-run.ts';
 
@@ -17,7 +18,7 @@ export function whyNotSent(
   handlers: readonly HandlerSpec[],
 ): string {
   const topic = handler.slice(0, handler.indexOf('/'));
-  const way = topicsBefore(topic, handlers);
+  const way = topicsBefore(handlers)(topic);
   const isOnWay = (change: HistoryChange): boolean => way.has(change.topic) || change.topic.startsWith(`${topic}:`);
   const ofLevel = changes.filter((change) => change.level === level);
   const named = ofLevel.filter((change) => id === null || change.id === id);
@@ -59,11 +60,13 @@ export function whyNotSent(
   return `${first?.id ?? ''} became ${level}${isOtherTime ? ` at ${first.time.replace(/\.\d+/, '')}` : ''} ${story}${ending}`;
 }
 
-/** The topic, and those whose handlers feed it. */
-export function topicsBefore(topic: string, handlers: readonly HandlerSpec[]): ReadonlySet<string> {
-  const topics = new Set([topic]);
-  for (const later of topics) for (const one of handlers) if (fedTopics(one).includes(later)) topics.add(one.topic);
-  return topics;
+/** Returns a function that gives a topic, and those whose handlers feed it. */
+export function topicsBefore(handlers: readonly HandlerSpec[]): (topic: string) => ReadonlySet<string> {
+  const [wiring, before] = [wiringOf(handlers), new Map<string, Set<string>>()];
+  for (const first of new Set(handlers.map(({ topic }) => topic)))
+    for (const topic of topicsFrom(first, wiring))
+      before.set(topic, (before.get(topic) ?? new Set([topic])).add(first));
+  return (topic) => before.get(topic) ?? new Set([topic]);
 }
 
 /** The change that is closest to the time, or else the last one, in each topic that it has reached. */

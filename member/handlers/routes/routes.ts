@@ -53,6 +53,40 @@ export function routesFrom(topic: string, source: AlertSource, wiring: Wiring): 
 /** The routes that any alert of a topic may take. */
 export const topicRoutes = (topic: string, wiring: Wiring): readonly Route[] => routesFrom(topic, anyAlert, wiring);
 
+/** What a handler passes on of a source's alerts. Undefined if it is nothing. */
+type Passing<Source> = (spec: HandlerSpec, source: Source) => Source | undefined;
+
+/**
+ * The topics that a source's alerts come into, starting with `topic`, and what arrives in each. `passing` decides that,
+ * for callers that know more about the alerts than their levels.
+ */
+export function arrivalsFrom<Source extends AlertSource>(
+  topic: string,
+  source: Source,
+  wiring: Pick<Wiring, 'handlersOf'>,
+  passing: Passing<Source>,
+): readonly { readonly topic: string; readonly source: Source }[] {
+  const arrivals = new Map([[markOf(topic, source), { topic, source, before: [topic] }]]);
+  for (const arrival of arrivals.values())
+    for (const spec of (wiring.handlersOf(arrival.topic) ?? []).filter(passesOn)) {
+      const passed = passing(spec, arrival.source);
+      if (passed === undefined) continue;
+      for (const fed of fedTopics(spec))
+        if (!arrival.before.includes(fed) && !arrivals.has(markOf(fed, passed)))
+          arrivals.set(markOf(fed, passed), { topic: fed, source: passed, before: [...arrival.before, fed] });
+    }
+  return [...arrivals.values()];
+}
+
+/** The topic, and all that its handlers feed, whatever their `match` is. */
+export const topicsFrom = (topic: string, wiring: Wiring): readonly string[] =>
+  arrivalsFrom(topic, anyAlert, wiring, (_spec, source) => source).map((arrival) => arrival.topic);
+
+const markOf = (topic: string, { from, levels }: AlertSource): string => JSON.stringify([topic, from, levels]);
+
+/** True for a handler that feeds other topics, and sends nothing itself. */
+export const passesOn = ({ kind }: Pick<HandlerSpec, 'kind'>): boolean => handlerKind(kind)?.role === null;
+
 export function destinationOf(spec: HandlerSpec, services: Services | null): Destination {
   const role = handlerKind(spec.kind)?.role ?? 'unknown';
   return { kind: spec.kind, entry: chosenEntry(spec), role, place: services?.place?.(spec) ?? 'unknown' };
@@ -83,7 +117,7 @@ class Walk {
 
   fromTopic(topic: string, source: AlertSource, via: readonly Step[]): void {
     if (via.some((step) => step.topic === topic)) return this.#end(source.levels, via, { kind: 'loop', topic });
-    const mark = JSON.stringify([topic, source.from, source.levels]);
+    const mark = markOf(topic, source);
     if (this.#followed.has(mark)) return;
     this.#followed.add(mark);
     const specs = this.#wiring.handlersOf(topic);
@@ -95,7 +129,7 @@ class Walk {
   #through(spec: HandlerSpec, origin: Step['origin'], source: AlertSource, before: readonly Step[]): void {
     const levels = selectedLevels(spec, source);
     const via = [...before, { topic: spec.topic, handler: spec.id, kind: spec.kind, origin }];
-    if (handlerKind(spec.kind)?.role === null) {
+    if (passesOn(spec)) {
       for (const topic of fedTopics(spec)) this.fromTopic(topic, passedOn(spec, { ...source, levels }), via);
       return;
     }

@@ -1,12 +1,13 @@
 /** Traps in alert nodes: IDs, handlers and templates. */
-import { sharingOption } from '../../base/script-topic.ts';
+import { perMemberKinds, sharingOption } from '../../base/script-topic.ts';
 import { isErrorOf } from '../../base/error-words.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';
 import { anyMap, goStruct } from '../../template/value.ts';
 import { AlertNode } from '../nodes/alert/alert.ts';
 import { topicProblem } from '../nodes/alert/topic-problem.ts';
-import { insertion, warning, type Checked, type Finding, type Fix } from './finding.ts';
+import { insertion, later, warning, type Checked, type Finding, type Fix } from './finding.ts';
+import { ungroupedIdTags } from './group-traps.ts';
 import type { Shape } from './shapes.ts';
 import { mentions, nameUnknownToOriginals, textTraps } from './text-traps.ts';
 
@@ -14,6 +15,7 @@ export function* alertTraps(checked: Checked): Generator<Finding> {
   for (const node of checked.definition.nodes) {
     if (!(node instanceof AlertNode)) continue;
     yield* sharedId(node, checked);
+    yield* ungroupedIdTags(node, checked);
     yield* handlerTraps(node, checked);
     yield* unusedResets(node, checked);
     yield* textTraps(node, checked);
@@ -63,7 +65,8 @@ function* sharedId(node: AlertNode, { inputOf, text, spanOf, options }: Checked)
 }
 
 function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Generator<Finding> {
-  const [inline] = node.handlers;
+  // Each member is meant to write its own log.
+  const inline = node.handlers.find(({ kind }) => !perMemberKinds.includes(kind));
   const unfit = topicProblem(node);
   // This is only a warning, because a task that a member already has keeps working.
   if (unfit !== undefined)
@@ -78,12 +81,14 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
       text.property(spanOf(node), inline.kind === 'smtp' ? 'email' : inline.kind)?.name ?? spanOf(node),
       `Every member sends this alert. To send it once, set ${sharingOption} on the members, or use .topic() and a topic handler.`,
     );
-  if (node.topic !== '' && inline === undefined && options.handledTopics?.includes(node.topic) === false)
-    yield warning(
-      'unhandled-topic',
-      text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
-      `Nobody is notified, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
-    );
+  if (node.topic === '' || options.handledTopics?.includes(node.topic) !== false) return;
+  const effect = inline === undefined ? 'Nobody is notified' : "Only the script's own handlers are notified";
+  const unhandled = warning(
+    'unhandled-topic',
+    text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
+    `${effect}, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
+  );
+  yield node.handlers.length === 0 ? unhandled : later(unhandled);
 }
 
 function* unusedResets(node: AlertNode, { text, spanOf }: Checked): Generator<Finding> {

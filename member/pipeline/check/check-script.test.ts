@@ -22,6 +22,7 @@ const options = {
 };
 const rules = (script, more = {}) => findProblems(script, { ...options, ...more }).map(({ rule }) => rule);
 
+const byHost = `|alert().id('{{ index .Tags "host" }}').topic('t')`;
 const gone = (name, tag) =>
   `var ${name} = 10m\nvar alertsGoneWithin = ['${tag}']\n${cpu}|alert().crit(lambda: TRUE).topic('t')`;
 
@@ -47,6 +48,30 @@ const traps = [
   ['unaligned', `${cpu}|window().period(1m).every(1m)|mean('idle')|alert().topic('t')`, null],
   ['unaligned', `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|alert().topic('t')`, null],
   ['inline-handler', `${cpu}|alert().slack()`, `${cpu}|alert().topic('t')`],
+  ['inline-handler', `${cpu}|alert().log('/tmp/a').slack()`, `${cpu}|alert().log('/tmp/a')`],
+  ['unaligned', `batch|query('SELECT sum(v) FROM d.r.m').period(1m).every(1m)|influxDBOut()`, null],
+  [
+    'unaligned',
+    `${cpu}|window().period(1m).every(1m)|sum('idle')|influxDBOut()`,
+    `${cpu}|window().period(1m).every(1m)|influxDBOut()`,
+  ],
+  [
+    'unaligned',
+    `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|sum('v')|influxDBOut()`,
+    `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|influxDBOut()`,
+  ],
+  ['quoted-star', `stream|from().groupBy('*')|alert().topic('t')`, null],
+  ['quoted-star', `${cpu}|groupBy('*')|alert().topic('t')`, null],
+  [
+    'quoted-star',
+    `var by = ['*']\n${query('SELECT v FROM d.r.m', '.groupBy(by)')}`,
+    query('SELECT v FROM d.r.m', '.groupBy(*)'),
+  ],
+  ['ungrouped-id', `stream|from()${byHost}`, `${cpu}${byHost}`],
+  ['ungrouped-id', `stream|from()${byHost}.noRecoveries().stateChangesOnly()`, `stream|from()${byHost}.noRecoveries()`],
+  ['ungrouped-id', `stream|from()${byHost}`, `stream|from().where(lambda: "host" == 'a')${byHost}`],
+  ['missing-tag', `stream|from()${minute}${byHost}`, `stream|from()${minute}|default().tag('host', 'a')${byHost}`],
+  ['unhandled-topic', `${cpu}|alert().log('/tmp/a').topic('typo')`, `${cpu}|alert().log('/tmp/a').topic('t')`],
   ['silent-parent', `${other}${cpu}|union(b)|log()`, null],
   ['silent-parent', `${other}${cpu}|join(b).as('a', 'b').fill(0.0)`, `${other}${cpu}|join(b).as('a', 'b')`],
   ['stuck-count', `${cpu}${minute}|count('idle')|alert().crit(lambda: "count" > 2).topic('t')`, null],
@@ -107,6 +132,24 @@ describe('a check', () => {
   it.each(traps)('finds %s in %s', (rule, script, without) => {
     expect(rules(script)).toEqual([rule]);
     expect(rules(without ?? fixed(script))).toEqual([]);
+  });
+
+  it('wants aligned windows before the handlers of a script, if members share them', () => {
+    const script = `${cpu}|window().period(1m).every(1m)|alert().slack()`;
+    expect([rules(script, { sharesHandlers: true }), rules(script)]).toEqual([['unaligned'], ['inline-handler']]);
+  });
+
+  it.each([
+    ["|alert().crit(lambda: TRUE).topic('t')", [], []],
+    ['|alert().critical(lambda: TRUE)', ['error'], ['note']],
+    ["|alert().message('{{ .ID ')", ['error'], ['note']],
+  ])('compiles %s behind a UDF', (rest, latest, older) => {
+    const severities = (version) =>
+      findProblems(`${cpu}@score().size(3)${rest}`, { ...options, version })
+        .filter(({ rule }) => rule !== 'udf')
+        .map(({ severity }) => severity);
+    expect([severities(5), severities(4)]).toEqual([latest, older]);
+    expect(rules(`${cpu}@score()${rest}`)).toContain('udf');
   });
 
   it('offers a barrier that lets a count recover', () => {

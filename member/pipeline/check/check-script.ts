@@ -9,13 +9,15 @@ import { definePipeline } from '../define.ts';
 import type { DefineError, PipelineDefinition } from '../definition.ts';
 import { noNames } from '../editing/data-names.ts';
 import type { PipelineNode } from '../graph/node.ts';
+import { defineWithStandIns } from '../outline/stand-ins.ts';
 import { preview } from '../preview/preview.ts';
 import { queriedPlaces } from '../nodes/query/queried-places.ts';
 import { QueryNode } from '../nodes/query/query.ts';
 import { alertTraps } from './alert-traps.ts';
 import { databaseTraps } from './database-traps.ts';
-import { refused, type Checked, type CheckOptions, type Finding, type Span } from './finding.ts';
+import { later, laterError, refused, type Checked, type CheckOptions, type Finding, type Span } from './finding.ts';
 import { goneTraps } from './gone-traps.ts';
+import { quotedStars } from './group-traps.ts';
 import { lambdaTraps, quotedFields } from './lambda-traps.ts';
 import { laterCallsIn, originalDifferences } from './original-differences.ts';
 import { plainError } from './plain-error.ts';
@@ -29,29 +31,56 @@ export function findProblems(script: string, options: CheckOptions = {}): readon
   if (script.trim() === '') return [];
   const conflict = conflictIn(script);
   if (conflict !== undefined) return [errorAt(script, { ...conflict, char: 1 })];
-  const defined = definePipeline(script, { vars: options.vars, isTemplate: options.isTemplate ?? false });
   const program = parseScript(script);
   if (!program.ok) return [errorAt(script, program.error)];
   const text = new ScriptText(script);
-  const later = options.original === '1.5' ? laterCallsIn(program.value, text) : [];
+  const calls = options.original === '1.5' ? laterCallsIn(program.value, text) : [];
   const found = [
-    ...later.map((call) => refused('1.5', call, `${call.name}(), which came with a later release`)),
+    ...calls.map((call) => refused('1.5', call, `${call.name}(), which came with a later release`)),
     ...quotedFields(program.value, text),
-    ...(defined.ok ? trapsIn(defined.value, text, options) : notCompiled(script, defined.error)),
   ];
-  // A trap may be the reason why the task can't start. It then has the better message, and a fix.
-  const isExplained = found.some(({ rule }) => rule === 'quoted-field' || rule === 'mixed-types');
-  const refusal = defined.ok ? startError(script, defined.value, options) : undefined;
-  if (defined.ok && refusal !== undefined && !isExplained) found.push(placedRefusal(refusal, defined.value, text));
-  const distinct = new Map(found.map((finding) => [`${finding.from} ${finding.message}`, finding]));
+  const given = { vars: options.vars, isTemplate: options.isTemplate ?? false };
+  const { defined, standIns } = defineWithStandIns(script, given);
+  const compiled = compiledFindings(defined, found, text, options);
+  const plain = standIns.length === 0 ? defined : definePipeline(script, given);
+  // Before version 5 of a project, the check of a script ended at its first UDF.
+  const isBehindUdf = !plain.ok && script.charAt(errorAt(script, plain.error).from - 1) === '@';
+  const dated = (finding: Finding): Finding =>
+    !isBehindUdf || found.includes(finding)
+      ? finding
+      : later(finding.severity === 'error' ? laterError(finding, options) : finding);
+  const all = [...compiled.map(dated), ...standIns.flatMap((name) => uncheckedFunction(name, text))];
+  const distinct = new Map(all.map((finding) => [`${finding.from} ${finding.message}`, finding]));
   return [...distinct.values()]
-    .map((finding) =>
-      refusal !== undefined && /^(quoted-field|mixed-types)$/.test(finding.rule)
-        ? { ...finding, severity: 'error' as const }
-        : finding,
-    )
     .filter((finding) => finding.severity === 'error' || !ignoredRules(script).includes(finding.rule))
     .sort((a, b) => a.from - b.from);
+}
+
+/** `inText` are the findings that need no compiler. */
+function compiledFindings(
+  defined: Result<PipelineDefinition, DefineError>,
+  inText: readonly Finding[],
+  text: ScriptText,
+  options: CheckOptions,
+): readonly Finding[] {
+  if (!defined.ok) return [...inText, errorAt(text.script, defined.error)];
+  const found = [...inText, ...trapsIn(defined.value, text, options)];
+  const refusal = startError(text.script, defined.value, options);
+  if (refusal === undefined) return found;
+  // A trap may be the reason why the task can't start. It then has the better message, and a fix.
+  const isReason = ({ rule }: Finding): boolean => rule === 'quoted-field' || rule === 'mixed-types';
+  return found.some(isReason)
+    ? found.map((finding) => (isReason(finding) ? { ...finding, severity: 'error' } : finding))
+    : [...found, placedRefusal(refusal, defined.value, text)];
+}
+
+function uncheckedFunction(name: string, text: ScriptText): readonly Finding[] {
+  const message = `Only the members know the function @${name}, so its options and its output are not checked.`;
+  return text
+    .spansOf(name)
+    .filter(({ from }) => text.script.slice(0, from).trimEnd().endsWith('@'))
+    .slice(0, 1)
+    .map(({ from, to }) => ({ severity: 'note', rule: 'udf', from, to, message }));
 }
 
 function ignoredRules(script: string): readonly string[] {
@@ -68,6 +97,7 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
   return [
     ...lambdaTraps(checked),
     ...alertTraps(checked),
+    ...quotedStars(checked),
     ...goneTraps(checked),
     ...timingTraps(checked),
     ...queryTraps(checked),
@@ -76,19 +106,13 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
   ];
 }
 
-function notCompiled(script: string, error: DefineError): readonly Finding[] {
-  const finding = errorAt(script, error);
-  // Only the members know the user-defined functions.
-  return script.charAt(finding.from - 1) === '@' ? [] : [finding];
-}
-
 /** Templates, lambdas and queries are compiled only when a task starts. */
 function startError(script: string, definition: PipelineDefinition, options: CheckOptions): string | undefined {
   if (options.isTemplate === true) return undefined;
   const known = [...definition.dbrps, ...(options.dbrps ?? [])];
   const dbrps = known.length > 0 ? known : queriedPlaces(definition.nodes);
   const input = { script, type: null, dbrps, wallNs: 0n, limits: { nodes: Infinity }, ending: 'open' } as const;
-  const outcome = preview({ ...input, vars: options.vars ?? new Map() }, () => 0);
+  const outcome = preview({ ...input, hasStandIns: true, vars: options.vars ?? new Map() }, () => 0);
   return outcome.kind === 'refused' ? outcome.message : (outcome.taskError ?? undefined);
 }
 

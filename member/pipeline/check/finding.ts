@@ -1,4 +1,5 @@
 /** What a check finds in a script. Plain data, so that it can be sent to an editor. */
+import { everyWayVersion } from '../../base/format-version.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
 import type { Dbrp, PipelineDefinition } from '../definition.ts';
 import type { DataNames } from '../editing/data-names.ts';
@@ -24,6 +25,8 @@ export interface Finding extends Span {
   readonly rule: string;
   readonly message: string;
   readonly fix?: Fix;
+  /** For a new case of an old rule: the first version of a project in which it is more than a note. */
+  readonly since?: number | undefined;
 }
 
 export type Original = '1.5' | '1.8';
@@ -45,6 +48,8 @@ export interface CheckOptions {
   readonly handledTopics?: readonly string[];
   /** The release of the original Kapacitor that will run the script. */
   readonly original?: Original;
+  /** The version of the script's project. Default: the latest. */
+  readonly version?: number;
 }
 
 /** A script that compiles, as the checks see it. */
@@ -60,6 +65,14 @@ export interface Checked {
 
 export function warning(rule: string, { from, to }: Span, message: string, fix?: Fix): Finding {
   return { severity: 'warning', rule, from, to, message, ...(fix === undefined ? {} : { fix }) };
+}
+
+/** A new case of an old rule. */
+export const later = (finding: Finding): Finding => ({ ...finding, since: everyWayVersion });
+
+/** An error that an older project has not had is only a note there. */
+export function laterError(finding: Finding, { version = everyWayVersion }: CheckOptions): Finding {
+  return version < everyWayVersion ? { ...finding, severity: 'note' } : finding;
 }
 
 export function refused(original: Original, span: Span, what: string): Finding {

@@ -52,7 +52,7 @@ export function* textTraps(node: AlertNode, checked: Checked): Generator<Finding
         yield warning('level-name', span, message, fix(action, `"${word}"`, meant && `"${meant}"`));
       }
     }
-    for (const tag of absentTags(node, actions, checked))
+    for (const tag of absentTags(node, template, checked))
       yield warning(
         'missing-tag',
         span,
@@ -86,11 +86,17 @@ function levelWords(action: string): readonly string[] {
   );
 }
 
-function absentTags(node: AlertNode, actions: readonly string[], { inputOf, options }: Checked): readonly string[] {
+function absentTags(node: AlertNode, template: string, { inputOf, options }: Checked): readonly string[] {
   const { isClosed, groups } = inputOf(node);
   // A template's grouping may come from a variable that has no value yet.
   if (!isClosed || groups.includes('*') || options.isTemplate === true || !hasKnownGroups(node)) return [];
+  return usedTags(template).filter((tag) => !groups.includes(tag));
+}
+
+/** The tags that a template shows without asking whether they are there. */
+export function usedTags(template: string): readonly string[] {
+  const actions = alertActions(template);
   const tagsIn = (some: readonly string[]): readonly string[] => some.flatMap((action) => mentions(action, 'Tags'));
   const tested = tagsIn(actions.filter((action) => /\b(if|with|or)\s/.test(action)));
-  return tagsIn(actions).filter((tag) => !groups.includes(tag) && !tested.includes(tag));
+  return tagsIn(actions).filter((tag) => !tested.includes(tag));
 }

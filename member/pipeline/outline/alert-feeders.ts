@@ -6,3 +6,9 @@ export function alertFeeders(nodes: readonly PipelineNode[]): ReadonlySet<Pipeli
   const alerts = nodes.filter(({ kind }) => kind === 'alert');
   return new Set([...alerts, ...ancestorsOf(alerts, ({ feeders }) => feeders)]);
 }
+
+/** The names of a rule's other nodes. A script without alerts has none, because its outputs are all that it has. */
+export function besideAlerts(nodes: readonly PipelineNode[]): ReadonlySet<string> {
+  const feeding = alertFeeders(nodes);
+  return new Set(feeding.size === 0 ? [] : nodes.filter((node) => !feeding.has(node)).map(({ name }) => name));
+}

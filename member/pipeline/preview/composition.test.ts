@@ -105,7 +105,7 @@ function compose({ script, dbrps, writes }: ReturnType<typeof inputOf>): unknown
   }
   return {
     taskError: run.error(),
-    nodes: run.stats().nodes.map((stats) => withoutEffects(watcher.nodeOf(stats))),
+    nodes: watcher.nodesOf(run.stats().nodes, defined.value.nodes).map(withoutEffects),
     alerts: world.publications.map(({ topic, event, level, timeNs, durationNs, message, details, fields }) => ({
       topic,
       id: event,

@@ -14,7 +14,7 @@ const noFiles: SideloadFiles = new Map();
 /** `later` queues a simulated response, so that the node receives it only after the current step has finished. */
 export function effectPorts(
   node: string,
-  watcher: Pick<Watcher, 'sent' | 'log'>,
+  watcher: Pick<Watcher, 'sent' | 'wrote' | 'log'>,
   later: (answer: () => void) => void,
   folders: SideloadFolders | undefined,
 ): EffectPorts {
@@ -31,6 +31,7 @@ export function effectPorts(
       check: () => ok(undefined),
       write: ({ consistency: _consistency, ...request }, done) => {
         watcher.sent(node, { kind: 'influx-write', ...request });
+        watcher.wrote(() => request);
         later(() => done(null));
       },
       execute: (cluster, statement, done) => {
@@ -48,9 +49,10 @@ export function effectPorts(
           kind: 'loopback',
           database,
           retentionPolicy,
-          lines: linesOf(body),
+          lines: linesOf(body, linesShown),
           points: body.rowCount,
         });
+        watcher.wrote(() => ({ database, retentionPolicy, precision: 'ns', lines: linesOf(body, Infinity) }));
         return ok(undefined);
       },
     },
@@ -81,9 +83,9 @@ function targetText(target: HttpRequest['target']): string {
  */
 const linesShown = 100;
 
-function linesOf({ blocks }: WriteBody): string {
+function linesOf({ blocks }: WriteBody, most: number): string {
   const lines: string[] = [];
   for (const block of blocks)
-    for (let row = 0; row < block.length && lines.length < linesShown; row++) lines.push(formatRow(block, row));
+    for (let row = 0; row < block.length && lines.length < most; row++) lines.push(formatRow(block, row));
   return lines.join('\n');
 }

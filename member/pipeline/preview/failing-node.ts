@@ -6,10 +6,11 @@ export interface FailingNode {
   readonly points: number;
 }
 
-/** The first node that has failed for every point that reached it, if any. */
-export function failingNode({ nodes, dot }: Pick<PreviewShown, 'nodes' | 'dot'>): FailingNode | undefined {
-  for (const node of nodes.filter(({ errors }) => errors > 0)) {
-    const parents = nodes.filter(({ name }) => dot.includes(`\n${name} -> ${node.name} `));
+/** The first node that has failed for every point that reached it, if any. Those that feed an alert come first. */
+export function failingNode({ nodes }: Pick<PreviewShown, 'nodes'>): FailingNode | undefined {
+  const erring = nodes.filter(({ errors }) => errors > 0);
+  for (const node of erring.toSorted((a, b) => Number(a.isBesideAlerts) - Number(b.isBesideAlerts))) {
+    const parents = nodes.filter(({ name }) => node.parents.includes(name));
     const points = parents.reduce((sum, parent) => sum + pointsFrom(parent), 0);
     // An alert has one error for each of its conditions, so the count alone doesn't show that every point failed.
     const { missing = '' } = node;

@@ -41,6 +41,9 @@ export interface PreviewInput {
   /** The input for a batch task: one recording per query. Each line of a recording is a batch in JSON. */
   readonly recorded?: readonly string[];
   readonly sideload?: SideloadFolders | undefined;
+  readonly keepsWrites?: boolean;
+  /** Lets a script with UDFs start. They pass nothing on, so this is only for finding out whether it does. */
+  readonly hasStandIns?: boolean;
   readonly limits?: Partial<PreviewLimits>;
 }
 

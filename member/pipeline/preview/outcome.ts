@@ -30,6 +30,8 @@ export interface PreviewShown {
   readonly nodes: readonly PreviewNode[];
   readonly alerts: readonly PreviewAlert[];
   readonly cutAlerts: number;
+  /** What `influxDBOut` and `kapacitorLoopback` have written, in full. Empty unless the input has `keepsWrites`. */
+  readonly written: readonly PreviewWritten[];
   /**
    * The values that each alert node checked, for drawing a chart. An alert node is left out if its conditions don't
    * reference a field.
@@ -44,6 +46,13 @@ export interface PreviewShown {
   /** False if a limit or a failure ended the preview early. `notes` then contains the reason. */
   readonly isComplete: boolean;
   readonly notes: readonly PreviewNote[];
+}
+
+export interface PreviewWritten {
+  readonly database: string;
+  readonly retentionPolicy: string;
+  readonly precision: string;
+  readonly lines: string;
 }
 
 export interface PreviewNote {
@@ -69,6 +78,9 @@ export interface PreviewNode {
   /** The node's name, such as `from1`. */
   readonly name: string;
   readonly kind: string;
+  readonly parents: readonly string[];
+  /** True if the script has alerts, and none of them depends on this node. */
+  readonly isBesideAlerts: boolean;
   readonly provides: 'stream' | 'batch' | 'none';
   /** Number of points that the node emitted, or number of batches if it emits batches. */
   readonly emitted: number;

@@ -14,6 +14,7 @@ import type { Result } from '../../base/result.ts';
 import { localZone, type TimeZone } from '../../base/time-zone.ts';
 import { definePipeline } from '../define.ts';
 import type { Dbrp, PipelineDefinition } from '../definition.ts';
+import { defineWithStandIns } from '../outline/stand-ins.ts';
 import type { PipelineRun } from '../run.ts';
 import { Bounds, PreviewEnded } from './bounds.ts';
 import { Curves } from './curves.ts';
@@ -38,7 +39,7 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
   const dbrps = dbrpsOf(definition, input);
   const sample = readSample(input, definition, dbrps, limits);
   if (!sample.ok) return sample.error;
-  const watcher = new Watcher(limits, bounds);
+  const watcher = new Watcher(limits, bounds, input.keepsWrites);
   const curves = new Curves(definition.watched);
   const world = new PreviewWorld({
     taskId: input.taskId ?? 'preview',
@@ -59,9 +60,10 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
     kind: 'shown',
     type: definition.type,
     dot: run.dot('attributes'),
-    nodes: run.stats().nodes.map((stats) => watcher.nodeOf(stats)),
+    nodes: watcher.nodesOf(run.stats().nodes, definition.nodes),
     alerts: world.alerts,
     cutAlerts: world.cutAlerts,
+    written: watcher.written,
     curves: curves.shown(),
     taskError: run.error(),
     played,
@@ -76,7 +78,11 @@ function define(
   limits: PreviewLimits,
   zone: TimeZone,
 ): Result<PipelineDefinition, PreviewRefusal> {
-  const defined = definePipeline(input.script, { vars: input.vars, wallNs: input.wallNs, zone });
+  const options = { vars: input.vars, wallNs: input.wallNs, zone };
+  const defined =
+    input.hasStandIns === true
+      ? defineWithStandIns(input.script, options).defined
+      : definePipeline(input.script, options);
   if (!defined.ok) {
     const { kind, message, line, char } = defined.error;
     return err(refusal('script', kind === 'script' ? `invalid TICKscript: ${message}` : message, line, char));

@@ -8,10 +8,12 @@ import { valueAt } from '../engine/result-rows.ts';
 import { isPresent } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import type { LogEntry } from '../environment.ts';
+import type { PipelineNode } from '../graph/node.ts';
+import { besideAlerts } from '../outline/alert-feeders.ts';
 import type { NodeStats } from '../run.ts';
 import type { Bounds } from './bounds.ts';
 import type { PreviewLimits } from './input.ts';
-import type { PreviewBatch, PreviewEffect, PreviewNode, PreviewPoint } from './outcome.ts';
+import type { PreviewBatch, PreviewEffect, PreviewNode, PreviewPoint, PreviewWritten } from './outcome.ts';
 
 interface Seen {
   provides: PreviewNode['provides'];
@@ -28,11 +30,14 @@ interface Seen {
 }
 
 export class Watcher {
+  readonly written: PreviewWritten[] = [];
+  private readonly keepsWrites: boolean;
   private readonly limits: PreviewLimits;
   private readonly bounds: Bounds;
   private readonly seen = new Map<string, Seen>();
 
-  constructor(limits: PreviewLimits, bounds: Bounds) {
+  constructor(limits: PreviewLimits, bounds: Bounds, keepsWrites = false) {
+    this.keepsWrites = keepsWrites;
     this.limits = limits;
     this.bounds = bounds;
   }
@@ -68,6 +73,11 @@ export class Watcher {
     this.bounds.spend(1 + batch.count);
   }
 
+  /** `write` is called only if writes are kept. */
+  wrote(write: () => PreviewWritten): void {
+    if (this.keepsWrites) this.written.push(write());
+  }
+
   sent(node: string, effect: PreviewEffect): void {
     const seen = this.seenOf(node);
     if (seen.sent.length >= this.limits.pointsPerNode) {
@@ -95,7 +105,16 @@ export class Watcher {
     }
   }
 
-  nodeOf({ name, kind, values, lastError }: NodeStats): PreviewNode {
+  nodesOf(stats: readonly NodeStats[], nodes: readonly PipelineNode[]): readonly PreviewNode[] {
+    const [beside, parents] = [besideAlerts(nodes), new Map(nodes.map((node) => [node.name, node.parents]))];
+    return stats.map((one) => ({
+      ...this.nodeOf(one),
+      parents: parents.get(one.name)?.map(({ name }) => name) ?? [],
+      isBesideAlerts: beside.has(one.name),
+    }));
+  }
+
+  private nodeOf({ name, kind, values, lastError }: NodeStats): Omit<PreviewNode, 'parents' | 'isBesideAlerts'> {
     const { keptPoints: _kept, ...seen } = this.seenOf(name);
     const { errors = 0, ...stats } = values;
     return { name, kind, ...seen, errors, missing: seen.lastError === null ? undefined : lastError?.missing, stats };

@@ -8,6 +8,7 @@ import { ok } from '../../base/result.ts';
 import { seededRandom } from '../../base/random.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { AlertPort, PipelineEnvironment, ServerInfo } from '../environment.ts';
+import type { UdfConnection } from '../nodes/udf/udf-port.ts';
 import type { PipelineRun, RunWatch } from '../run.ts';
 import type { Bounds } from './bounds.ts';
 import type { Curves } from './curves.ts';
@@ -28,6 +29,9 @@ export interface WorldOptions {
   readonly curves: Curves;
   readonly sideload: SideloadFolders | undefined;
 }
+
+/** A stand-in's connection, which never opens. */
+const silentUdf: UdfConnection = { timeoutMs: 0, hasRoom: () => false, write() {}, end() {}, close() {} };
 
 export class PreviewWorld implements RunWatch {
   readonly alerts: PreviewAlert[] = [];
@@ -70,6 +74,7 @@ export class PreviewWorld implements RunWatch {
       random: this.random,
       alerts: this.alertPort(node),
       ...effectPorts(node, watcher, (answer) => this.answers.push(answer), this.options.sideload),
+      udf: { open: () => ok(silentUdf) },
       timingInterval: Number.MAX_SAFE_INTEGER,
       lambdaBackEnd: 'closures',
     };

@@ -3,10 +3,13 @@ import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { ScriptVersion } from '../../api/backtest.ts';
 import type { ReachJob } from '../../api/trial.ts';
 import { errorText } from '../../base/error-text.ts';
+import { grouped } from '../../base/grouped.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
+import { anyAlert } from '../../handlers/check/match-outcome.ts';
+import { optionOf } from '../../handlers/check/routes.ts';
 import { listOf, textOf } from '../../handlers/json-parts.ts';
+import { arrivalsFrom, wiringOf, type Wiring } from '../../handlers/routes/routes.ts';
 import { hasKnownGroups, inputShapes } from '../../pipeline/check/shapes.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { noNames } from '../../pipeline/editing/data-names.ts';
@@ -76,7 +79,8 @@ export async function possibleAlerts(
     );
   }
   // The project's reader has checked these handlers.
-  return { alerts: raised.flat().flatMap((alert) => routed(alert, routes as readonly HandlerSpec[])), failure };
+  const wiring = wiringOf(routes as readonly HandlerSpec[]);
+  return { alerts: raised.flat().flatMap((alert) => routed(alert, wiring)), failure };
 }
 
 /** Undefined if only a member can compile it, as with a user-defined function. */
@@ -203,21 +207,18 @@ function passing(condition: LambdaNode, all: readonly Series[]): readonly Series
 }
 
 /** The alert in all topics to which it may be published, and the alerts that groups and summaries make of it. */
-function routed(alert: PossibleAlert, routes: readonly HandlerSpec[]): readonly PossibleAlert[] {
-  const topics = new Set(alert.topics);
-  for (const topic of topics)
-    for (const route of routes)
-      if (route.kind === 'publish' && route.topic === topic) for (const fed of fedTopics(route)) topics.add(fed);
-  const collectors = routes.filter(({ kind, topic }) => kind !== 'publish' && topics.has(topic));
-  const made = collectors.flatMap((route) => {
-    const group = groupOf(alert, listOf(optionOf(route, 'by')).map(textOf));
+function routed(alert: PossibleAlert, wiring: Wiring): readonly PossibleAlert[] {
+  const through = (route: HandlerSpec, source: typeof start): typeof start => {
+    if (route.kind === 'publish') return source;
+    const group = groupOf(source.alert, listOf(optionOf(route, 'by')).map(textOf));
     const pairs = Object.entries(group.tags).map((pair) => pair.join('='));
     const id = route.kind === 'group' ? [route.topic, route.id, pairs.join()].filter(Boolean).join(':') : unknownText;
-    const own = { ...alert, ...group, rule: `${route.topic}/${route.id}`, task: '', topics: fedTopics(route), id };
-    return routed(
-      own,
-      routes.filter((one) => !collectors.includes(one)),
-    );
-  });
-  return [{ ...alert, topics: [...topics] }, ...made];
+    const rule = `${route.topic}/${route.id}`;
+    return { ...source, from: `${rule} ${id}`, alert: { ...source.alert, ...group, rule, task: '', id } };
+  };
+  const start = { ...anyAlert, alert };
+  const arrivals = alert.topics.flatMap((topic) => arrivalsFrom(topic, start, wiring, through));
+  return [...grouped(arrivals, ({ source }) => source.from).values()].flatMap((own) =>
+    own.slice(0, 1).map(({ source }) => ({ ...source.alert, topics: [...new Set(own.map(({ topic }) => topic))] })),
+  );
 }

@@ -48,6 +48,13 @@ export async function tryStream(
       ? note(`${counts}. This login can't tell whether the old version has them too.`)
       : doubt(counts);
   }
+  if (fresh.lostOutput !== undefined) {
+    const { name, lastError } = fresh.lostOutput;
+    const text = `No alert depends on ${name}, but that node fails for every point, so its output is lost: ${lastError ?? 'reason unknown'}.`;
+    return before?.lostOutput !== undefined || ignored.includes('output-lost')
+      ? note(text)
+      : doubt(`${text} If you accept that, add // check-ignore: output-lost.`);
+  }
   if (fresh.offered === 0) return noRecentData('InfluxDB has no points for it from the last day');
   if (fresh.isCutOff) return note('No recent point passes its filters, so only a test can prove the rest.');
   return { result: 'good', text: `It was tried on ${fresh.input} recent points, without new errors.` };
@@ -81,12 +88,14 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
   const own = seesEveryPoint(nodes) ? undefined : await playOn(false);
   const result = own === undefined || own.isCutOff ? await playOn(true) : own;
   const { shown, samples, isWhole, offered } = result;
-  const failing = failingNode(shown)?.node;
+  const first = failingNode(shown)?.node;
+  const [failing, lostOutput] = first?.isBesideAlerts === true ? [undefined, first] : [first, undefined];
   const isRare = await isRareField(failing?.missing, samples, recent);
-  const erring = shown.nodes.filter(({ errors }) => errors > 0);
+  const erring = shown.nodes.filter((node) => node.errors > 0 && node !== lostOutput);
   const names = erring.length === 0 ? [] : await namesInUse(samples, result.selected, recent);
   return {
     ...result,
+    lostOutput,
     misses: [...misspelt, ...result.misses],
     isBroken: shown.taskError !== null || (failing !== undefined && !isRare),
     /** True if it fails only for points that lack a field or a tag which others have. */

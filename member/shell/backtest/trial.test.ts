@@ -82,6 +82,7 @@ const rule = (between = '', field = 'idle', measurement = 'cpu') => ({
   dbrps: [place],
 });
 const where = (condition: string) => rule(`.where(lambda: ${condition})`);
+const withHistory = () => ({ ...rule(), script: `${rule().script}|eval(lambda: float("host")).as('v')|influxDBOut()` });
 const dividing = where('1 / (int("idle") - 4) > 0');
 const windowed = (period: string, field: string) =>
   rule(`|window().period(${period}).every(${period})|mean('idle')`, field);
@@ -91,6 +92,8 @@ test.each([
   ['a measurement that is written only every few hours', rule('', 'idle', 'backup'), null, /^good: .* 2 recent/],
   ['a field that no point has', rule('', 'idel'), rule(), /^error: It has 12 errors for 12 recent points: .*idel/],
   ['the same with a login that sees digests', rule('', 'idel'), 'hidden', /^error/],
+  ['a rule whose history fails', withHistory(), null, /^warning: No alert depends on eval3.*output is lost/],
+  ['the same, if it did before', withHistory(), withHistory(), /^note: No alert depends on eval3/],
   ['a rule that was broken before', rule('', 'idel'), rule('', 'idel'), /^warning/],
   ['a field that a watched series lacks', rule('', 'steal'), rule(), /^warning: .*"steal" is missing all day .*host=b/],
   ['a new rule for the series that have its field', rule('', 'steal'), null, /^good: .* 6 recent/],

@@ -103,8 +103,9 @@ export function checkFiles(
       if (found !== undefined)
         return { file, text: found.text, findings: [...found.findings, ...untestedNames(dir, found, tests)] };
       const text = drafts.get(file) ?? readTextFile(fs, file).text;
-      const findings = /\.(ya?ml|json)$/i.test(path) ? [] : findProblems(text, { sharesHandlers, ...target });
-      return { file, text, findings: findingsForVersion(findings, rulesVersion ?? version) };
+      const options = { sharesHandlers, ...target, version: rulesVersion ?? version };
+      const findings = /\.(ya?ml|json)$/i.test(path) ? [] : findProblems(text, options);
+      return { file, text, findings: findingsForVersion(findings, options.version) };
     });
   });
 }

@@ -10,12 +10,14 @@ const firstVersions: ReadonlyMap<string, number> = new Map([
   ['deleted-count', 4],
   ['query-duration', 4],
   ['query-database', 4],
+  ['quoted-star', 5],
+  ['ungrouped-id', 5],
 ]);
 
 /** Turns the warnings of rules that are newer than the project into notes. */
 export function findingsForVersion(findings: readonly FileFinding[], version: number): readonly FileFinding[] {
   return findings.map((finding) =>
-    finding.severity === 'warning' && version < (firstVersions.get(finding.rule) ?? 1)
+    finding.severity === 'warning' && version < (finding.since ?? firstVersions.get(finding.rule) ?? 1)
       ? { ...finding, severity: 'note' }
       : finding,
   );

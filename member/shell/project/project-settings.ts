@@ -28,7 +28,7 @@ export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
   /** Each version changes what some files mean (deploy.md). */
-  version: z.literal([1, 2, 3, 4], 'must be the number 1, 2, 3 or 4, or be left out').default(1),
+  version: z.literal([1, 2, 3, 4, 5], 'must be the number 1, 2, 3, 4 or 5, or be left out').default(1),
   /** Marks the project's maintenance windows as its own. */
   id: z
     .string('must be a text')
@@ -46,7 +46,7 @@ const environment = z.strictObject({
   version,
   /** The InfluxDB for a plan's trial and for backtests. */
   influx: influxAddress.optional(),
-  /** For every stream task whose own script declares `telegraf.autogen`. */
+  /** For every stream task whose own script declares `telegraf.autogen`. From version 5, also for a new one that names no database. */
   dbrp: z
     .string(wrongPlace)
     .transform(parsePlace)

@@ -5,6 +5,7 @@ import { ownOf } from '../../base/own-members.ts';
 import { settingsFile } from '../../base/project-files.ts';
 import { isObject } from '../../base/shape.ts';
 import { isWireList, isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
+import { fedTopics } from '../../handlers/check/routes.ts';
 import { prepareForCore } from '../../handlers/handlers.ts';
 import { hideSecrets } from '../../base/hide-secrets.ts';
 import { compileMatch } from '../../handlers/match.ts';
@@ -167,12 +168,10 @@ function refusalOf(topic: string, body: WireObject): string | undefined {
 export function withUnhandledTargets(file: CheckedFile, handledTopics: readonly string[] | undefined): CheckedFile {
   const { kind, options } = file.definition?.body ?? {};
   if (handledTopics === undefined || !isObject(options)) return file;
-  const targets =
-    kind === 'publish' ? options['topics'] : kind === 'group' || kind === 'aggregate' ? [options['topic']] : [];
-  const unhandled = [targets].flat().filter((topic) => typeof topic === 'string' && !handledTopics.includes(topic));
+  const unhandled = fedTopics({ kind, options } as HandlerSpec).filter((topic) => !handledTopics.includes(topic));
   const findings = unhandled.map((topic) => {
-    const from = Math.max(0, file.text.lastIndexOf(String(topic)));
-    const message = `Nobody is notified, because the topic ${String(topic)} has no handlers. Add one, or use another topic.`;
+    const from = Math.max(0, file.text.lastIndexOf(topic));
+    const message = `Nobody is notified, because the topic ${topic} has no handlers. Add one, or use another topic.`;
     return { severity: 'warning', rule: 'unhandled-topic', from, to: from + 1, message } as const;
   });
   return { ...file, findings: [...file.findings, ...findings] };

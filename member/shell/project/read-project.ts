@@ -16,10 +16,10 @@ import { readSilenceFile } from './read-silence.ts';
 import { readHandler, withUnhandledTargets } from './read-handler.ts';
 import { RouteTraps, withForeignSecrets } from './route-traps.ts';
 import {
-  alertsOf,
   compiledTasks,
   declaredBy,
   environmentVars,
+  outlinesOf,
   readTask,
   readTemplate,
   Scripts,
@@ -56,6 +56,7 @@ export interface ReadOptions
 export function readProject(dir: string, options: ReadOptions = {}): Project<CheckedFile> {
   const { sources, environments, settings, others, ignored, data } = projectSources(dir, options);
   const { prune, version, 'share-script-handlers': sharesHandlers } = settings;
+  const rulesVersion = options.rulesVersion ?? version;
   const names = environments.map(({ path }) => idOf(path));
   const chosen = chosenOf(environments, options.environment);
   const overlay = chosen[0] && readEnvironment(chosen[0]);
@@ -70,13 +71,13 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     : {};
   const checkOf = ({ path }: Source): CheckOptions => {
     const tested = options.namesOf?.(path, tests);
-    return { sharesHandlers, ...options, ...handled, ...(tested === undefined ? {} : { names: tested }) };
+    return { sharesHandlers, ...options, ...handled, version: rulesVersion, ...(tested && { names: tested }) };
   };
   const isWanted = ({ path }: Source): boolean => options.isWanted?.(path) ?? true;
   const scripts = new Scripts(sources);
   const routesWith = (overlay: Environment, read: readonly CheckedFile[]): RouteTraps =>
     new RouteTraps({
-      alerts: () => alertsOf(scripts, overlay),
+      outlines: () => outlinesOf(scripts, overlay),
       handlers: read,
       scripts: [...scripts.templates, ...scripts.tasks].map(({ text }) => text),
       tested: () => options.namesOf?.(null, tests),
@@ -104,7 +105,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
         chosen.length > 0 ? file : withFindings(file, addedTraps(file, handlers, checkHandler, routesWith, version)),
       ),
     ...others,
-  ].map((file) => fileForVersion(file, options.rulesVersion ?? version));
+  ].map((file) => fileForVersion(file, rulesVersion));
   const isLive = ({ defines }: IgnoredFile): boolean =>
     defines?.isHandler === true
       ? handlers.some(({ definition }) => definition?.name.id === defines.id)

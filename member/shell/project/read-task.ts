@@ -1,24 +1,28 @@
 /** Reads a project's tasks and templates, and refuses what a member would refuse. */
 import { withPlace } from '../../base/dbrp-statement.ts';
 import { isErrorOf } from '../../base/error-words.ts';
+import { everyWayVersion } from '../../base/format-version.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { nearest } from '../../config/nearest.ts';
-import type { OutlinedAlert } from '../../base/routes/outline.ts';
+import type { KnownOutline } from '../../base/routes/outline.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
-import type { CheckOptions } from '../../pipeline/check/finding.ts';
+import { laterError, type CheckOptions } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { defaultPlace, type Dbrp, type PipelineDefinition } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { inlineSpecs } from '../../handlers/routes/inline-specs.ts';
 import { outlineOfDefinition } from '../../pipeline/outline/outline.ts';
+import { FromNode } from '../../pipeline/nodes/from.ts';
+import { defineWithStandIns } from '../../pipeline/outline/stand-ins.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { createTask } from '../../tasks/change-task.ts';
 import { createTemplate } from '../../tasks/change-template.ts';
 import { jsonVars, varCompiler } from '../../tasks/json-vars.ts';
 import { taskDefinition, taskKeys } from '../../tasks/load/definition.ts';
+import { hasUnsetVars } from '../../tasks/outline-task.ts';
 import { readVars, wireVars } from '../../tasks/task-vars.ts';
 import { memberPatterns, type Environment } from './project-settings.ts';
 import { handlerRefusal } from './read-handler.ts';
@@ -53,7 +57,7 @@ export class Scripts {
     const named = new Set(documents.map((settings) => (settings.ok ? settings.value['template-id'] : undefined)));
     const all = sources.map((source): Source => {
       const isTemplate =
-        source.kind === 'task' && named.has(idOf(source.path)) && isScript(source) && hasUnsetVars(source);
+        source.kind === 'task' && named.has(idOf(source.path)) && isScript(source) && hasUnsetVars(source.text);
       return isTemplate ? { ...source, kind: 'template' } : source;
     });
     this.templates = all.filter(({ kind }) => kind === 'template');
@@ -87,13 +91,6 @@ interface TaskParts {
   readonly settings: WireObject;
 }
 
-function hasUnsetVars({ text }: Source): boolean {
-  const defined = definePipeline(text, { isTemplate: true });
-  return defined.ok
-    ? [...defined.value.declaredVars.values()].some(({ value }) => value === undefined)
-    : /^\s*var\s+\w+\s+[a-z]+\s*$/m.test(text);
-}
-
 function settingsIn(source: Source): Result<WireObject, string> {
   const document = documentOf(source);
   if (!document.ok) return document;
@@ -112,9 +109,9 @@ function settingsIn(source: Source): Result<WireObject, string> {
 export function readTemplate(source: Source, options: CheckOptions): CheckedFile {
   const { path, text: script } = source;
   if (script.trim() === '') return broken(source, 'the file is empty');
-  const defined = definePipeline(script, { isTemplate: true });
+  const { defined, standIns } = defineWithStandIns(script, { isTemplate: true });
   const body = { id: idOf(path), type: defined.ok ? defined.value.type : 'stream', script };
-  const made = defined.ok ? createTemplate(emptyMember, body, context) : ok(null);
+  const made = defined.ok && standIns.length === 0 ? createTemplate(emptyMember, body, context) : ok(null);
   return fileOf(source, { name: { kind: 'template', id: body.id, topic: null }, body }, [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
     ...findProblems(script, { ...options, isTemplate: true }),
@@ -122,7 +119,7 @@ export function readTemplate(source: Source, options: CheckOptions): CheckedFile
   ]);
 }
 
-/** The variables that a task's script declares. Undefined if it has an error. */
+/** The variables that a task's script declares. Undefined if it has an error or a UDF. */
 export function declaredBy(script: string): PipelineDefinition['declaredVars'] | undefined {
   const defined = definePipeline(script, { isTemplate: true });
   return defined.ok ? defined.value.declaredVars : undefined;
@@ -131,7 +128,9 @@ export function declaredBy(script: string): PipelineDefinition['declaredVars'] |
 /** An environment may give a value without its type, which then comes from the script. */
 export function environmentVars(id: string, script: string, { vars, tasks }: Environment): WireObject {
   const own = ownOf(tasks, id)?.vars ?? {};
-  const declared = Object.keys({ ...vars, ...own }).length === 0 ? undefined : declaredBy(script);
+  if (Object.keys({ ...vars, ...own }).length === 0) return {};
+  const { defined } = defineWithStandIns(script, { isTemplate: true });
+  const declared = defined.ok ? defined.value.declaredVars : undefined;
   const shared = Object.entries(vars).filter(([name]) => declared?.has(name) === true);
   const typed = (type: string, value: WireValue): WireValue => {
     if (isWireObject(value)) return value;
@@ -144,6 +143,8 @@ export function environmentVars(id: string, script: string, { vars, tasks }: Env
 export interface CompiledTask {
   readonly id: string;
   readonly definition: PipelineDefinition;
+  /** See `Compiled`. */
+  readonly standIns: readonly string[];
   readonly dbrps: readonly Dbrp[];
   readonly isEnabled: boolean;
   /** The patterns of the members that run it. Undefined if all do. */
@@ -157,11 +158,13 @@ export function compiledTasks(scripts: Scripts, environment: Environment): reado
     if (!parts.ok) return undefined;
     const { script, settings } = parts.value;
     const { vars } = varsOf(id, parts.value, environment);
-    const defined = vars.ok ? definePipeline(script.text, { vars: vars.value }) : vars;
+    if (!vars.ok) return undefined;
+    const { defined, standIns } = defineWithStandIns(script.text, { vars: vars.value });
     if (!defined.ok) return undefined;
     return {
       id,
       definition: defined.value,
+      standIns,
       dbrps: placesOf(settings, defined.value),
       isEnabled: settings['status'] !== 'disabled',
       members: membersOf(id, settings, environment),
@@ -169,11 +172,11 @@ export function compiledTasks(scripts: Scripts, environment: Environment): reado
   });
 }
 
-/** The alerts of all tasks. Undefined if a task can't be read. */
-export function alertsOf(scripts: Scripts, environment: Environment): readonly OutlinedAlert[] | undefined {
+/** Undefined if a task can't be read. */
+export function outlinesOf(scripts: Scripts, environment: Environment): readonly KnownOutline[] | undefined {
   const tasks = compiledTasks(scripts, environment);
   return tasks.every((task) => task !== undefined)
-    ? tasks.flatMap(({ id, definition }) => outlineOfDefinition(id, definition).alerts)
+    ? tasks.map(({ id, definition, standIns }) => outlineOfDefinition(id, definition, standIns))
     : undefined;
 }
 
@@ -209,8 +212,12 @@ export function readTask(
   const id = idOf(source.path);
   const { own, json, vars } = varsOf(id, parts.value, environment);
   if (!vars.ok) return broken(source, vars.error);
-  const defined = definePipeline(script.text, { vars: vars.value });
-  const dbrps = placesOf(settings, defined.ok ? defined.value : undefined);
+  const { defined, standIns } = defineWithStandIns(script.text, { vars: vars.value });
+  const named = placesOf(settings, defined.ok ? defined.value : undefined);
+  const guessesDatabase = named[0] === defaultPlace;
+  const dbrps = guessesDatabase && defined.ok ? [guessedPlace(defined.value, environment, options)] : named;
+  const members = membersOf(id, settings, environment);
+  const isCluster = options.isCluster === true && fitsSeveral(members);
   const type = defined.ok ? defined.value.type : 'stream';
   // A query names its database itself, and a template's script is shared.
   const deployed = type === 'stream' && script.kind !== 'template' ? inPlace(script.text, dbrps, environment) : {};
@@ -224,25 +231,38 @@ export function readTask(
     ...deployed,
   };
   const inScript = [
-    ...findProblems(script.text, { ...options, vars: vars.value, dbrps }).map(withTemplateAdvice),
-    ...(defined.ok ? inlineRefusals(script.text, defined.value) : []),
+    ...findProblems(script.text, { ...options, isCluster, vars: vars.value, dbrps }).map(withTemplateAdvice),
+    ...(defined.ok ? inlineRefusals(script.text, defined.value) : []).map((one) =>
+      standIns.length === 0 ? one : laterError(one, options),
+    ),
   ];
   const isDeclared = defined.ok && defined.value.dbrps.length > 0;
   const sentPlaces = (isDeclared ? givenPlaces(settings) : dbrps).map(({ db, rp }) => ({ db, rp }));
   const sent = { id, script: script.text, vars: json, dbrps: sentPlaces };
-  const made = defined.ok ? createTask(emptyMember, sent, context, true) : ok(null);
+  const made = defined.ok && standIns.length === 0 ? createTask(emptyMember, sent, context, true) : ok(null);
   const findings = [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
     ...(script === source ? inScript : inSettings(source, script, inScript, Object.keys(own))),
     ...(isScript(source) && script !== source ? [findingIn(source, unused(script), 'note', partlyRead)] : []),
     ...valueTraps(source, script === source ? [] : varTraps(own)),
   ];
-  const members = membersOf(id, settings, environment);
   return {
     ...fileOf(source, { name: { kind: 'task', id, topic: null }, body: { ...body, vars: plainJson(json) } }, findings),
     ...(members === undefined ? {} : { members }),
-    guessesDatabase: dbrps[0] === defaultPlace,
+    guessesDatabase,
   };
+}
+
+/** Whether a task with these `members` may run on more than one. */
+export const fitsSeveral = (members: readonly string[] = ['*']): boolean =>
+  members.length > 1 || members.some((pattern) => /[*?[]/.test(pattern));
+
+/** The environment's database, unless the project is older than that rule, or a `from()` asks for another. */
+function guessedPlace({ type, nodes }: PipelineDefinition, { dbrp }: Environment, { version = 1 }: CheckOptions): Dbrp {
+  if (dbrp === undefined || version < everyWayVersion || type !== 'stream') return defaultPlace;
+  const reads = ({ database, retentionPolicy }: FromNode): boolean =>
+    [dbrp.db, ''].includes(database) && [dbrp.rp, ''].includes(retentionPolicy);
+  return nodes.filter((node) => node instanceof FromNode).every(reads) ? dbrp : defaultPlace;
 }
 
 /** The script and the databases of a task, if the environment gives it another database. */
@@ -282,11 +302,12 @@ function inSettings(
 ): readonly FileFinding[] {
   const foreign = inScript
     .filter(({ severity }) => severity === 'error' || script.kind === 'template')
-    .map(({ severity, rule, message }) => {
+    .map(({ severity, rule, message, since }) => {
       const text = script.kind === 'template' ? message.replace(/ If this script is a template.*/, '') : message;
       return {
         ...findingIn(source, text.replace(/ at line \d+, column \d+/, ''), severity, rule),
         message: `${script.path}: ${text}`,
+        since,
       };
     });
   const declared = given.length === 0 ? undefined : declaredBy(script.text);

@@ -2,22 +2,28 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { ignoredRules } from '../../base/check-ignore.ts';
+import { everyWayVersion } from '../../base/format-version.ts';
+import { grouped } from '../../base/grouped.ts';
 import { nearest } from '../../config/nearest.ts';
 import { handlerTraps, passing, type HandlerTrap } from '../../handlers/check/handler-traps.ts';
-import type { AlertSource, OutlinedAlert } from '../../base/routes/outline.ts';
+import type { AlertSource, KnownOutline, OutlinedAlert } from '../../base/routes/outline.ts';
+import type { Route } from '../../base/routes/route.ts';
 import { anyAlert, MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { fedTopics, optionOf } from '../../handlers/check/routes.ts';
-import { mayBeSent, topicSources } from '../../handlers/check/topic-sources.ts';
+import { topicSources } from '../../handlers/check/topic-sources.ts';
 import { listOf, textOf } from '../../handlers/json-parts.ts';
+import { routesFrom, wiringOf, type Wiring } from '../../handlers/routes/routes.ts';
 import type { DataNames } from '../../pipeline/editing/data-names.ts';
 import { withExampleValues } from './read-handler.ts';
 import { idOf, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
-type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message'> & { readonly key: string };
+type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message' | 'since'> & { readonly key: string };
+
+const later = (trap: Trap): Trap => ({ ...trap, since: everyWayVersion });
 
 export interface RouteFacts {
-  /** The alerts of all tasks. Undefined if one of them can't be read. */
-  readonly alerts: () => readonly OutlinedAlert[] | undefined;
+  /** Those of all tasks. Undefined if one of them can't be read. */
+  readonly outlines: () => readonly KnownOutline[] | undefined;
   readonly handlers: readonly CheckedFile[];
   /** The texts of all scripts, and the names in the data of all tests. */
   readonly scripts: readonly string[];
@@ -31,25 +37,42 @@ const specOf = ({ definition }: CheckedFile): readonly HandlerSpec[] =>
 export class RouteTraps {
   readonly #facts: RouteFacts;
   readonly #specs: readonly HandlerSpec[];
-  #alerts: { readonly all: readonly OutlinedAlert[] | undefined } | undefined;
+  readonly #wiring: Wiring;
+  /** Its routes end at a group or a summary, which may report an alert at the level of another one. */
+  readonly #direct: Wiring;
+  #alerts: { readonly all: readonly OutlinedAlert[] | undefined; readonly hasUdf: boolean } | undefined;
   #sourcesOf: ReturnType<typeof topicSources> | undefined;
 
   constructor(facts: RouteFacts) {
     this.#facts = facts;
     this.#specs = facts.handlers.flatMap(specOf);
+    this.#wiring = wiringOf(this.#specs);
+    this.#direct = wiringOf(this.#specs.map((one) => (one.kind === 'publish' ? one : { ...one, options: {} })));
   }
 
   /** Undefined unless every task and handler can be read. */
   get #known(): readonly OutlinedAlert[] | undefined {
-    const { alerts, handlers } = this.#facts;
-    this.#alerts ??= { all: this.#specs.length === handlers.length ? alerts() : undefined };
+    if (this.#alerts !== undefined) return this.#alerts.all;
+    const outlines = this.#specs.length === this.#facts.handlers.length ? this.#facts.outlines() : undefined;
+    const hasUdf = outlines?.some(({ known }) => known === 'partly') === true;
+    this.#alerts = { all: outlines?.flatMap(({ alerts }) => alerts), hasUdf };
     return this.#alerts.all;
+  }
+
+  /** Before version 5, one script with a UDF hid what follows from the scripts. `others` gives what showed even then. */
+  #dated(traps: readonly Trap[], others: () => readonly Trap[] = () => []): readonly Trap[] {
+    if (this.#alerts?.hasUdf !== true) return traps;
+    const old = others().map(({ message }) => message);
+    return traps.map((trap) => (old.includes(trap.message) ? trap : later(trap)));
   }
 
   #sources(topic: string): readonly AlertSource[] {
     const alerts = this.#known;
     if (alerts === undefined) return [];
-    this.#sourcesOf ??= topicSources(this.#specs, (name) => alerts.filter((one) => one.topic === name));
+    if (this.#sourcesOf === undefined) {
+      const byTopic = grouped(alerts, (one) => one.topic);
+      this.#sourcesOf = topicSources(this.#specs, (name) => byTopic.get(name) ?? []);
+    }
     return this.#sourcesOf(topic);
   }
 
@@ -68,7 +91,12 @@ export class RouteTraps {
     const untested = traps.some(({ rule }) => rule === 'missing-tag') ? [] : this.#untestedNames(spec);
     return placed(
       file,
-      [...traps, ...untested, ...this.#unfed(spec), ...this.#twice(spec)],
+      [
+        ...this.#dated(traps, () => handlerTraps(spec)),
+        ...untested,
+        ...this.#dated(this.#unfed(spec)),
+        ...this.#twice(spec),
+      ],
       (key) => new RegExp(`(?<=^[^#\n]*)\\b${key.replace(/\W/g, '.')}"?:`, 'im'),
     );
   }
@@ -79,7 +107,11 @@ export class RouteTraps {
     // A script and the file beside it are one task.
     if (file.text !== script && file.definition?.body['template-id'] === '') return file;
     const inhibition = /\.\s*(category|inhibit)\b/.test(script) ? this.#inhibition(idOf(file.path)) : [];
-    return placed(file, [...inhibition, ...this.#unheard(idOf(file.path))], (key) => new RegExp(`\\.${key}\\(`));
+    return placed(
+      file,
+      this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]),
+      (key) => new RegExp(`\\.${key}\\(`),
+    );
   }
 
   #inhibition(id: string): readonly Trap[] {
@@ -95,15 +127,18 @@ export class RouteTraps {
     if (this.#specs.every(({ match }) => match === '')) return [];
     return (this.#known ?? []).flatMap((alert): readonly Trap[] => {
       const { task, node, topic, levels, inhibits, handlers: own } = alert;
-      if (task !== id || own.length > 0 || inhibits.length > 0) return [];
-      if (this.#specs.some((one) => one.topic === `main:${id}:${node}`) || mayBeSent(this.#specs, topic, alert))
-        return [];
+      if (task !== id || topic === '' || inhibits.length > 0 || own.some(({ kind }) => kind !== 'log')) return [];
+      if (this.#wiring.handlersOf(`main:${id}:${node}`)?.length !== 0) return [];
+      if (routesFrom(topic, alert, this.#direct).some(mayBeSent)) return [];
       const open = levels.filter((level) => level !== 'OK');
-      const wanted = anyAlert.levels.filter((level) => mayBeSent(this.#specs, topic, { ...alert, levels: [level] }));
+      const wanted = anyAlert.levels.filter((level) =>
+        routesFrom(topic, { ...alert, levels: [level] }, this.#direct).some(mayBeSent),
+      );
       if (open.length === 0 || wanted.length === 0 || this.#hasIdleHandler(topic)) return [];
       const cause = `the handlers that the topic ${topic} leads to match only ${wanted.join(' or ')}`;
       const message = `Nobody is notified of ${node}. It can only be ${open.join(' or ')}, but ${cause}.`;
-      return [{ severity: 'warning', rule: 'never-matches', key: 'topic', message }];
+      const trap = { severity: 'warning', rule: 'never-matches', key: 'topic', message } as const;
+      return [own.length > 0 ? later(trap) : trap];
     });
   }
 
@@ -122,15 +157,15 @@ export class RouteTraps {
       return isOfLevels && outcome.maySelect(anyAlert, 'CRITICAL');
     };
     if (fedTopics(spec).length > 0 || !getsAllCritical(spec)) return [];
-    const later = new Set([spec.topic]);
-    for (const topic of later)
-      for (const one of this.#specs)
-        if (one.topic === topic && new MatchOutcome(one.match).maySelect(anyAlert, 'CRITICAL'))
-          for (const fed of fedTopics(one)) later.add(fed);
+    const reached = new Set(
+      routesFrom(spec.topic, anyAlert, this.#wiring).flatMap(({ via, levels }) =>
+        levels.includes('CRITICAL') ? via.map(({ topic }) => topic) : [],
+      ),
+    );
     const twin = this.#specs.find(
       (one) =>
         one.topic !== spec.topic &&
-        later.has(one.topic) &&
+        reached.has(one.topic) &&
         isDeepStrictEqual([one.kind, one.options], [spec.kind, spec.options]) &&
         getsAllCritical(one),
     );
@@ -173,6 +208,9 @@ export class RouteTraps {
     });
   }
 }
+
+/** `unhandled-topic` reports a route that ends in a topic without handlers. */
+const mayBeSent = ({ levels, end }: Route): boolean => end.kind !== 'loop' && levels.some((level) => level !== 'OK');
 
 /** Warns if an environment's file uses a secret that is named after another one, as after copying a block. */
 export function withForeignSecrets(file: CheckedFile, environments: readonly string[]): CheckedFile {

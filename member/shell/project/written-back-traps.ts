@@ -1,10 +1,11 @@
 /** Every member writes its own copy of a task's points. InfluxDB stores them as one, but sends each copy to its subscribers. */
+import { later } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import { ancestorsOf } from '../../pipeline/graph/walk.ts';
 import { FromNode } from '../../pipeline/nodes/from.ts';
 import { writtenBy } from '../../pipeline/task-data.ts';
-import type { CompiledTask } from './read-task.ts';
+import { fitsSeveral, type CompiledTask } from './read-task.ts';
 import { idOf, isScript, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
 /** The nodes whose result changes if each point comes several times. */
@@ -25,7 +26,7 @@ export function withWrittenBackTraps(file: CheckedFile, tasks: readonly Compiled
   const { nodes, places } = reader.definition;
   const findings = nodes.flatMap((node): readonly FileFinding[] => {
     if (!(node instanceof FromNode)) return [];
-    const writer = tasks.find((task) => runsOnSeveral(task) && feeds(task, node, reader.dbrps));
+    const writer = tasks.find((task) => task.isEnabled && fitsSeveral(task.members) && feeds(task, node, reader.dbrps));
     if (writer === undefined) return [];
     const counter = nodes.find((one) => countsCopies.has(one.kind) && ancestorsOf([one]).has(node));
     const message =
@@ -35,13 +36,17 @@ export function withWrittenBackTraps(file: CheckedFile, tasks: readonly Compiled
     const place = isScript(file) ? places.get(node.name) : undefined;
     const from = place === undefined ? 0 : offsetOf(file.text, place.line, place.char);
     const to = place === undefined ? 0 : from + node.kind.length;
-    return [{ severity: counter === undefined ? 'note' : 'warning', rule: 'written-back', from, to, message }];
+    const finding = {
+      severity: counter === undefined ? 'note' : 'warning',
+      rule: 'written-back',
+      from,
+      to,
+      message,
+    } as const;
+    return [reader.standIns.length + writer.standIns.length === 0 ? finding : later(finding)];
   });
   return withFindings(file, findings);
 }
-
-const runsOnSeveral = ({ isEnabled, members = ['*'] }: CompiledTask): boolean =>
-  isEnabled && (members.length > 1 || members.some((pattern) => /[*?[]/.test(pattern)));
 
 const fits = (wanted: string, name: string): boolean => wanted === '' || wanted === name;
 

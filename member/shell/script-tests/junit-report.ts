@@ -1,3 +1,4 @@
+import type { TestResult } from '../../tasks/script-tests/run-test.ts';
 import { hasPassed, type FinishedTest } from './test-folder.ts';
 
 /** The results as JUnit XML, which CI systems show. `describe` gives the text of a failure. */
@@ -6,9 +7,7 @@ export function junitReport(tests: readonly FinishedTest[], describe: (test: Fin
     const { name, result } = test;
     const head = `    <testcase classname="kapacitor-lab" name="${escaped(name)}"`;
     if (hasPassed(result)) return `${head}/>\n`;
-    const [tag, message] = result.ok
-      ? ['failure', `${result.value.missing.length} alerts missing, ${result.value.unexpected.length} not expected`]
-      : ['error', result.error];
+    const [tag, message] = result.ok ? ['failure', summaryOf(result.value)] : ['error', result.error];
     return `${head}>\n      <${tag} message="${escaped(message)}">${escaped(describe(test))}</${tag}>\n    </testcase>\n`;
   });
   const errors = tests.filter(({ result }) => !result.ok).length;
@@ -16,6 +15,13 @@ export function junitReport(tests: readonly FinishedTest[], describe: (test: Fin
   const counts = `tests="${tests.length}" failures="${failures}" errors="${errors}"`;
   const suite = `  <testsuite name="script tests" ${counts}>\n${cases.join('')}  </testsuite>\n`;
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites ${counts}>\n${suite}</testsuites>\n`;
+}
+
+function summaryOf({ missing, unexpected, points }: TestResult): string {
+  const alerts = `${missing.length} alerts missing, ${unexpected.length} not expected`;
+  return points === undefined
+    ? alerts
+    : `${alerts}; ${points.missing.length} points missing, ${points.unexpected.length} not expected`;
 }
 
 /** XML can't hold most control characters, not even as references. */

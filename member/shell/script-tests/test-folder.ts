@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { declaresDatabases } from '../../base/dbrp-statement.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isSeries, namesStart, seriesWarnings } from '../../base/series/read-series.ts';
@@ -199,13 +200,14 @@ function verdictOn(
     ...new Set([...files.warnings, ...files.tolerated, ...files.mistakes, ...files.zone.hints()]),
   ];
   if (!judged.ok) return { result: judged, warnings: withHints() };
-  const { exercised, doubts, fired, missing, unexpected } = judged.value;
-  const compared = { fired, missing, unexpected };
+  const { exercised, doubts, remarks, fired, missing, unexpected, points } = judged.value;
+  const compared = { fired, missing, unexpected, ...(points && { points }) };
   files.warnings.push(...doubts);
+  files.tolerated.push(...remarks);
   if (!hasPassed(judged))
     return { result: ok(compared), warnings: withHints(), ...(judged.value.isMuted === true && { isMuted: true }) };
   const warnings = [...new Set([...files.warnings, ...files.tolerated])];
-  if (files.hasCoarseTimes && compared.fired === 0)
+  if (files.hasCoarseTimes && compared.fired + (points?.written ?? 0) === 0)
     return { result: err('it expects nothing, but no time passes in its data'), warnings };
   if (isStrict && files.settings.strict !== false && files.warnings.length > 0)
     return { result: err('it has a warning, which --strict does not allow'), warnings };
@@ -220,7 +222,14 @@ function ignoredIn(folder: string): ReadonlySet<string> {
 }
 
 export function hasPassed(result: FinishedTest['result']): boolean {
-  return result.ok && result.value.missing.length + result.value.unexpected.length === 0;
+  return result.ok && !differs(result.value) && (result.value.points === undefined || !differs(result.value.points));
+}
+
+export function differs({
+  missing,
+  unexpected,
+}: Readonly<Record<'missing' | 'unexpected', readonly unknown[]>>): boolean {
+  return missing.length + unexpected.length > 0;
 }
 
 /** A text that changes whenever a file changes that a test in this folder could use. */
@@ -304,7 +313,7 @@ class TestFiles {
   readonly warnings: string[] = [];
   /** Guesses that only matter if the test fails. */
   readonly mistakes: string[] = [];
-  /** Warnings that fail no test, because the project is older than they are. */
+  /** Warnings that fail no test, because they are beside its point, or the project is older than they are. */
   readonly tolerated: string[] = [];
   private readonly undated = new Set<TestContent['writes'][number]>();
 
@@ -396,7 +405,7 @@ class TestFiles {
     return {
       script,
       vars: { ...vars, ...test.vars },
-      dbrps: test.dbrps.length > 0 || found.guessesDatabase === true || /^\s*dbrp\s/m.test(script) ? test.dbrps : dbrps,
+      dbrps: test.dbrps.length > 0 || found.guessesDatabase === true || declaresDatabases(script) ? test.dbrps : dbrps,
     };
   }
 

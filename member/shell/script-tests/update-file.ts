@@ -2,11 +2,16 @@
 import fs from 'node:fs';
 import { resolve } from 'node:path';
 import { readTextFile } from '../../base/text-file.ts';
-import { withExpectedAlerts, withOwnExpectations, withSentMessages } from '../../tasks/script-tests/update-test.ts';
+import {
+  withExpectedAlerts,
+  withExpectedPoints,
+  withOwnExpectations,
+  withSentMessages,
+} from '../../tasks/script-tests/update-test.ts';
 import { replaceNamedFile } from '../files/replace-file.ts';
 import { projectSources } from '../project/project-sources.ts';
 import { idOf } from '../project/source-file.ts';
-import { hasPassed, projectAround, runTestsIn, type FinishedTest, type TestOptions } from './test-folder.ts';
+import { differs, hasPassed, projectAround, runTestsIn, type FinishedTest, type TestOptions } from './test-folder.ts';
 
 /** Returns the test's next run, or the test itself if its file stays as it is. */
 export async function updateTest(folder: string, test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
@@ -15,9 +20,15 @@ export async function updateTest(folder: string, test: FinishedTest, options: Te
   if (!result.ok || hasPassed(result) || isMuted || fs.lstatSync(file).isSymbolicLink()) return test;
   const { environment } = options;
   let { text } = readTextFile(fs, file, { syntax: 'yaml' });
-  if (environment !== undefined && (await passesElsewhere(folder, test, options)))
-    text = withOwnExpectations(text, isOfProject ? 'handlers' : 'alerts', environment);
-  await replaceNamedFile(file, (isOfProject ? withSentMessages : withExpectedAlerts)(text, result.value, environment));
+  const isOwn = environment !== undefined && (await passesElsewhere(folder, test, options));
+  const { points } = result.value;
+  if (differs(result.value)) {
+    if (isOwn) text = withOwnExpectations(text, isOfProject ? 'handlers' : 'alerts', environment);
+    text = (isOfProject ? withSentMessages : withExpectedAlerts)(text, result.value, environment);
+  }
+  if (points !== undefined && differs(points))
+    text = withExpectedPoints(isOwn ? withOwnExpectations(text, 'points', environment) : text, points, environment);
+  await replaceNamedFile(file, text);
   return runAgain(folder, test, options);
 }
 

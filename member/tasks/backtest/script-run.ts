@@ -149,9 +149,9 @@ export class ScriptRun {
     return error === null ? ok(changes) : err(`the task stopped: ${error}`);
   }
 
-  shown(): Pick<PreviewShown, 'nodes' | 'dot' | 'taskError'> {
-    const nodes = this.run.stats().nodes.map((stats) => this.watcher.nodeOf(stats));
-    return { nodes, dot: this.run.dot('attributes'), taskError: this.run.error() };
+  shown(): Pick<PreviewShown, 'nodes' | 'taskError'> {
+    const nodes = this.watcher.nodesOf(this.run.stats().nodes, this.definition.nodes);
+    return { nodes, taskError: this.run.error() };
   }
 
   /** Describes the nodes that have failed for some points. */

@@ -4,6 +4,8 @@ export interface NodeCounts {
   /** For people, such as `window2`. */
   readonly name: string;
   readonly kind: string;
+  /** See `PreviewNode`. */
+  readonly isBesideAlerts: boolean;
   readonly collected: number;
   readonly emitted: number;
   readonly errors: number;
@@ -23,14 +25,23 @@ const holding = new Set(['window', 'join', 'union', 'derivative']);
 
 /** Real data often lacks a field in some of its points, so that alone is no cause for doubt. */
 export function doubtfulErrors(nodes: readonly NodeCounts[]): readonly NodeProblem[] {
-  return nodes.flatMap(({ name, errors, collected, lastError, missing }) =>
-    errors > 0 && lastError !== null && (collected === 1 || missing === undefined)
+  return nodes.flatMap(({ name, errors, collected, lastError, missing, isBesideAlerts }) =>
+    errors > 0 && !isBesideAlerts && lastError !== null && (collected === 1 || missing === undefined)
       ? [{ text: `${name} has failed for some of the data: ${lastError}`, missing }]
       : [],
   );
 }
 
-/** `hasFired` is true if any alert was raised. */
+/** What a test of alerts only mentions. */
+export function asideErrors(nodes: readonly NodeCounts[]): readonly string[] {
+  return nodes.flatMap(({ name, errors, lastError, isBesideAlerts }) =>
+    isBesideAlerts && errors > 0 && lastError !== null
+      ? [`${name} has failed, but no alert depends on it: ${lastError}`]
+      : [],
+  );
+}
+
+/** `hasFired` is true if any alert was raised, or any point that the test looks at was written. */
 export function nodeDoubts(nodes: readonly NodeCounts[], hasFired: boolean): readonly string[] {
   const isJudged = hasFired || nodes.some(({ kind, collected }) => kind === 'alert' && collected > 0);
   const stuck = nodes.find(({ kind, collected, emitted }) => holding.has(kind) && collected > 0 && emitted === 0);

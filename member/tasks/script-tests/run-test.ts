@@ -18,9 +18,10 @@ import type { PreviewLimits, SideloadFolders } from '../../pipeline/preview/inpu
 import type { PreviewOutcome, PreviewShown } from '../../pipeline/preview/outcome.ts';
 import { preview } from '../../pipeline/preview/preview.ts';
 import { jsonVars } from '../json-vars.ts';
-import { nodeDoubts } from './node-doubts.ts';
+import { asideErrors, nodeDoubts } from './node-doubts.ts';
 import { idOfScript, type ScriptTest, type TestAlert } from './script-test.ts';
 import type { TestWrite } from './test-data.ts';
+import { comparePoints, type PointsResult } from './test-points.ts';
 
 /** The content of the test's files. */
 export interface TestContent {
@@ -37,6 +38,8 @@ export interface TestResult {
   readonly fired: number;
   readonly missing: readonly TestAlert[];
   readonly unexpected: readonly TestAlert[];
+  /** Only if the test expects points. */
+  readonly points?: PointsResult;
 }
 
 /** A result, and how much it proves. */
@@ -44,6 +47,8 @@ export interface Judged extends TestResult {
   readonly exercised: Exercised;
   /** Why a pass may mean less than it seems to. */
   readonly doubts: readonly string[];
+  /** What the user should know, and what says nothing against the test. */
+  readonly remarks: readonly string[];
   readonly bystanders: readonly Bystander[];
   /** True if an expected message is missing because of the project's maintenance windows. */
   readonly isMuted?: boolean;
@@ -98,12 +103,21 @@ export function runScriptTest(
   if (type === 'stream' && queries.length > 0)
     return err('a stream script needs points as line protocol, CSV or .srpl, but the data has answers to queries');
   // A test must give the same result whenever it runs, so the clock is in 1970 until the data sets it.
-  const outcome = preview({ ...input, ...data, sideload, wallNs: 0n, limits: testLimits }, nowMs, zone);
+  const keepsWrites = test.points !== undefined;
+  const outcome = preview({ ...input, ...data, sideload, keepsWrites, wallNs: 0n, limits: testLimits }, nowMs, zone);
   if (outcome.kind === 'refused') return err(withRemedy(outcome.message));
-  const fired = provenAlerts(outcome);
+  // In a test of points, every node counts.
+  const nodes = outcome.nodes.map((node) => ({ ...node, isBesideAlerts: node.isBesideAlerts && !keepsWrites }));
+  const fired = provenAlerts({ ...outcome, nodes });
   if (!fired.ok) return fired;
-  if (test.isNew === true && fired.value.length === 0)
-    return err('the test expects nothing, and no alert fires. Write alerts: [] if none must');
+  const points = test.points && comparePoints(test.points, outcome.written);
+  if (points?.ok === false) return points;
+  if (test.isNew === true && (points?.value.written ?? fired.value.length) === 0)
+    return err(
+      points === undefined
+        ? 'the test expects nothing, and no alert fires. Write alerts: [] if none must'
+        : 'the test expects no points yet, and the script writes none. Write points: [] if it must write none',
+    );
   const events = firedEvents(outcome);
   const nodesOf = (isOk: boolean): readonly string[] => [
     ...new Set(
@@ -112,11 +126,13 @@ export function runScriptTest(
       ),
     ),
   ];
-  const counts = outcome.nodes.map((node) => ({ ...node, collected: node.stats['collected'] ?? 0 }));
+  const counts = nodes.map((node) => ({ ...node, collected: node.stats['collected'] ?? 0 }));
   return ok({
     ...compareAlerts(test.alerts, fired.value),
+    ...(points && { points: points.value }),
     exercised: { fired: nodesOf(false), recovered: nodesOf(true), handlers: [] },
-    doubts: [...nodeDoubts(counts, events.length > 0), ...unseenAlerts(outcome)],
+    doubts: [...nodeDoubts(counts, events.length + (points?.value.written ?? 0) > 0), ...unseenAlerts(outcome)],
+    remarks: asideErrors(counts),
     bystanders: [],
   });
 }
@@ -144,7 +160,7 @@ export function provenAlerts(outcome: PreviewOutcome): Result<readonly TestAlert
   const alerts = alertsIn(outcome);
   if (!alerts.ok || outcome.kind === 'refused') return alerts;
   const failing = failingNode(outcome);
-  if (failing !== undefined)
+  if (failing !== undefined && !failing.node.isBesideAlerts)
     return err(`${failing.node.name} failed for every point: ${failing.node.lastError ?? 'reason unknown'}`);
   if (!isUnfed(outcome)) return alerts;
   if (outcome.statements?.length === 0)

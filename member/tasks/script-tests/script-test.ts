@@ -12,6 +12,7 @@ import { isZone } from '../../base/time-zone.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
+import type { TestPoint } from './test-points.ts';
 import { asRfc3339 } from './test-time.ts';
 
 /** The settings that both kinds of test have. */
@@ -41,7 +42,9 @@ export interface ScriptTest extends CommonSettings {
   /** How long the clock continues to run after the last point. */
   readonly restNs: bigint;
   readonly alerts: readonly TestAlert[];
-  /** `alerts:` has no value yet, and waits for `--update`. */
+  /** What the script must write. Missing if the test is only about alerts. */
+  readonly points?: readonly TestPoint[];
+  /** `alerts:` or `points:` has no value yet, and waits for `--update`. */
   readonly isNew?: true;
   /** The alerts are those that the test lists for the chosen environment. */
   readonly isForEnvironment?: true;
@@ -121,6 +124,18 @@ export function withOnly(checks: Readonly<Record<string, Check>>): Check {
 
 const alertList = list(shape({ time: instant, level, id: text, message: optional(text) }));
 
+const scalar: Check = (value, at) =>
+  /^(number|string|boolean)$/.test(typeof value) ? null : `${at}: expected a number, a text, true or false`;
+const pointList = list(
+  withOnly({
+    time: instant,
+    dbrp: optional(place),
+    measurement: text,
+    tags: optional(record(scalar)),
+    fields: record(scalar),
+  }),
+);
+
 const keys: Readonly<Record<string, Check>> = {
   version,
   script: text,
@@ -132,7 +147,8 @@ const keys: Readonly<Record<string, Check>> = {
   rest: optional(duration),
   ...common,
   alerts: (value, at) => (value === null ? null : alertList(value, at)),
-  environments: optional(record(withOnly({ alerts: alertList }))),
+  points: optional(pointList),
+  environments: optional(record(withOnly({ alerts: optional(alertList), points: optional(pointList) }))),
 };
 
 interface Written extends CommonSettings {
@@ -144,8 +160,20 @@ interface Written extends CommonSettings {
   readonly dbrps?: readonly string[] | null;
   readonly vars?: Readonly<Record<string, unknown>> | null;
   readonly rest?: string | null;
-  readonly alerts: readonly (Omit<TestAlert, 'message'> & { readonly message?: string | null })[] | null;
-  readonly environments?: Readonly<Record<string, Pick<Written, 'alerts'>>> | null;
+  readonly alerts?: readonly (Omit<TestAlert, 'message'> & { readonly message?: string | null })[] | null;
+  readonly points?: readonly WrittenPoint[] | null;
+  readonly environments?: Readonly<Record<string, Pick<Written, 'alerts' | 'points'>>> | null;
+}
+
+interface WrittenPoint extends Omit<TestPoint, 'tags' | 'dbrp'> {
+  readonly dbrp?: string | null;
+  readonly tags?: TestPoint['fields'] | null;
+}
+
+/** YAML reads the tag in `rack: 1` as a number. */
+function readPoint({ time, dbrp, measurement, tags, fields }: WrittenPoint): TestPoint {
+  const texts = Object.entries(tags ?? {}).map(([name, value]) => [name, String(value)] as const);
+  return { time: asRfc3339(time), dbrp: dbrp ?? undefined, measurement, tags: Object.fromEntries(texts), fields };
 }
 
 export function readScriptTest(content: string, environment = ''): Result<ScriptTest, string> {
@@ -154,15 +182,19 @@ export function readScriptTest(content: string, environment = ''): Result<Script
   const { value } = read;
   const newer = newerFile('scriptTest', value);
   if (newer !== undefined) return err(newer);
-  const isDescribed = isObject(value) && 'series' in value;
-  const problem = shape({ ...keys, data: isDescribed ? optional(files) : files })(value, 'test');
+  const has = (key: string): boolean => isObject(value) && key in value;
+  const spared = {
+    ...(has('series') && { data: optional(files) }),
+    ...(has('points') && { alerts: optional(alertList) }),
+  };
+  const problem = shape({ ...keys, ...spared })(value, 'test');
   if (problem !== null || !isObject(value)) return err(problem ?? 'test: expected an object');
   const unknown = Object.keys(value).find((key) => !Object.hasOwn(keys, key));
   if (unknown !== undefined) return err(`there is no setting ${unknown}, only ${Object.keys(keys).join(', ')}`);
   // The checks above guarantee this type.
   const { script, data, task, dbrps, vars, rest, ...written } = value as unknown as Written;
   const own = ownOf(written.environments ?? {}, environment);
-  const { alerts } = own ?? written;
+  const { alerts, points } = { ...written, ...own };
   const described = seriesIn(content, written.series);
   if (!described.ok) return described;
   return ok({
@@ -175,7 +207,8 @@ export function readScriptTest(content: string, environment = ''): Result<Script
     vars: vars ?? {},
     restNs: parseDuration(rest ?? '0s') ?? 0n,
     alerts: (alerts ?? []).map((alert) => ({ ...alert, time: asRfc3339(alert.time), message: alert.message ?? null })),
-    ...(alerts === null && { isNew: true }),
+    ...(points !== undefined && { points: (points ?? []).map(readPoint) }),
+    ...((points === null || (alerts === null && points === undefined)) && { isNew: true }),
     ...(own && { isForEnvironment: true }),
   });
 }

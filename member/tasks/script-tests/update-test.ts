@@ -2,15 +2,20 @@
 import { isAlias, isMap, isNode, isSeq, parseDocument, visit, YAMLMap, YAMLSeq, type Document } from 'yaml';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { readScriptTest, type TestAlert } from './script-test.ts';
+import type { PointsResult } from './test-points.ts';
 
 type Differing = Omit<TestAlert, 'level'> & { readonly level: string };
 type Differences = Readonly<Record<'missing' | 'unexpected', readonly Differing[]>>;
 
 /** Gives an environment its own copy of the expectations, unless it has one. Its updates then change only that. */
-export function withOwnExpectations(content: string, key: 'alerts' | 'handlers', environment: string): string {
+export function withOwnExpectations(
+  content: string,
+  key: 'alerts' | 'points' | 'handlers',
+  environment: string,
+): string {
   return edited(content, key, environment, (document, path) => {
     if (path.length > 1) return;
-    const shared = document.get(key, true);
+    const shared = document.get(key, true) ?? new YAMLSeq();
     if (!isMap(document.get('environments'))) document.delete('environments');
     document.setIn(['environments', environment, key], isNode(shared) ? shared.clone() : shared);
   });
@@ -62,6 +67,29 @@ export function withExpectedAlerts(content: string, { missing, unexpected }: Dif
       const at = times.findLastIndex((other) => other <= timeNs) + 1;
       times.splice(at, 0, timeNs);
       list.items.splice(at, 0, withComments(document.createNode({ time, level, id, message }, { flow }), removed));
+    }
+    list.flow = list.items.length === 0;
+  });
+}
+
+/** For a script's test that expects points. */
+export function withExpectedPoints(content: string, { missing, unexpected }: PointsResult, environment = ''): string {
+  const test = readScriptTest(content, environment);
+  if (!test.ok) return content;
+  const wrong = missing.map(({ index }) => index);
+  const kept = (test.value.points ?? []).filter((_, at) => !wrong.includes(at));
+  const times = kept.map(({ time }) => parseRfc3339(time) ?? 0n);
+  return edited(content, 'points', environment, (document, path) => {
+    const given: unknown = document.getIn(path);
+    const list = isSeq(given) ? given : new YAMLSeq();
+    if (list !== given) document.setIn(path, list);
+    const removed = takeOut(list, wrong);
+    for (const { tags, fields, ...point } of unexpected) {
+      const timeNs = parseRfc3339(point.time) ?? 0n;
+      const at = times.findLastIndex((other) => other <= timeNs) + 1;
+      const item = { ...point, ...(Object.keys(tags).length > 0 && { tags }), fields };
+      times.splice(at, 0, timeNs);
+      list.items.splice(at, 0, withComments(document.createNode(item, { flow: true }), removed));
     }
     list.flow = list.items.length === 0;
   });

@@ -18,6 +18,8 @@ export interface HandlerTestApi {
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
   readonly onTested: (spec: HandlerSpec, error: string | null) => void;
   readonly kindObstacle: (spec: HandlerSpec) => string | null;
+  /** The kinds of handlers that the configuration adds to every alert node. */
+  readonly globalKinds: () => readonly string[];
   readonly nowMs: () => number;
   readonly wallNs: () => bigint;
 }
@@ -36,7 +38,8 @@ function check({ query }: Exchange, api: HandlerTestApi): PlainReply {
   const choosing = ownOf(choosingOptions, kind);
   const valid = { post: { url: 'http://localhost' }, tcp: { address: 'localhost:1' }, publish: { topics: ['t'] } };
   const options = { ...ownOf<JsonObject>(valid, kind), ...(choosing !== undefined && { [choosing]: entry }) };
-  return json({ problem: api.kindObstacle({ topic: 'check', id: 'check', kind, options, match: '' }) });
+  const problem = api.kindObstacle({ topic: 'check', id: 'check', kind, options, match: '' });
+  return json({ problem, globals: api.globalKinds() });
 }
 
 async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {

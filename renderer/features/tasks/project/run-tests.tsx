@@ -6,6 +6,7 @@ import { useState, type ReactElement } from 'react';
 import type { Answer, LabBridge } from '../../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../../electron/contract/requests.ts';
 import { shellWord } from '../../../../electron/contract/shell-word.ts';
+import { pointText, type TestPoint } from '../../../../member/tasks/script-tests/test-points.ts';
 import { clock, counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CopyCommand } from '../../../ui/copy-button.tsx';
@@ -164,7 +165,7 @@ export function TestOutcome({ of: test }: { readonly of: TestResult }): ReactEle
       <span className="flex items-center gap-2">
         <Icon of={test.passed ? Check : CircleX} size={14} className={test.passed ? 'text-alive' : 'text-dead'} />
         <span className="font-medium">{test.name}</span>
-        <span className="text-xs text-ink-3">{test.passed ? counted(test.fired, 'alert') : 'failed'}</span>
+        <span className="text-xs text-ink-3">{test.passed ? countsOf(test) : 'failed'}</span>
       </span>
       {test.error !== null && <p className="mono mt-1 ml-[22px] text-xs break-words text-ink-2">{test.error}</p>}
       {test.warnings?.map((warning) => (
@@ -174,7 +175,39 @@ export function TestOutcome({ of: test }: { readonly of: TestResult }): ReactEle
       ))}
       <Alerts sign="−" what="expected, did not fire" of={test.missing} />
       <Alerts sign="+" what="fired, not expected" of={test.unexpected} />
+      <Points sign="−" what="expected, not written" of={test.points?.missing} />
+      <Points sign="+" what="written, not expected" of={test.points?.unexpected} />
     </div>
+  );
+}
+
+function countsOf({ fired, points }: TestResult): string {
+  const alerts = points !== undefined && fired === 0 ? [] : [counted(fired, 'alert')];
+  return [...alerts, ...(points === undefined ? [] : [counted(points.written, 'point')])].join(', ');
+}
+
+function Points({
+  sign,
+  what,
+  of: points = [],
+}: {
+  readonly sign: string;
+  readonly what: string;
+  readonly of: readonly TestPoint[] | undefined;
+}): ReactElement | null {
+  if (points.length === 0) return null;
+  const rows = new Map(points.map((point) => [`${point.time} ${pointText(point)}`, point]));
+  return (
+    <ul className="num mt-1 ml-[22px] grid gap-1 text-xs">
+      {Array.from(rows, ([key, point]) => (
+        <li key={key} className="flex flex-wrap items-center gap-x-2">
+          <span className="w-2 text-ink-2">{sign}</span>
+          <span className="text-ink-2">{clock(Date.parse(point.time))}</span>
+          <span className="mono min-w-0 break-words">{pointText(point)}</span>
+          <span className="ml-auto text-ink-3">{what}</span>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { withGuessedDatabases } from './guessed-databases.ts';
+
+const own = { id: 'cpu', dbrps: [{ db: 'telegraf', rp: 'autogen' }] };
+const [read, unused] = ['good', 'unknown'].map((result) => ({ of: 'database', result, text: result }));
+const skipped = (cause, more = {}) => ({ of: 'data', result: 'unknown', text: cause, skipped: { cause, ...more } });
+const missing = skipped('it failed (database not found: telegraf)');
+
+test.each([
+  ['InfluxDB lacks it', 'new', [read, missing], 5, /^true .*will read telegraf.autogen. InfluxDB has no such/],
+  ['the project is older', 'new', [read, missing], 4, /^undefined .*InfluxDB has no such/],
+  ["InfluxDB can't be asked", 'new', [unused, skipped('no address')], 5, /^true .*Nothing shows/],
+  ['the cluster reads it', 'new', [read, skipped('no address')], 5, /^undefined good/],
+  [
+    'InfluxDB only lacks its points',
+    'new',
+    [unused, skipped('no points', { lacksData: true })],
+    5,
+    /^undefined unknown/,
+  ],
+  ['the task is deployed', 'changed', [unused, missing], 5, /^undefined unknown/],
+])('judges a guessed database if %s', (_name, state, checks, version, expected) => {
+  const source = { entries: [{ own, guessesDatabase: true }], project: { version } };
+  const [change] = withGuessedDatabases([{ id: 'cpu', state, own, checks }], source);
+  const { isWarning, text } = change.checks.find(({ of }) => of === 'database');
+  expect(`${isWarning} ${text}`).toMatch(expected);
+});

@@ -1,0 +1,32 @@
+/** A new task whose files name no database gets one by default. This module says so if that one is missing. */
+import { isErrorOf } from '../../../member/base/error-words.ts';
+import { everyWayVersion } from '../../../member/base/format-version.ts';
+import type { Change } from '../change.ts';
+import { isTask } from '../definition.ts';
+import type { PlanSource } from './project-plan.ts';
+
+/** Call this after the checks of databases and the trial, whose findings it reads. */
+export function withGuessedDatabases(
+  changes: readonly Change[],
+  { entries, project: { version } }: Pick<PlanSource, 'entries' | 'project'>,
+): readonly Change[] {
+  const guessing = new Set(entries.filter(({ guessesDatabase }) => guessesDatabase).map(({ own }) => own.id));
+  const isLatest = version >= everyWayVersion;
+  return changes.map((change) => {
+    const { id, state, own, checks } = change;
+    if (!isTask(own) || state !== 'new' || !guessing.has(id)) return change;
+    const isMissing = checks.some(({ skipped }) => isErrorOf('no-database', skipped?.cause ?? ''));
+    // A trial that has run has found the database.
+    const isTried = checks.some(
+      ({ of, skipped }) => of === 'data' && (skipped === undefined || skipped.lacksData === true),
+    );
+    const isUnused = checks.some(({ of, result }) => of === 'database' && result !== 'good');
+    if (!isMissing && (isTried || !isUnused)) return change;
+    const place = own.dbrps.map(({ db, rp }) => `${db}.${rp}`).join();
+    const lack = isMissing ? 'InfluxDB has no such database' : 'Nothing shows that the cluster gets points for it';
+    const remedy = `Add a dbrp statement to the script${isLatest ? ", or set dbrp in the environment's file" : ''}.`;
+    const text = `No file of this task names its database, so it will read ${place}. ${lack}. ${remedy}`;
+    const guess = { of: 'database', result: 'note', text, ...(isLatest && { isWarning: true }) } as const;
+    return { ...change, checks: [...checks.filter(({ of }) => of !== 'database'), guess] };
+  });
+}
