@@ -1,5 +1,7 @@
 /** The rules that run beside a simulated cluster's main task, and their data. None of them ever fires. */
+import type { Outline } from '../../member/base/routes/outline.ts';
 import type { DefinedTask } from '../../member/daemon/compose/status/task-watch.ts';
+import { outlineOf } from '../../member/pipeline/outline/outline.ts';
 import { source, type SimTasks } from '../../member/sim/sim-tasks.ts';
 
 export const otherTopic = 'other';
@@ -21,9 +23,18 @@ export function ruleScript({ lead = '', above = '', topic = otherTopic } = {}): 
 
 export const steadyPoint = (second: number): string => `n,h=a v=0 ${second}`;
 
+const disabled = new Map<string, Outline>();
+
+function disabledOutline(topic: string): Outline {
+  const outline = disabled.get(topic) ?? outlineOf('', ruleScript({ topic }));
+  disabled.set(topic, outline);
+  return outline;
+}
+
 export function definedTask(tasks: SimTasks, id: string, topic: string, isInternal = false): DefinedTask {
   const vitals = tasks.runner.vitals(id);
-  return { id, isEnabled: vitals !== null, isInternal, error: '', vitals, topics: () => [topic] };
+  const outline = () => tasks.runner.outline(id) ?? disabledOutline(topic);
+  return { id, isEnabled: vitals !== null, isInternal, error: '', vitals, outline };
 }
 
 export class OtherRules {

@@ -1,15 +1,28 @@
 /** The field `health` of `GET /tasks`, and the request to `POST /cluster/intended`. */
 import { z } from 'zod';
+import { roles } from '../base/routes/route.ts';
 
 /** Worst first. The state and the cause are plain strings, so that a reader can show one that is newer than itself. */
 export const taskFindings = z.array(
-  z.object({ state: z.string(), cause: z.string(), text: z.string(), error: z.string().exactOptional() }),
+  z.object({
+    state: z.string(),
+    cause: z.string(),
+    text: z.string(),
+    error: z.string().exactOptional(),
+    /** A topic that needs a handler. A member before 0.8.0 doesn't say. */
+    topic: z.string().exactOptional(),
+  }),
 );
 
 export const intention = z.strictObject({
   /** The data or the receivers that these tasks lack at present are meant to be missing. */
   tasks: z.array(z.string()).exactOptional(),
-  /** So are the receivers that any task has lost within this time. */
+  /** What a plan leaves of these tasks' receivers. A member before 0.8.0 refuses this field. */
+  losses: z
+    .array(z.object({ task: z.string(), left: z.object({ key: z.string(), role: z.enum(roles), count: z.number() }) }))
+    .readonly()
+    .exactOptional(),
+  /** The receivers that any task has lost within this time are meant to be missing. Only `apply` of 0.7.0 sends it. */
   'cut-within-ms': z.number().nonnegative().exactOptional(),
 });
 

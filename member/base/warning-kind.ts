@@ -16,8 +16,11 @@ export interface WarningKind {
   readonly remedy: string;
   /** The level of its alert, which is otherwise WARNING. With `none`, it raises no alert. */
   readonly severity?: 'critical' | 'none';
-  /** All members that have it raise one alert together. Otherwise, each raises its own. */
-  readonly scope?: 'cluster';
+  /**
+   * All members that have it raise one alert together. Otherwise, each raises its own. With `outage`, a member also keeps the
+   * alert of its own that it has raised before 0.8.0.
+   */
+  readonly scope?: 'cluster' | 'outage';
   /** Its summary doesn't name its subjects, so readers get them after it. */
   readonly listsSubjects?: true;
   /** See `quiet`. */

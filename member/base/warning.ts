@@ -15,9 +15,20 @@ export interface Warning {
   readonly idParts?: readonly string[];
   /** What people call the subjects, if that differs. */
   readonly names?: readonly string[];
-  /** These two replace those of its code, if its cause needs that. */
+  /** These replace those of its code, if its cause needs that. */
   readonly impact?: Impact;
+  readonly effect?: string;
   readonly remedy?: string;
+  /** A warning with a severity of its own goes straight to `problems.tick`. `/health` and the count of warnings leave it out. */
+  readonly severity?: 'none' | 'warning' | 'critical';
+  /** The warning that explains this one, if the member has it too. Both then share one alert. */
+  readonly cause?: { readonly code: WarningCode; readonly name?: string };
+}
+
+/** `name` is one of the cause's subjects, or the first part of its ID. */
+export function isCauseOf(one: Warning, { cause }: Pick<Warning, 'cause'>): boolean {
+  if (cause?.code !== one.code) return false;
+  return cause.name === undefined || one.subjects.includes(cause.name) || one.idParts?.[0] === cause.name;
 }
 
 /** `rest` continues the summary, and begins with its own punctuation. */

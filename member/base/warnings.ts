@@ -1,5 +1,5 @@
 /** What each warning means. The API, the metrics, `problems.tick`, the app and the manual all read this table. */
-import { taskWarningKinds } from './task-health/warning-kinds.ts';
+import { taskWarningKinds } from './task-health/causes.ts';
 import { quiet, type WarningKind } from './warning-kind.ts';
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
@@ -75,11 +75,14 @@ const kinds = {
 
   // Tasks and their files
   'alerts-unmatched': {
-    meaning: 'An alert is CRITICAL, and the match of every handler of its topic has left it out.',
+    meaning:
+      'An alert is CRITICAL, and a match has kept it from its receivers. If that match has failed, and nobody else was told, this raises an alert.',
     impact: 'none',
     effect: 'Nobody was told of it through that topic.',
     remedy: "If somebody should have been paged, correct the handler's match.",
     ...quiet,
+    id: (topic) => `a match of ${topic} fails`,
+    scope: 'cluster',
   },
   ...taskWarningKinds,
   'task-growing': {
@@ -163,6 +166,7 @@ const kinds = {
     impact: 'risks',
     effect: 'Tasks may get no data.',
     remedy: 'Start InfluxDB, correct its urls, or set enabled = false.',
+    scope: 'outage',
     returnsWithinMs: minuteMs,
   },
   'no-subscriptions': {

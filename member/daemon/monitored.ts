@@ -2,6 +2,7 @@
 import { taskCountsOf } from '../base/task-health/task-report.ts';
 import { version } from '../base/version.ts';
 import { warningKeys, warningTexts } from '../base/warning.ts';
+import { destinationKey } from '../handlers/routes/destination-key.ts';
 import type { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
 import type { HealthApi } from '../shell/http/routes/health.ts';
 import { handlerErrors } from '../shell/statistics/cluster-statistics.ts';
@@ -113,9 +114,17 @@ function findingsOf(parts: Parts): Findings {
     self: members.find(({ id }) => id === member.memberId)?.api ?? options.config.hostname,
     dead: members.filter(({ status }) => status === 'dead').map(({ api }) => api),
     backlogs: member.status.backlogs(),
-    warnings: ownWarnings(parts),
+    destinationOf({ ownTopic, handler }) {
+      const spec = [...member.handlers.list(ownTopic), ...member.handlers.inScripts()].find(
+        ({ topic, id }) => topic === ownTopic && id === handler,
+      );
+      return spec && destinationKey(spec);
+    },
+    warnings: [...ownWarnings(parts), ...member.status.alerting()],
     differences: member.setups.differences(),
     lastingDifferences: member.setups.lasting(),
+    // Only the members that run a task know whether it has a handler.
+    leavesToOthers: (task) => member.status.task(task)?.record.isEnabled !== true || member.status.isUnwired(task),
   };
 }
 

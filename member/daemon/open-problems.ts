@@ -64,17 +64,22 @@ export class OpenProblems {
     const bySubject = new Map(problems.flatMap((problem) => problem.subjects.map((one) => [one, problem] as const)));
     for (const [name, open] of this.#open) this.#follow(name, open, bySubject, evidence);
     const told = new Set([...this.#open].flatMap(([name, { subjects }]) => subjects ?? [name]));
-    const news = problems.filter(({ isDue, subjects }) => isDue && subjects.some((subject) => !told.has(subject)));
+    const news = problems.filter(
+      ({ isDue, subjects, cause }) => isDue && cause === undefined && subjects.some((subject) => !told.has(subject)),
+    );
     for (const alike of grouped(news, (problem) => problem.sharedId ?? problem).values()) {
       const fresh = alike.flatMap(({ subjects }) => subjects.filter((subject) => !told.has(subject))).sort();
       // Waiting one write lets a passing problem go by, and lets the subjects of one cause gather.
-      if (fresh.every((subject) => this.#lastSeen.has(subject))) this.#raise(fresh, alike, evidence.upMs);
+      if (!fresh.every((subject) => this.#lastSeen.has(subject))) continue;
+      const effects = problems.flatMap(({ cause = '', subjects }) => (fresh.includes(cause) ? subjects : []));
+      this.#raise([...fresh, ...effects.filter((subject) => !told.has(subject))], alike, evidence.upMs);
     }
     this.#lastSeen = new Set(problems.flatMap(({ subjects, isDue }) => (isDue ? subjects : [])));
     return [nothingWrong, ...Array.from(this.#open, ([name, open]) => pointOf(name, open))];
   }
 
-  #raise(fresh: readonly string[], [problem]: readonly Problem[], upMs: number): void {
+  #raise(fresh: readonly string[], alike: readonly Problem[], upMs: number): void {
+    const problem = worstOf(alike);
     if (problem === undefined || fresh[0] === undefined) return;
     const { sharedId } = problem;
     const name = sharedId === undefined || this.#open.has(sharedId) ? fresh[0] : sharedId;
@@ -95,12 +100,13 @@ export class OpenProblems {
     };
     const mayLast = (subject: string): boolean =>
       bySubject.has(subject) || lacksEvidence({ ...facts, subject }, evidence);
-    const joining = [...bySubject.keys()].filter(
-      (subject) => isSameOutage(facts.code, subject, open.raisedMs, evidence) && !this.#isHeld(subject),
-    );
     const own = open.subjects ?? inheritedSubjects(name, open, bySubject);
+    const joining = [...bySubject].flatMap(([subject, { cause = '' }]) => {
+      const belongs = own.includes(cause) || isSameOutage(facts.code, subject, open.raisedMs, evidence);
+      return belongs && !this.#isHeld(subject) ? subject : [];
+    });
     const lasting = [...new Set([...own, ...joining])].filter(mayLast);
-    const [problem] = lasting.flatMap((subject) => bySubject.get(subject) ?? []);
+    const problem = worstOf(lasting.flatMap((subject) => bySubject.get(subject) ?? []));
     const hasEnded = open.missing >= quietWrites;
     if (problem !== undefined && (problem.isDue || !hasEnded))
       Object.assign(open, { subjects: lasting, problem, missing: 0, seenMs: evidence.upMs });
@@ -108,6 +114,8 @@ export class OpenProblems {
     else if (++open.missing >= quietWrites + endingWrites) this.#open.delete(name);
   }
 }
+
+const worstOf = (all: readonly Problem[]): Problem | undefined => all.find(({ isCritical }) => isCritical) ?? all[0];
 
 const checksumOf = (subject: string): string => crc32(subject).toString(36);
 

@@ -46,5 +46,6 @@ export function lacksEvidence(
 /** Rules miss their data after different times. One whose data had stopped before an alert was raised is part of that outage. */
 export function isSameOutage(code: string, subject: string, raisedMs: number, { upMs, silentMs }: Evidence): boolean {
   const lead = `${warningKinds['data-overdue'].id()}: `;
-  return code === 'data-overdue' && subject.startsWith(lead) && silentMs(subject.slice(lead.length)) >= upMs - raisedMs;
+  const isOutage = code === 'data-overdue' || code === 'influxdb-unreachable';
+  return isOutage && subject.startsWith(lead) && silentMs(subject.slice(lead.length)) >= upMs - raisedMs;
 }

@@ -174,3 +174,70 @@ test('the alert that 0.5.0 has raised for two broken files neither ends nor page
   const open = new OpenProblems([{ name: first, tags: {}, text: '', isCritical: false }]);
   expect(names(withBroken(open, 'a.tick', 'b.tick'))).toEqual([first]);
 });
+
+/** The open alerts as `ID level`, after enough writes with these findings for any other to end. */
+function alertsWith(open: OpenProblems, findings, evidence = {}): string[] {
+  const write = () =>
+    open.statistics(problemsOf({ ...nothing, ...findings }), { ...settled, silentMs: () => 0, ...evidence });
+  return Array.from({ length: 8 }, write)
+    .at(-1)
+    .flatMap(({ tags, values }) => (values.severity > 0 ? `${tags.problem} ${values.severity}` : []));
+}
+
+const unreachable = warning('influxdb-unreachable', ['default'], 'it is gone');
+const outage = `[[influxdb]] "default" can't be reached, so tasks may get no data`;
+const queries = { ...warning('task-failing', ['a', 'b'], 'they fail'), cause: { code: 'influxdb-unreachable' } };
+const overdue = warning('data-overdue', ['c'], 'it is missing');
+
+test('an outage of InfluxDB is one alert for all members, which lasts until the last query works again', () => {
+  const open = new OpenProblems([]);
+  expect(alertsWith(new OpenProblems([]), { self: 'b:9092', warnings: [unreachable] })).toEqual([`${outage} 1`]);
+  expect(alertsWith(open, { warnings: [unreachable] })).toEqual([`${outage} 1`]);
+  const all = [unreachable, queries, overdue];
+  expect(alertsWith(open, { warnings: all }, { silentMs: () => 60_000 })).toEqual([`${outage} 1`]);
+  expect(alertsWith(open, { warnings: [queries] })).toEqual([`${outage} 1`]);
+  expect(alertsWith(open, {})).toEqual([]);
+});
+
+test('data that stops long after InfluxDB has gone gets an alert of its own', () => {
+  const open = new OpenProblems([]);
+  alertsWith(open, { warnings: [unreachable] }, { upMs: 20_000 });
+  expect(alertsWith(open, { warnings: [unreachable, overdue] }, { silentMs: () => 60_000 })).toHaveLength(2);
+});
+
+test('an alert that is open already ends only with its own trouble', () => {
+  const open = new OpenProblems([{ name: `${outage} on a:9092`, tags: {}, text: '', isCritical: false }]);
+  expect(alertsWith(open, { warnings: [unreachable] })).toEqual([`${outage} on a:9092 1`]);
+  const earlier = new OpenProblems([]);
+  expect(alertsWith(earlier, { warnings: [queries] })).toEqual(['failing on every point: a 1']);
+  expect(alertsWith(earlier, { warnings: [unreachable, queries] })).toEqual([
+    'failing on every point: a 1',
+    `${outage} 1`,
+  ]);
+  expect(alertsWith(earlier, { warnings: [queries] })).toEqual(['failing on every point: a 1']);
+});
+
+test('a service that is off is one alert for all its topics, at the level of the deliveries that fail', () => {
+  const off = (topic) => quoting('handler-unusable', [`pager of topic ${topic}`], '', '[slack] is not enabled');
+  const [open, warnings] = [new OpenProblems([]), [off('cpu'), off('disk')]];
+  const id = "the handler pager of topic cpu can't send, because [slack] is not enabled";
+  expect(alertsWith(open, { warnings })).toEqual([`${id} 1`]);
+  expect(alertsWith(open, { warnings, backlogs: [backlog('disk', 45_000)] })).toEqual([`${id} 2`]);
+});
+
+test('handlers with one destination share an alert', () => {
+  const backlogs = ['a', 'b', 'c'].map((handler) => ({ ...backlog('cpu', 45_000), handler }));
+  const destinationOf = ({ handler }) => (handler === 'c' ? 'other' : 'same');
+  expect(alertsWith(new OpenProblems([]), { backlogs, destinationOf })).toEqual([
+    'the post handler a 2',
+    'the post handler c 2',
+  ]);
+});
+
+test('a task that has never had a handler raises no alert for differing', () => {
+  const differences = [warning('tasks-differ', ['paging', 'trial'], 'they differ')];
+  const findings = { differences, lastingDifferences: differences };
+  expect(alertsWith(new OpenProblems([]), { ...findings, leavesToOthers: () => true })).toEqual([]);
+  const leavesToOthers = (task) => task === 'paging';
+  expect(alertsWith(new OpenProblems([]), { ...findings, leavesToOthers })).toEqual(['unlike: trial 1']);
+});

@@ -6,7 +6,9 @@ import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
 import { lengthText } from '../base/duration.ts';
 import { fewNames } from '../base/few-names.ts';
 import { grouped } from '../base/grouped.ts';
-import { harmlessCause, hasSharedId, namedSummary, warningKeys, type Warning } from '../base/warning.ts';
+import { taskOfTopic } from '../base/script-topic.ts';
+import { scriptHandlerName, topicHandlerName } from '../base/task-health/unusable.ts';
+import { harmlessCause, hasSharedId, isCauseOf, namedSummary, warningKeys, type Warning } from '../base/warning.ts';
 import { warningKinds, type WarningCode } from '../base/warnings.ts';
 
 export interface Problem {
@@ -21,6 +23,8 @@ export interface Problem {
   readonly isCritical: boolean;
   /** False while it may still pass by itself. It then raises no alert, but keeps one open. */
   readonly isDue: boolean;
+  /** A subject of the problem that explains this one. It then joins that problem's alert, unless it has its own already. */
+  readonly cause?: string;
 }
 
 export interface Findings {
@@ -28,9 +32,13 @@ export interface Findings {
   readonly self: string;
   readonly dead: readonly string[];
   readonly backlogs: readonly HandlerBacklog[];
+  /** Handlers with the same key send to the same receiver. */
+  readonly destinationOf?: (backlog: HandlerBacklog) => string | undefined;
   readonly warnings: readonly Warning[];
   readonly differences: readonly Warning[];
   readonly lastingDifferences: readonly Warning[];
+  /** Whether it is for other members to say if a difference in this task matters. */
+  readonly leavesToOthers?: (task: string) => boolean;
 }
 
 /** A retry repairs a shorter failure. Only the owner that tries knows of a failure, and the others see a long wait. */
@@ -38,19 +46,69 @@ const [failingMs, waitingMs] = [30_000, 60_000];
 const lossLastsMs = 3_600_000;
 
 export function problemsOf(findings: Findings): readonly Problem[] {
-  const { self, dead, backlogs, warnings, differences, lastingDifferences } = findings;
+  const { self, dead, warnings, differences, lastingDifferences, leavesToOthers = () => false } = findings;
   const hasNoOwner = warnings.some(({ code }) => code === 'no-owner');
-  const isExplained = ({ code }: Warning): boolean =>
+  const isReplaced = ({ code }: Warning): boolean =>
     code === 'handler-behind' || code === 'handler-gave-up' || (dead.length > 0 && code === 'no-owner');
-  return [
+  const subjectOf = (cause: Warning | undefined): string | undefined => cause && subjectsOf(cause, self)[0];
+  // A service that is off is one cause, however many handlers use it.
+  const unusable = warnings.filter(({ code }) => code === 'handler-unusable');
+  const causeOf = (one: Warning): Warning | undefined =>
+    one.code === 'handler-unusable'
+      ? unusable.find((other) => reasonOf(other) === reasonOf(one))
+      : one.cause && warnings.find((other) => isCauseOf(other, one));
+  const own = warnings.filter((one) => !isReplaced(one));
+  return withEffects([
     ...dead.map((address) => deadMember(address, hasNoOwner)),
-    ...[...grouped(backlogs.filter(isTroubled), ({ kind, handler }) => `the ${kind} handler ${handler}`)].map(
-      failingHandler,
-    ),
-    ...warnings.filter((one) => !isExplained(one)).map((one) => ofWarning(one, self, messageOf(one, self))),
-    ...lastingDifferences.map((one) => ofWarning(one, self, [one.summary, one.text])),
+    ...failingHandlers(findings, (backlog) => subjectOf(unusable.find((one) => isAbout(one, backlog)))),
+    ...own.map((one) => {
+      const cause = causeOf(one);
+      return explained(ofWarning(one, self, messageOf(one, self)), cause === one ? undefined : subjectOf(cause));
+    }),
+    ...lastingDifferences
+      .flatMap((one) => mattering(one, leavesToOthers))
+      .map((one) => ofWarning(one, self, [one.summary, one.text])),
     ...differences.map((one) => ({ ...ofWarning(one, self, [one.summary, one.text]), isDue: false })),
-  ];
+  ]);
+}
+
+const reasonOf = ({ idParts }: Warning): string | undefined => idParts?.at(-1);
+const explained = (problem: Problem, cause: string | undefined): Problem =>
+  cause === undefined ? problem : { ...problem, cause };
+
+function isAbout({ idParts: [name] = [], subjects }: Warning, { topic, handler, kind }: HandlerBacklog): boolean {
+  const isInScript = name === scriptHandlerName(kind) && subjects.includes(taskOfTopic(topic) ?? '');
+  return isInScript || name === topicHandlerName(topic, handler);
+}
+
+function mattering(difference: Warning, leavesToOthers: (task: string) => boolean): readonly Warning[] {
+  if (difference.code !== 'tasks-differ' && difference.code !== 'task-on-too-few') return [difference];
+  const subjects = difference.subjects.filter((task) => !leavesToOthers(task));
+  return subjects.length === 0 ? [] : [{ ...difference, subjects }];
+}
+
+/** Points each effect at the first cause of its chain, which is then due and critical if any of its effects is. */
+function withEffects(problems: readonly Problem[]): readonly Problem[] {
+  if (problems.every(({ cause }) => cause === undefined)) return problems;
+  const bySubject = new Map(problems.flatMap((problem) => problem.subjects.map((one) => [one, problem] as const)));
+  const rootOf = (problem: Problem): Problem => {
+    const cause = bySubject.get(problem.cause ?? '');
+    return cause === undefined ? problem : rootOf(cause);
+  };
+  const families = grouped(problems, rootOf);
+  return problems.map((problem) => {
+    const root = rootOf(problem);
+    if (root !== problem) return explained(problem, root.subjects[0]);
+    const due = families.get(root)?.filter(({ isDue }) => isDue) ?? [];
+    const alike = families.get(root)?.filter((one) => one !== root && one.code === root.code).length ?? 0;
+    const more = alike === 0 ? '' : `; the same goes for ${alike} more`;
+    return {
+      ...root,
+      text: root.text + more,
+      isDue: due.length > 0,
+      isCritical: root.isCritical || due.some(({ isCritical }) => isCritical),
+    };
+  });
 }
 
 function deadMember(address: string, hasNoOwner: boolean): Problem {
@@ -70,7 +128,26 @@ const hasWaited = ({ oldest, isFailing }: HandlerBacklog): boolean =>
   (oldest?.ageMs ?? 0) >= (isFailing ? failingMs : waitingMs);
 const isTroubled = (backlog: HandlerBacklog): boolean => backlog.isFailing || hasWaited(backlog) || hasLost(backlog);
 
-/** Handlers with the same kind and ID in several topics usually have the same receiver. */
+/** Handlers with the same kind and ID in several topics usually have the same receiver, and so do those with one destination. */
+function failingHandlers(
+  { backlogs, destinationOf }: Findings,
+  causeOf: (backlog: HandlerBacklog) => string | undefined,
+): readonly Problem[] {
+  const firstAt = new Map<string, string | undefined>();
+  return [...grouped(backlogs.filter(isTroubled), ({ kind, handler }) => `the ${kind} handler ${handler}`)]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map((named) => {
+      const [problem, own] = [failingHandler(named), named[1]];
+      const causes = own.map(causeOf);
+      if (!causes.includes(undefined)) return explained(problem, causes[0]);
+      const [destination, ...others] = new Set(own.map((one) => destinationOf?.(one)));
+      if (destination === undefined || others.length > 0) return problem;
+      const first = firstAt.get(destination);
+      if (first === undefined) firstAt.set(destination, problem.subjects[0]);
+      return explained(problem, first);
+    });
+}
+
 function failingHandler([subject, own]: readonly [string, readonly HandlerBacklog[]]): Problem {
   const sum = (counts: readonly number[]): number => counts.reduce((all, count) => all + count, 0);
   const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
@@ -104,23 +181,32 @@ function causeText(error: string | null | undefined, lead = ''): string {
 type Message = readonly [short: string, whole: string];
 
 function messageOf(warning: Warning, self: string): Message {
-  const { code, subjects, summary, text } = warning;
+  const { code, subjects, summary, text, severity, remedy = warningKinds[code].remedy } = warning;
   if (code === 'task-stopped' || code === 'task-failing') {
     const short = `${summary} on ${self}: ${fewNames(subjects)}`;
     return [short, `${short}; kapacitor show TASK has the error`];
   }
   const short = `on ${self}, ${namedSummary(warning)}`;
+  if (severity !== undefined) return [short, `${short}. ${remedy}`];
   return [short, summary === text ? short : `${short}; ${self}/kapacitor/v1/cluster has the details`];
+}
+
+const scoped = (code: WarningCode, key: string, self: string): string =>
+  warningKinds[code].scope === 'cluster' ? key : `${key} on ${self}`;
+
+function subjectsOf(warning: Warning, self: string): readonly string[] {
+  return warningKeys(warning).map((key) => scoped(warning.code, key, self));
 }
 
 function ofWarning(warning: Warning, self: string, [short, text]: Message): Problem {
   const { code } = warning;
-  const { id, scope, severity } = warningKinds[code];
-  const scoped = (key: string): string => (scope === 'cluster' ? key : `${key} on ${self}`);
+  const { id, scope } = warningKinds[code];
+  const severity = warning.severity ?? warningKinds[code].severity;
   return {
     code,
-    subjects: warningKeys(warning).map(scoped),
-    ...(hasSharedId(code) && { sharedId: scoped(id()) }),
+    subjects: subjectsOf(warning, self),
+    ...(hasSharedId(code) && { sharedId: scoped(code, id(), self) }),
+    ...(scope === 'outage' && { sharedId: id(...warning.subjects) }),
     text,
     ending: `this is over: ${short}`,
     isCritical: severity === 'critical',

@@ -1,9 +1,12 @@
 /** What the daemon adds to a member's report: its warnings, its tasks, and the load of its process. */
+import type { Outline } from '../base/routes/outline.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
-import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
+import { isInScript } from '../handlers/handlers.ts';
+import { outlineOfDefinition } from '../pipeline/outline/outline.ts';
 import { defineTask } from '../tasks/change-task.ts';
 import type { Task } from '../tasks/task.ts';
 import type { StatusSource } from './compose/status/status-watch.ts';
+import type { Obstacles } from './compose/status/task-routes.ts';
 import type { DefinedTask } from './compose/status/task-watch.ts';
 import type { Parts } from './services.ts';
 import { warningsOf } from './warnings.ts';
@@ -14,7 +17,7 @@ const averageMs = 4_000;
 export function statusSource(parts: Parts): StatusSource {
   const { tasks } = parts;
   const { database } = parts.options.config.stats;
-  const compiled = new WeakMap<Task, readonly string[]>();
+  const compiled = new WeakMap<Task, Outline>();
   const definedOf = (task: Task): DefinedTask => ({
     id: task.id,
     name: ruleNameOf(task.id, task.script),
@@ -22,8 +25,10 @@ export function statusSource(parts: Parts): StatusSource {
     isInternal: task.dbrps.every(({ db }) => db === database),
     error: task.error,
     vitals: tasks.view.runner.vitals(task.id),
-    topics() {
-      const known = compiled.get(task) ?? topicsOf(task, tasks.view);
+    outline() {
+      const running = tasks.view.runner.outline(task.id);
+      if (running !== undefined) return running;
+      const known = compiled.get(task) ?? outlineOfStopped(task, tasks.view);
       compiled.set(task, known);
       return known;
     },
@@ -32,16 +37,34 @@ export function statusSource(parts: Parts): StatusSource {
   return {
     warnings: () => warningsOf(parts),
     tasks: () => Array.from(tasks.catalog().tasks.values(), definedOf),
+    obstacles: obstaclesOf(parts),
     lacks: parts.lacks,
     load: () => ({ cpu: cpu(), 'memory-bytes': process.memoryUsage.rss() }),
   };
 }
 
-/** A script that can't be compiled feeds nothing. */
-function topicsOf({ script, vars }: Task, { language, nowNs }: Parts['tasks']['view']): readonly string[] {
+function outlineOfStopped({ id, script, vars }: Task, { language, nowNs }: Parts['tasks']['view']): Outline {
   const definition = defineTask(script, vars, { language, nowNs: nowNs() });
-  const alerts = definition.ok ? definition.value.nodes.filter((node) => node instanceof AlertNode) : [];
-  return alerts.map(({ topic }) => topic);
+  return definition.ok ? outlineOfDefinition(id, definition.value) : { known: 'nothing', why: 'not-compiled' };
+}
+
+/** Thousands of scripts may have the same handler, so it is tried once for each configuration. */
+function obstaclesOf({ live, handlers }: Parts): () => Obstacles {
+  const ofConfig = new WeakMap<object, Obstacles>();
+  const begin = (): Obstacles => {
+    const known = new Map<string, string | null>();
+    return (spec) => {
+      if (!isInScript(spec)) return handlers.obstacle(spec);
+      const key = JSON.stringify([spec.kind, spec.options, spec.match]);
+      if (!known.has(key)) known.set(key, handlers.obstacle(spec));
+      return known.get(key) ?? null;
+    };
+  };
+  return () => {
+    const obstacles = ofConfig.get(live.current()) ?? begin();
+    ofConfig.set(live.current(), obstacles);
+    return obstacles;
+  };
 }
 
 /** Returns the share of one core that this process has used since an earlier call. */

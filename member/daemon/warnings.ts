@@ -1,5 +1,6 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
 import { growthWarnings } from '../base/task-health/task-report.ts';
+import { topicHandlerName } from '../base/task-health/unusable.ts';
 import { quoting, warning, warningTexts, type Warning } from '../base/warning.ts';
 import { warningKinds } from '../base/warnings.ts';
 import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
@@ -80,10 +81,10 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
 }
 
 /** Otherwise the first sign would be a lost page. */
-function handlerWarnings({ member, handlers }: WarningParts): readonly Warning[] {
+export function handlerWarnings({ member, handlers }: Pick<WarningParts, 'member' | 'handlers'>): readonly Warning[] {
   return member.handlers.all().flatMap((spec) => {
     const reason = handlers.obstacle(spec);
-    const name = `${spec.id} of topic ${spec.topic}`;
+    const name = topicHandlerName(spec.topic, spec.id);
     return reason === null
       ? []
       : quoting('handler-unusable', [name], `the handler ${name} can't send, because `, reason);

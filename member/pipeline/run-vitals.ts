@@ -1,6 +1,6 @@
 /** Reads from a run's nodes what the judge of a task's health needs. It samples counters, so a point costs nothing. */
 import type { Millis } from '../base/deadline.ts';
-import { writePreparers, type ErringNode, type Flow, type Vitals } from '../base/task-health/vitals.ts';
+import type { ErringNode, Flow, Vitals } from '../base/task-health/vitals.ts';
 import type { Dbrp } from './definition.ts';
 import type { Machine } from './engine/machine.ts';
 import type { PipelineNode } from './graph/node.ts';
@@ -9,6 +9,7 @@ import { ancestorsOf } from './graph/walk.ts';
 import { AlertMachine } from './nodes/alert/alert-machine.ts';
 import { QueryMachine } from './nodes/query/query-machine.ts';
 import { WindowNode } from './nodes/window.ts';
+import { alertFeeders } from './outline/alert-feeders.ts';
 
 export type RunVitals = Omit<Vitals, 'run' | 'expectedMs'>;
 
@@ -32,7 +33,8 @@ export function vitalsReader(
   });
   const queries = machines.filter((machine) => machine instanceof QueryMachine);
   const measuresTime = nodes.some((node) => node.kind === 'state_duration' || periodOf(node, undefined) > 0);
-  const preparers = writePreparers(machines.map(({ context }) => context.name));
+  const feeding = alertFeeders(nodes);
+  const besideAlerts = feeding.size === 0 ? [] : nodes.filter((node) => !feeding.has(node)).map(({ name }) => name);
   // This runs once a second for each task, and spreading an object into one with more keys is slow in Node 20.
   return (pointSeconds) => {
     const points = selecting.reduce((sum, node) => sum + (ofNode.get(node)?.pointCounts().emitted ?? 0), 0);
@@ -44,7 +46,7 @@ export function vitalsReader(
         return { lineage: way.lineage, periodMs: way.periodMs, points: received - failed, calm: machine.calmCount };
       }),
       erring: machines.filter(({ errorCount, context }) => errorCount > 0 && !context.isQuiet).map(erringNode),
-      preparers,
+      besideAlerts,
       query: queries.flatMap((machine) => machine.waiting() ?? []).sort((a, b) => b.waitedMs - a.waitedMs)[0] ?? null,
       pointSeconds: measuresTime ? pointSeconds : null,
     };

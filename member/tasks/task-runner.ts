@@ -5,6 +5,7 @@
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { errorStack } from '../base/error-text.ts';
 import { ok, type Result } from '../base/result.ts';
+import type { KnownOutline } from '../base/routes/outline.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Vitals } from '../base/task-health/vitals.ts';
 import type { WriteBody } from '../influx/block.ts';
@@ -13,6 +14,7 @@ import type { QueryResult } from '../influx/result.ts';
 import type { Dbrp, PipelineDefinition, StartOptions } from '../pipeline/definition.ts';
 import type { Bookmark } from '../pipeline/engine/slices.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';
+import { outlineOfDefinition } from '../pipeline/outline/outline.ts';
 import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
 import { contain, startContained, type ContainedRun } from './contained-run.ts';
 import { categoriesOf, inhibitorsFirst, type Categories } from './inhibition-order.ts';
@@ -35,6 +37,8 @@ interface Running extends ContainedRun {
   readonly categories: Categories;
   readonly measurements: readonly string[];
   readonly health: Pick<Vitals, 'run' | 'expectedMs'>;
+  readonly definition: PipelineDefinition;
+  outline: KnownOutline | undefined;
   deadline: Millis;
 }
 
@@ -78,6 +82,8 @@ export class TaskRunner {
       categories,
       measurements,
       health,
+      definition,
+      outline: undefined,
       run: started.value,
       stack: undefined,
       deadline: never,
@@ -228,6 +234,12 @@ export class TaskRunner {
   vitals(id: string): Vitals | null {
     const entry = this.running.get(id);
     return entry === undefined ? null : Object.assign(entry.run.vitals(), entry.health);
+  }
+
+  /** The same object while the task runs. Undefined if it doesn't. */
+  outline(id: string): KnownOutline | undefined {
+    const entry = this.running.get(id);
+    return entry && (entry.outline ??= outlineOfDefinition(id, entry.definition));
   }
 
   growth(id: string): ReturnType<PipelineRun['growth']> {

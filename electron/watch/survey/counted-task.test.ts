@@ -4,6 +4,8 @@ import { examineTask } from '../../../member/tasks/outline-task.ts';
 import { CountedHistory } from './counted-task.ts';
 
 const wired = {
+  reach: null,
+  unusable: [],
   isEnabled: true,
   hasAlerts: true,
   stop: null,

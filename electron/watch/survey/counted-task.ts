@@ -117,7 +117,7 @@ export class CountedHistory {
         ...(countsOf(name) ?? { received: 0, emitted: count(name, 'errors'), failed: count(name, 'errors') }),
         error: maskedText(task['last-errors']?.[name]?.error ?? ''),
       })),
-      preparers: outline === null || outline.alerts.length === 0 ? [] : idle,
+      besideAlerts: outline === null || outline.alerts.length === 0 ? [] : idle,
       query: null,
       pointSeconds: null,
     };

@@ -33,7 +33,6 @@ test('a rule that pages has no problem, and never counts as verified', () => {
   expect(said.length).toBeGreaterThan(50);
   expect(Object.fromEntries(said.filter(([, text]) => text !== 'unverified'))).toMatchInlineSnapshot(`
     {
-      "plain.offBeside.whole": "refused",
       "window.script.odd": "unverified, task-failing none",
     }
   `);
@@ -47,11 +46,11 @@ test('a rule that pages nobody is named beforehand', () => {
       "chronograf.script.renamed": "failing, task-failing",
       "mean.script.renamed": "failing, task-failing",
       "plain.deleted.whole": "unheard, topic-unheard",
-      "plain.excluded.whole": "unheard",
+      "plain.excluded.whole": "unheard, topic-unheard",
       "plain.link.whole": "unverified, task-stopped risks",
       "plain.message.whole": "unverified, task-stopped risks",
-      "plain.off.whole": "refused, handler-unusable",
-      "plain.offInTopic.whole": "refused, handler-unusable",
+      "plain.off.whole": "unusable, handler-unusable",
+      "plain.offInTopic.whole": "unusable, handler-unusable",
       "plain.script.renamed": "failing, task-failing",
       "template.script.renamed": "failing, task-failing",
       "window.script.renamed": "unverified, task-failing none",
@@ -59,9 +58,11 @@ test('a rule that pages nobody is named beforehand', () => {
   `);
   expect(warnings.map(namedSummary)).toMatchInlineSnapshot(`
     [
+      "the slack handler of the task plain.off.whole can't send, because [[slack]] is not enabled in the configuration",
       "5 tasks are failing on every point: batch.script.renamed, chronograf.script.renamed, mean.script.renamed and 2 more",
-      "the topic plain.deleted.whole has no handler",
-      "the handlers chat of plain.offInTopic.whole, slack of plain.off.whole can't send, because [[slack]] is not enabled in the configuration",
+      "the topic plain.deleted.whole passes alerts to no receiver",
+      "the topic plain.excluded.whole passes alerts to no receiver",
+      "the handler chat of plain.offInTopic.whole can't send, because [[slack]] is not enabled in the configuration",
       "1 task will stop with an error at an alert, because .details() uses .Link, which does not exist: plain.link.whole",
       "1 task will stop with an error at an alert, because .message() uses .Value, which does not exist: plain.message.whole",
       "2 tasks have errors, and this server's counters don't show whether any point gets through: window.script.odd, window.script.renamed",

@@ -1,9 +1,9 @@
 /** What the scripts and the configuration of an original foretell, and what its counters leave open. Has no side effects. */
 import { fewNames } from '../../../member/base/few-names.ts';
 import { grouped } from '../../../member/base/grouped.ts';
-import { bestRole } from '../../../member/base/routes/reach.ts';
-import { isSending, receiverName, roleRank, type Route, type SendingRoute } from '../../../member/base/routes/route.ts';
+import { isSending, receiverName, type Route } from '../../../member/base/routes/route.ts';
 import { aboutTasks } from '../../../member/base/task-health/task-report.ts';
+import { unusableName } from '../../../member/base/task-health/unusable.ts';
 import { finding, type Warning } from '../../../member/base/warning.ts';
 
 interface RunningTask {
@@ -46,22 +46,15 @@ export function originalWarnings(tasks: readonly RunningTask[]): readonly Warnin
   ];
 }
 
-/** A topic's handler always counts, as on a member. One in a script counts unless its node has a receiver that is as good. */
+/** The handlers of topics that can't send. The judge finds those in scripts. */
 function unusable(tasks: readonly RunningTask[]): readonly Warning[] {
-  const blocked = tasks.flatMap(({ name, routes }) => {
-    const sending = routes.filter(isSending);
-    const isReplaced = ({ node, end }: SendingRoute): boolean => {
-      const usable = sending.filter((other) => other.node === node && other.end.obstacle === null);
-      const best = bestRole(usable.map((other) => other.end.destination.role));
-      return usable.length > 0 && roleRank(best) >= roleRank(end.destination.role);
-    };
-    return sending.flatMap((route) => {
-      const { topic, handler, kind, origin } = route.via.at(-1) ?? {};
-      if (route.end.obstacle === null || (origin !== 'topic' && isReplaced(route))) return [];
-      const shown = origin === 'topic' ? receiverName(route) : `${kind} of ${name}`;
-      return { reason: route.end.obstacle, subject: `${handler} of topic ${topic}`, shown };
-    });
-  });
+  const blocked = tasks
+    .flatMap(({ routes }) => routes.filter(isSending))
+    .flatMap((route) =>
+      route.end.obstacle === null || route.via.at(-1)?.origin !== 'topic'
+        ? []
+        : { reason: route.end.obstacle, subject: unusableName(route), shown: receiverName(route) },
+    );
   return Array.from(
     grouped(blocked, ({ reason }) => reason),
     ([reason, own]) => {

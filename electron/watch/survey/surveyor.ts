@@ -2,10 +2,12 @@
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import { isSending, receiverName, type Route, type SendingRoute } from '../../../member/base/routes/route.ts';
+import type { KnownOutline } from '../../../member/base/routes/outline.ts';
+import { isSending, type Route, type SendingRoute } from '../../../member/base/routes/route.ts';
 import { judgeTask } from '../../../member/base/task-health/judge.ts';
 import type { TaskRecord } from '../../../member/base/task-health/record.ts';
 import { growthWarnings, taskWarnings, type JudgedTask } from '../../../member/base/task-health/task-report.ts';
+import { unknownWays, waysOf, wiredOf, type Wired } from '../../../member/base/task-health/ways.ts';
 import type { Warning } from '../../../member/base/warning.ts';
 import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
@@ -28,6 +30,7 @@ const usualEveryMs = 10_000;
 const bytesPerSecond = 8_000;
 
 export class Surveyor {
+  readonly #wired = new WeakMap<readonly Route[], Wired>();
   readonly figures = new ServerFigures();
   everyMs = usualEveryMs;
   readonly #now: () => number;
@@ -122,15 +125,13 @@ export class Surveyor {
     const { id, status, executing, error, stats } = task;
     const { name = id, places = [], outline = null, digest = '' } = this.#definitions.get(id) ?? {};
     const routes = this.#definitions.routesOf(id);
-    const senders = routes.filter(isSending).filter(({ levels }) => levels.some((level) => level !== 'OK'));
+    const wired = outline && this.#wiredOf(outline, routes, report === null);
+    const senders = wired?.sending ?? [];
     // If the configuration is hidden, only the topic of a script without handlers shows that there is a global one.
     const hasGlobal = !this.#definitions.knowsServices && inline.has(id) && !routes.some(isOwn);
-    const isUnread = ({ end }: Route): boolean => end.kind === 'unread';
-    const isKnown = senders.length > 0 || (outline !== null && !hasGlobal && !routes.some(isUnread));
+    const isKnown = wired !== null && executing && !(hasGlobal && senders.length === 0);
+    const ways = isKnown ? waysOf(wired, (route) => stateOfRoute(route, report)) : unknownWays;
     const named = outline?.alerts.filter(({ topic }) => topic !== '') ?? [];
-    const unheard = named.filter(
-      ({ node }) => !hasGlobal && !routes.some((route) => route.node === node && (isSending(route) || isUnread(route))),
-    );
     const own = history.recordOf({
       isEnabled: status === 'enabled',
       hasAlerts:
@@ -141,8 +142,8 @@ export class Surveyor {
       stop: !executing && error !== '' ? maskedText(error) : null,
       source: null,
       isBehindPeers: false,
-      receivers: isKnown && executing ? senders.map((route) => receiverOf(route, report)) : null,
-      unheard: [...new Set(unheard.map(({ topic }) => topic))],
+      ...ways,
+      ...(hasGlobal && { reach: null, unheard: [] }),
       unfed:
         named.find(({ topic }) => !fed.has(topic) && senders.some(({ via }) => via[0]?.topic === topic))?.topic ?? null,
     });
@@ -162,6 +163,15 @@ export class Surveyor {
     return { judged: { id, name, record, findings }, shown };
   }
 
+  /** A member says itself which of its handlers can't send. In a lab, a service that is off is no obstacle. */
+  #wiredOf(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): Wired {
+    const usable = (route: Route): Route =>
+      isSending(route) ? { ...route, end: { ...route.end, obstacle: null } } : route;
+    const wired = this.#wired.get(routes) ?? wiredOf(outline, isOriginal ? routes : routes.map(usable));
+    this.#wired.set(routes, wired);
+    return wired;
+  }
+
   /** By this computer's clock. */
   #timeOf(text: string): number {
     return Math.max(0, Date.parse(text) - this.#aheadMs || 0);
@@ -170,15 +180,13 @@ export class Surveyor {
 
 const isOwn = ({ via }: Route): boolean => via[0] !== undefined && via[0].origin !== 'topic';
 
-function receiverOf(route: SendingRoute, report: ShownReport | null) {
+function stateOfRoute(route: SendingRoute, report: ShownReport | null) {
   const { topic, handler } = route.via.at(-1) ?? {};
   const isMeant = (subject: string): boolean => subject === `${topic}/${handler}`;
   const isRefusing = report?.tasks
     ? report.warnings.some(({ impact, subjects }) => impact === 'stops' && subjects.some(isMeant))
     : null;
-  const { obstacle } = route.end;
-  const refusal = obstacle === null || report !== null ? { isRefusing } : { isRefusing: true, error: obstacle };
-  return { name: receiverName(route), ...refusal, silence: 'none' } as const;
+  return { isRefusing, silence: 'none' } as const;
 }
 
 /** A member of 0.6.0 has watched its tasks for longer than the app, and more closely. */

@@ -1,5 +1,6 @@
 /** Whom each alert node reaches at its highest level, and whether a change has taken that away. */
-import type { KnownOutline, OutlinedAlert } from './outline.ts';
+import { grouped } from '../grouped.ts';
+import type { AlertLevel, KnownOutline, OutlinedAlert } from './outline.ts';
 import { isSending, roleRank, type Role, type Route, type SendingRoute } from './route.ts';
 
 /** It is stored, and sent to members. */
@@ -14,6 +15,8 @@ export type Reach = {
 
 export interface NodeReach extends Reach {
   readonly node: string;
+  readonly topic: string;
+  readonly level: AlertLevel;
   /** The usable receivers, without logs. */
   readonly receivers: readonly SendingRoute[];
   /** It has a topic, which leads to nobody. */
@@ -22,7 +25,10 @@ export interface NodeReach extends Reach {
   readonly isUnread: boolean;
 }
 
-/** What a plan takes away from a task. It lowers what is expected of the node with that key to `left`, and no further. */
+/**
+ * What a plan takes away from a task. It lowers what is expected of the node with that key to `left`, and no further. With
+ * a count of 0, the task may also lose its last handler, even if that is only a log.
+ */
 export type Loss = { readonly task: string; readonly left: Reach };
 
 /** `doubt` means that other receivers remain, and that it is unknown whether they or the lost one page anybody. */
@@ -60,6 +66,8 @@ export function reachOf({ alerts }: Pick<KnownOutline, 'alerts'>, routes: readon
       role: best === 'unknown' && hasCritical && level !== 'CRITICAL' ? 'chat' : best,
       count: receivers.length,
       node: alert.node,
+      topic: alert.topic,
+      level,
       receivers,
       isDeadEnd: alert.topic !== '' && receivers.every(({ via }) => via[0]?.topic !== alert.topic),
       isUnread: open.some(({ end }) => end.kind === 'unread'),
@@ -79,10 +87,9 @@ function distinct(routes: readonly SendingRoute[]): readonly SendingRoute[] {
  * number, and removing a chat beside a pager keeps the role. An edit that changes a node's key excuses it, unless its
  * topic now leads to nobody.
  */
-export function shortfallsOf(settled: readonly Reach[], present: readonly NodeReach[]): readonly Shortfall[] {
-  const [edited] = settled
-    .filter(({ key }) => present.every((now) => now.key !== key))
-    .sort((a, b) => roleRank(b.role) - roleRank(a.role));
+export function shortfallsOf(settled: readonly Reach[], nodes: readonly NodeReach[]): readonly Shortfall[] {
+  const present = mergedByKey(nodes);
+  const edited = withoutSuccessor(settled, present);
   const reachesAnybody = present.some(({ count }) => count > 0);
   return present.flatMap((now) => {
     const before = settled.find(({ key }) => key === now.key) ?? (now.isDeadEnd ? edited : undefined);
@@ -91,6 +98,37 @@ export function shortfallsOf(settled: readonly Reach[], present: readonly NodeRe
     const isDoubt = now.count > 0 && (before.role === 'unknown' || now.role === 'unknown');
     return { kind: isDoubt ? 'doubt' : 'cut', before, now };
   });
+}
+
+/** The best of the settled nodes whose key is gone, and for which no new node reaches as much. */
+function withoutSuccessor(settled: readonly Reach[], present: readonly NodeReach[]): Reach | undefined {
+  const gone = settled
+    .filter(({ key }) => present.every((now) => now.key !== key))
+    .sort((a, b) => roleRank(b.role) - roleRank(a.role));
+  for (const now of present) {
+    if (now.isDeadEnd || settled.some(({ key }) => key === now.key)) continue;
+    const replaced = gone.findIndex(({ role }) => roleRank(role) <= roleRank(now.role));
+    if (replaced >= 0) gone.splice(replaced, 1);
+  }
+  return gone[0];
+}
+
+/** Nothing lasting tells nodes with one key apart, so they count as one, which has all their receivers. */
+export function mergedByKey(nodes: readonly NodeReach[]): readonly NodeReach[] {
+  if (nodes.length < 2) return nodes;
+  return [...grouped(nodes, ({ key }) => key).values()].map((alike) =>
+    alike.reduce((all, one) => {
+      const receivers = distinct([...all.receivers, ...one.receivers]);
+      return {
+        ...all,
+        role: bestRole([all.role, one.role]),
+        count: receivers.length,
+        receivers,
+        isDeadEnd: all.isDeadEnd && one.isDeadEnd,
+        isUnread: all.isUnread || one.isUnread,
+      };
+    }),
+  );
 }
 
 export function isLower(now: Reach, before: Reach): boolean {

@@ -1,5 +1,7 @@
 /** All that the judge knows about one task on one member. Null is also what its source can't know. */
 import type { Millis } from '../deadline.ts';
+import type { NodeReach, Shortfall } from '../routes/reach.ts';
+import type { SendingRoute } from '../routes/route.ts';
 import type { Supply } from './rhythm.ts';
 import type { Vitals } from './vitals.ts';
 
@@ -19,8 +21,12 @@ export interface Circumstances {
   readonly isBehindPeers: boolean;
   /** The handlers that send its alerts, also behind those that only pass them on. */
   readonly receivers: readonly Receiver[] | null;
+  /** Whom each of its alert nodes reaches at its highest level. */
+  readonly reach: readonly NodeReach[] | null;
+  /** The best receivers of those nodes at which none of the best can send. */
+  readonly unusable: readonly Unusable[];
   /** Its topics that lead to no receiver. */
-  readonly unheard: readonly string[];
+  readonly unheard: readonly Unheard[];
   /** One of its topics that has handlers, and that no running task feeds. */
   readonly unfed: string | null;
 }
@@ -28,7 +34,7 @@ export interface Circumstances {
 /** What only watching the task over time shows. */
 export interface Course {
   readonly failures: Failures | null;
-  /** The same for an `influxDBOut` node. */
+  /** The same for an `influxDBOut` node, and for any node of a rule that feeds no alert. */
   readonly lostWrites: Failures | null;
   /** A node that has failed lately, whether or not it has worked since. */
   readonly lastError: Pick<Failures, 'node' | 'error'> | null;
@@ -46,6 +52,21 @@ export interface Course {
   readonly isNew: boolean;
   /** How long it has reached nobody, after it used to reach somebody. Otherwise 0. */
   readonly cutMs: Millis;
+  /** Its nodes that reach less than they used to, with the certain losses first, and how long there have been any. */
+  readonly shortfalls: readonly Shortfall[];
+  readonly shortMs: Millis;
+}
+
+export interface Unheard {
+  readonly topic: string;
+  /** Otherwise its handlers take none of the task's alerts, or pass them on to nobody. */
+  readonly isEmpty: boolean;
+}
+
+export interface Unusable {
+  readonly route: SendingRoute;
+  /** Continues the sentence "It can't send, because". */
+  readonly reason: string;
 }
 
 /** A node's unbroken series of errors. */
@@ -70,6 +91,7 @@ export interface SourceLack {
 export interface Receiver {
   /** Such as `pager of infra`. */
   readonly name: string;
+  readonly route: SendingRoute;
   readonly isRefusing: boolean | null;
   /** The error of a refusal, if it is known. */
   readonly error?: string | undefined;

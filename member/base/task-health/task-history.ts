@@ -1,11 +1,14 @@
 /** Follows one task's counters over time, and fills the part of its record that no single reading shows. */
 import type { Millis } from '../deadline.ts';
+import type { Reach, Shortfall } from '../routes/reach.ts';
 import { isObject } from '../shape.ts';
 import type { Circumstances, Course, Failures, TaskRecord } from './record.ts';
 import { arrived, doubted, supplies, supplyOf, type Rhythm } from './rhythm.ts';
+import { isRouteMemory, lowered, noRoutes, noteRoutes, settledMs, type RouteMemory } from './route-memory.ts';
 import type { ErringNode, Flow, Vitals } from './vitals.ts';
 
-type Learned = { readonly lineage: string; rhythm: Rhythm | null };
+/** `isEdited`: its rhythm is from before an edit above the node, and no point has come since. */
+type Learned = { readonly lineage: string; rhythm: Rhythm | null; isEdited?: boolean };
 
 /** What outlasts a restart. The first flow is the task's input, and the others are its alert nodes. */
 export type TaskMemory = {
@@ -14,6 +17,8 @@ export type TaskMemory = {
   flows: readonly Learned[];
   /** Whether it reaches a receiver, since when that is so, and whether it is expected to. */
   reach: { readonly isHeard: boolean; readonly sinceMs: Millis; readonly isOwed: boolean };
+  /** A row from before 0.8.0 has none, so an upgrade cuts nothing. */
+  routes: RouteMemory;
 };
 
 interface Series extends Failures {
@@ -22,19 +27,18 @@ interface Series extends Failures {
 }
 
 const minuteMs = 60_000;
-/** A receiver that a task has had for this long is missed. */
-const settledMs = 10 * minuteMs;
 /** A task that has only just started is not expected to have data yet. */
 const patienceMs = 30_000;
 const secondsOf1970 = 365 * 86_400;
 
 const flowsOf = (vitals: Vitals | null): readonly Flow[] => (vitals === null ? [] : [vitals.input, ...vitals.alerts]);
 const isOutput = ({ node }: Failures, vitals: Vitals | null): boolean =>
-  node.startsWith('influxdb_out') || vitals?.preparers?.includes(node) === true;
+  node.startsWith('influxdb_out') || vitals?.besideAlerts.includes(node) === true;
 
 export class TaskHistory {
   readonly memory: TaskMemory;
   #vitals: Vitals | null = null;
+  #shortfalls: readonly Shortfall[] = [];
   #startedMs = 0;
   #arrivedMs = -Infinity;
   /** Data from before a member's restart is no evidence that any comes now. */
@@ -47,8 +51,8 @@ export class TaskHistory {
   /** A memory that can't be read is learned again. */
   constructor(saved?: unknown) {
     this.memory = isMemory(saved)
-      ? { ...saved }
-      : { ranMs: 0, flows: [], reach: { isHeard: false, sinceMs: 0, isOwed: false } };
+      ? { ...saved, routes: isRouteMemory(saved.routes) ? saved.routes : noRoutes }
+      : { ranMs: 0, flows: [], reach: { isHeard: false, sinceMs: 0, isOwed: false }, routes: noRoutes };
   }
 
   /** For a task that has run for `ageMs` before anybody watched it. Its counts don't say when those points came. */
@@ -71,8 +75,10 @@ export class TaskHistory {
     const earlier = flowsOf(before);
     for (const [index, { points, calm, periodMs }] of flowsOf(vitals).entries()) {
       const [learned, old] = [this.memory.flows[index], earlier[index]];
-      if (learned !== undefined && points > (old?.points ?? 0))
-        learned.rhythm = arrived(learned.rhythm, nowMs, calm > (old?.calm ?? 0), periodMs);
+      if (learned === undefined || points <= (old?.points ?? 0)) continue;
+      const known = learned.isEdited === true ? doubted(learned.rhythm) : learned.rhythm;
+      learned.rhythm = arrived(known, nowMs, calm > (old?.calm ?? 0), periodMs);
+      learned.isEdited = false;
     }
     if (vitals.arrived > (before?.arrived ?? 0)) this.#arrivedMs = nowMs;
     if (vitals.input.points > (before?.input.points ?? 0)) this.#noteInput(vitals.pointSeconds);
@@ -93,7 +99,8 @@ export class TaskHistory {
   recordOf(now: Circumstances): TaskRecord {
     if (now.isEnabled && now.receivers !== null)
       this.#noteReach(now.receivers.some(({ silence }) => silence !== 'long'));
-    const { ranMs, reach } = this.memory;
+    if (now.isEnabled && now.reach !== null) this.#noteRoutes(now.reach);
+    const { ranMs, reach, routes } = this.memory;
     const all = [...this.#series.values()].sort((a, b) => b.count - a.count);
     const data = this.#data();
     const misdated = data.intake === 'selected' ? this.#misdated : null;
@@ -105,6 +112,8 @@ export class TaskHistory {
       query: this.#vitals?.query ?? null,
       misdatedMs: misdated === null ? 0 : misdated.lastMs - misdated.firstMs,
       cutMs: reach.isOwed && !reach.isHeard ? ranMs - reach.sinceMs : 0,
+      shortfalls: this.#shortfalls,
+      shortMs: this.#shortfalls.length === 0 ? 0 : ranMs - (routes.lowSinceMs ?? ranMs),
     });
   }
 
@@ -113,18 +122,33 @@ export class TaskHistory {
     for (const learned of this.memory.flows) learned.rhythm = doubted(learned.rhythm);
   }
 
-  /** Somebody has said that the task is meant to reach nobody, if that has begun within this time. */
+  /** Somebody has said that the task is meant to lack the receivers that it has lost within this time. */
   acceptCut(withinMs: Millis = Infinity): void {
-    const { reach, ranMs } = this.memory;
+    const { reach, routes, ranMs } = this.memory;
     if (!reach.isHeard && ranMs - reach.sinceMs <= withinMs) this.memory.reach = { ...reach, isOwed: false };
+    if (ranMs - (routes.lowSinceMs ?? 0) > withinMs) return;
+    for (const { now } of this.#shortfalls) this.memory.routes = lowered(this.memory.routes, now, ranMs);
+    this.#shortfalls = [];
   }
 
-  /** A node keeps its rhythm when others are added or moved. After an edit above it, the rhythm must be proven again. */
+  /** A plan leaves one of its nodes with only this. */
+  acceptLoss(left: Reach): void {
+    const { reach, routes, ranMs } = this.memory;
+    this.memory.routes = lowered(routes, left, ranMs);
+    if (left.count === 0) this.memory.reach = { ...reach, sinceMs: ranMs, isOwed: false };
+  }
+
+  /**
+   * A node keeps its rhythm when others are added or moved. After an edit above it, the old proof holds until the first point
+   * comes, so that a wrong filter is noticed. The rhythm must then be proven again.
+   */
   #begin(vitals: Vitals): void {
-    const old = this.memory.flows;
-    this.memory.flows = flowsOf(vitals).map(({ lineage }, index) => {
+    const [old, flows] = [this.memory.flows, flowsOf(vitals)];
+    const replaced = old.slice(1).filter((one) => flows.every(({ lineage }) => lineage !== one.lineage));
+    this.memory.flows = flows.map(({ lineage }, index) => {
       const same = [old[index], ...old].find((one) => one?.lineage === lineage);
-      return { lineage, rhythm: same === undefined ? doubted(old[index]?.rhythm ?? null) : same.rhythm };
+      if (same !== undefined) return { ...same };
+      return { lineage, rhythm: (index === 0 ? old[0] : replaced.shift())?.rhythm ?? null, isEdited: true };
     });
     this.#startedMs = this.memory.ranMs;
     this.#series.clear();
@@ -167,6 +191,12 @@ export class TaskHistory {
       this.memory.reach = { ...reach, isOwed: true };
   }
 
+  #noteRoutes(reach: NonNullable<Circumstances['reach']>): void {
+    const { memory, shortfalls } = noteRoutes(this.memory.routes, reach, this.memory.ranMs);
+    this.memory.routes = memory;
+    this.#shortfalls = shortfalls.toSorted((a, b) => Number(a.kind === 'doubt') - Number(b.kind === 'doubt'));
+  }
+
   #data(): Pick<Course, 'supply' | 'silentMs' | 'expectedMs' | 'intake' | 'isNew'> {
     const { ranMs, flows } = this.memory;
     const expectedMs = this.#vitals?.expectedMs ?? null;
@@ -189,7 +219,7 @@ export class TaskHistory {
   }
 }
 
-function isMemory(row: unknown): row is TaskMemory {
+function isMemory(row: unknown): row is Omit<TaskMemory, 'routes'> & { readonly routes?: unknown } {
   const isLearned = (one: unknown): boolean => isObject(one) && (one['rhythm'] === null || isObject(one['rhythm']));
   if (!isObject(row)) return false;
   const { ranMs, flows, reach } = row;

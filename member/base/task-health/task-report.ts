@@ -1,10 +1,14 @@
 /** Sums up the judged tasks of one member: as warnings, and as counts. */
 import { fewNames } from '../few-names.ts';
 import { grouped } from '../grouped.ts';
-import { finding, warning, type Warning } from '../warning.ts';
-import { warningCodes, type WarningCode } from '../warnings.ts';
-import { taskStates, troubledStates, type Cause, type Finding } from './judge.ts';
+import { roleRank, type SendingRoute } from '../routes/route.ts';
+import { finding, harmlessCause, warning, type Warning } from '../warning.ts';
+import { isWarningCode, warningCodes } from '../warnings.ts';
+import { causes, taskStates, troubledStates, unheardText, type Cause, type CauseRow, type Wording } from './causes.ts';
+import type { Finding } from './judge.ts';
 import type { TaskRecord } from './record.ts';
+import { unusableName, unusableWarnings } from './unusable.ts';
+import { distinctTopics } from './ways.ts';
 
 export interface JudgedTask {
   readonly id: string;
@@ -12,101 +16,22 @@ export interface JudgedTask {
   readonly name?: string;
   readonly record: TaskRecord;
   readonly findings: readonly [Finding, ...Finding[]];
+  /** One of its nodes that has lost a receiver is CRITICAL. */
+  readonly isCritical?: boolean;
 }
 
-/** Tasks with equal wordings share one warning. */
-interface Wording extends Pick<Warning, 'impact' | 'remedy'> {
-  readonly code: WarningCode;
-  /** A whole summary, or what follows "1 task" and what follows "2 tasks". */
-  readonly says: string | readonly [one: string, several: string];
-  /** Set if `/health` lists the warning. It follows the tasks and their errors. */
-  readonly advice?: string;
-  /** For a code whose other warnings are not about single tasks. */
-  readonly namesTasks?: true;
-}
+type Worded = Omit<Wording, 'code'> & Pick<Warning, 'code' | 'cause' | 'severity'>;
 
-const is = (what: string) => [`is ${what}`, `are ${what}`] as const;
-const has = (what: string) => [`has ${what}`, `have ${what}`] as const;
-const orIntended = 'If it is meant to be so, choose That is intended, or run kapacitor-lab intended.';
 const longestError = 200;
 const mostListed = 100;
 
-const ofAnyTask: Partial<Record<Cause, (task: JudgedTask) => Wording>> = {
-  stopped: () => ({ code: 'task-stopped', says: is('stopped with an error'), advice: 'correct the script and reload' }),
-  failing: ({ record }) => ({ code: 'task-failing', ...aboutFailures(record) }),
-  overdue: () => ({ code: 'data-overdue', says: is('missing expected data'), advice: 'check the writers' }),
-  'query-unanswered': () => ({ code: 'query-unanswered', says: is('waiting for an answer from InfluxDB') }),
-  misdated: () => ({ code: 'points-from-1970', says: is('getting points that are dated 1970') }),
-  'output-lost': () => ({ code: 'output-lost', says: is('losing every write to InfluxDB') }),
-};
-
-/** These count only for tasks with alerts. A refusal and a gap have warnings of their own, about a handler and a database. */
-const ofRules: typeof ofAnyTask = {
-  'receiver-lost': ({ record: { unheard } }) => ({
-    code: 'task-cut-off',
-    says: ['has lost its last handler', 'have lost their last handler'],
-    remedy: `Give ${unheard.length === 0 ? 'the script' : `the topic ${fewNames(unheard)}`} a handler, or correct the script. ${orIntended}`,
-  }),
-  'long-silence': () => ({
-    code: 'task-cut-off',
-    says: is('silenced completely, for over a day'),
-    remedy: `End or narrow the silence. ${orIntended}`,
-  }),
-  'source-stopped': ({ record }) => ({ code: 'no-data', says: `the data for ${record.source?.name} has stopped` }),
-  'behind-peers': () => blindness(has('had no data lately, while other members have')),
-  blind: () => blindness(has('had no data for much longer than usual')),
-  needed: ({ id, name = id, record }) => ({
-    code: 'topic-unfed',
-    says: `the task ${name} is disabled, so nothing feeds the topic ${record.unfed}`,
-  }),
-  disabled: () => ({ code: 'task-disabled', says: is('disabled') }),
-  silenced: () => ({ code: 'task-silenced', says: is('silenced completely') }),
-  'source-paused': ({ record }) => ({
-    code: 'data-awaited',
-    says: `the steady data for ${record.source?.name} has stopped`,
-    remedy: `Check the writers, and InfluxDB's subscriptions. ${orIntended}`,
-  }),
-  waiting: idleness,
-  quiet: idleness,
-};
-
-function blindness(says: Wording['says']): Wording {
-  const remedy = `Check the writers, and the names of the measurement, its tags and its fields. ${orIntended}`;
-  return { code: 'no-data', says, impact: 'risks', remedy, namesTasks: true };
-}
-
-function idleness({ record: { source, supply } }: JudgedTask): Wording {
-  if (source === null)
-    return { code: 'task-idle', says: has(`had no data ${supply === 'waiting' ? 'yet' : 'lately'}`) };
-  const when = source.state === 'unwritten' ? 'since the start' : 'lately';
-  return { code: 'data-awaited', says: `no data has come for ${source.name} ${when}`, impact: 'none' };
-}
-
-function aboutFailures({ failures }: TaskRecord): Omit<Wording, 'code'> {
-  const { node = '', error = '' } = failures ?? {};
-  const isQuery = node.startsWith('query');
-  const what = isQuery
-    ? /\b40[13]\b|auth/i.test(error)
-      ? 'the login in [[influxdb]], and what it may read'
-      : 'the query, and the address and login in [[influxdb]]'
-    : /^http_post|autoscale/.test(node)
-      ? 'the service that it calls'
-      : 'the names and types of the fields';
-  return {
-    says: is(`failing on every ${isQuery ? 'query' : 'point'}`),
-    advice: `check ${what}`,
-    remedy: `Check ${what}. ${error === '' ? "The server's log" : 'kapacitor show TASK'} has the error.`,
-  };
-}
-
 export function taskWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
   const all = tasks.flatMap((task) =>
-    task.findings.flatMap(({ cause, state, error = '' }) => {
-      // A broken task gets no data to its alert, which is not worth a second line.
-      const isExplained = (state === 'waiting' || state === 'quiet') && !raisesAlerts(task);
-      const wording = (ofAnyTask[cause] ?? (task.record.hasAlerts ? ofRules[cause] : undefined))?.(task);
+    task.findings.flatMap((one) => {
+      const { cause, error = '' } = one;
+      const wording = wordingOf(task, one);
       const node = cause === 'failing' && error !== '' ? `${task.record.failures?.node}: ` : '';
-      return wording === undefined || isExplained ? [] : { ...task, wording, error: node + shortened(error) };
+      return wording === undefined ? [] : { ...task, wording, error: node + shortened(error) };
     }),
   );
   all.sort((a, b) => warningCodes.indexOf(a.wording.code) - warningCodes.indexOf(b.wording.code));
@@ -115,14 +40,51 @@ export function taskWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
     record.isEnabled && findings.every(({ state }) => state !== 'cut') ? record.unheard : [],
   );
   return [
-    ...alike.flatMap((own) => own.slice(0, 1).map(({ wording }) => aboutTasks(wording, own))),
-    ...Array.from(new Set(unheard), (topic) => finding('topic-unheard', [topic], `the topic ${topic} has no handler`)),
+    ...unusableWarnings(tasks),
+    ...alike.flatMap((own) =>
+      own.slice(0, 1).map(({ wording }) => {
+        const isCritical = wording.severity === 'warning' && own.some((task) => task.isCritical === true);
+        return aboutTasks(isCritical ? { ...wording, severity: 'critical' } : wording, own);
+      }),
+    ),
+    ...distinctTopics(unheard).map((one) =>
+      finding(causes.unheard.warning.code, [one.topic], unheardText({ unheard: [one] })),
+    ),
   ];
+}
+
+function wordingOf(task: JudgedTask, { cause, state, error }: Finding): Worded | undefined {
+  const { id, name = id, record } = task;
+  const row: CauseRow = causes[cause];
+  const code = row.warning?.code ?? '';
+  // A broken task gets no data to its alert, which is not worth a second line.
+  const isExplained = (state === 'waiting' || state === 'quiet') && !raisesAlerts(task);
+  if (!isWarningCode(code) || !row.wording || isExplained || !(record.hasAlerts || row.isOfAnyTask)) return undefined;
+  const own = { code, ...row.wording(record, name) };
+  if (cause === 'receiver-lost') return { ...own, ...alertForLoss(record) };
+  const isOutage = cause === 'failing' && record.failures?.node.startsWith('query') === true && isNoAnswer(error);
+  return isOutage ? { ...own, cause: { code: 'influxdb-unreachable' } } : own;
+}
+
+/** Only a loss that is certain raises an alert. A receiver that can't send explains it, if it is as good as the lost one. */
+function alertForLoss({ shortfalls: [worst], unusable }: TaskRecord): Pick<Warning, 'cause' | 'severity'> {
+  if (worst === undefined) return {};
+  const isAsGood = ({ end }: SendingRoute): boolean => roleRank(end.destination.role) >= roleRank(worst.before.role);
+  const explaining = unusable.find(({ route }) => isAsGood(route));
+  return {
+    severity: worst.kind === 'cut' ? 'warning' : 'none',
+    ...(explaining && { cause: { code: 'handler-unusable', name: unusableName(explaining.route) } }),
+  };
+}
+
+/** An answer with a status below 500 shows that InfluxDB is there. */
+function isNoAnswer(error: string | undefined): boolean {
+  return !/ [1-4]\d\d$/.test(harmlessCause(error) ?? ' 400');
 }
 
 /** One warning about these tasks. It names only the first few, because there may be thousands. */
 export function aboutTasks(
-  { code, says, advice, namesTasks, ...rest }: Wording,
+  { code, says, advice, namesTasks, ...rest }: Worded,
   tasks: readonly { readonly id: string; readonly name?: string; readonly error: string }[],
 ): Warning {
   const ids = tasks.map(({ id }) => id);
@@ -161,7 +123,7 @@ export function taskCountsOf(tasks: readonly JudgedTask[]) {
   const running = tasks.filter(({ record }) => record.isEnabled && record.hasAlerts && record.stop === null);
   const fed = running.filter(isFed);
   const isHeard = ({ record }: JudgedTask): boolean =>
-    record.receivers?.some(({ silence }) => silence === 'none') === true;
+    record.receivers?.some(({ silence, route }) => silence === 'none' && route.end.obstacle === null) === true;
   const byState = grouped(tasks, ({ findings }) => findings[0].state);
   return {
     running: running.length,
@@ -184,5 +146,10 @@ export function growthWarnings(
   const advice = 'add |barrier().idle(6h).delete(TRUE) after each groupBy, or group by tags with fewer values';
   return growing.length === 0
     ? []
-    : [aboutTasks({ code: 'task-growing', says: is('keeping ever more groups'), advice }, growing)];
+    : [
+        aboutTasks(
+          { code: 'task-growing', says: ['is keeping ever more groups', 'are keeping ever more groups'], advice },
+          growing,
+        ),
+      ];
 }

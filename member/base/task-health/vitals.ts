@@ -17,25 +17,12 @@ export interface Vitals {
   readonly alerts: readonly Flow[];
   /** The nodes that have had errors, unless the script says `.quiet()` there. */
   readonly erring: readonly ErringNode[];
-  /** See `writePreparers`. */
-  readonly preparers?: readonly string[];
+  /** In a task with alerts, the nodes that feed none, such as the `eval` with which Chronograf's rules prepare their history. */
+  readonly besideAlerts: readonly string[];
   /** The query that has waited longest for an answer. Null if none waits, or if that is unknown. */
   readonly query: { readonly waitedMs: Millis; readonly everyMs: Millis } | null;
   /** The time of the last point, in seconds since 1970. Null unless a node measures time by its points. */
   readonly pointSeconds: number | null;
-}
-
-export const nodeNumber = (name: string): number => Number(/\d+$/.exec(name));
-
-/**
- * Picks the nodes between the last alert and an `influxDBOut`, such as the `eval` with which Chronograf's rules prepare their
- * history. A node only feeds later ones, so their errors cost writes, but no alert.
- */
-export function writePreparers(names: readonly string[]): readonly string[] {
-  const lastOf = (kind: string): number =>
-    Math.max(0, ...names.filter((name) => name.startsWith(kind)).map(nodeNumber));
-  const [alert, output] = [lastOf('alert'), lastOf('influxdb_out')];
-  return names.filter((name) => alert > 0 && nodeNumber(name) > alert && nodeNumber(name) < output);
 }
 
 export interface Flow {

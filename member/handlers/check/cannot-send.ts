@@ -6,7 +6,7 @@ import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
 import { chosenEntry, usedEntry } from '../assumed-services.ts';
 import type { HandlerEnvironment } from '../environment.ts';
-import { Preparation } from '../handlers.ts';
+import { isInScript, Preparation } from '../handlers.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
@@ -24,7 +24,8 @@ export interface Obstacle {
 export function configurationObstacle(spec: HandlerSpec, environment: HandlerEnvironment): Obstacle | undefined {
   const { kind } = spec;
   const about = (reason: string): Obstacle => ({ key: 'kind', reason });
-  if (environment.disabledKinds?.includes(kind) === true) return about(`-disable-handlers switches ${kind} off`);
+  if (environment.disabledKinds?.includes(kind) === true && !isInScript(spec))
+    return about(`-disable-handlers switches ${kind} off`);
   const [service, chosen] = [handlerKind(kind)?.service, chosenEntry(spec)];
   if (service === undefined) return undefined;
   if (kind === 'post')

@@ -1,7 +1,6 @@
 /** Finds the alerts that their receivers still lack. A refusal lasts until it is made good, also across a restart. */
 import { handlerBacklogs } from '../../../alerts/delivery/handler-backlogs.ts';
 import { happenedMs } from '../../../alerts/ownership/pending.ts';
-import { eventState } from '../../../alerts/queries.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
 import { ageMs } from '../../../alerts/step/age.ts';
 import { grouped } from '../../../base/grouped.ts';
@@ -15,7 +14,7 @@ const lateMs = 5_000;
 const perMemberRemedy =
   'Repair the receiver or the script. Then use Send again in Firing, or kapacitor send-again, on each of these members: each runs this handler for itself.';
 
-const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
+export const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
 
 export function deliveryFindings(
   state: AlertsState,
@@ -48,23 +47,5 @@ export function deliveryFindings(
         `the handler ${handler} of ${topic} is late with ${alerts(waiting)}`,
       ),
     ),
-    ...unmatched(state),
   ];
-}
-
-/** A `match` may be meant to leave an alert out, so this is only a note, and only for the worst level. */
-function unmatched(state: AlertsState): readonly Warning[] {
-  const changes = Array.from(state.history.open.all(), ({ change }) => change).filter(
-    ({ topic, event, level, isHeld, results, handlerCount }) =>
-      level === 'CRITICAL' &&
-      !isHeld &&
-      results.length >= Math.max(1, handlerCount) &&
-      results.every(({ outcome }) => outcome === 'not-matched') &&
-      eventState(state, topic, event)?.level === level,
-  );
-  return Array.from(
-    grouped(changes, ({ topic }) => shownTopic(topic)),
-    ([topic, { length }]) =>
-      finding('alerts-unmatched', [topic], `no handler of ${topic} has matched ${alerts(length)} at CRITICAL`),
-  );
 }

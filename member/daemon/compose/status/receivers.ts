@@ -1,16 +1,20 @@
-/** Follows an alert node's topics to the handlers that send, and finds the silences that cover all of it on the way. */
+/** Says of a route whether its handler refuses alerts, and which silences cover all that the task sends along it. */
 import type { Matched } from '../../../alerts/matchers/matching.ts';
 import { unpackMatch } from '../../../alerts/matchers/packed-match.ts';
 import { activeSilences } from '../../../alerts/silences/book.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
+import type { Route, Step } from '../../../base/routes/route.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { silencings, type Receiver, type Silencing } from '../../../base/task-health/record.ts';
 import type { AttachedAlert } from '../../../pipeline/live-task.ts';
 
-export type Outlet = Pick<AttachedAlert, 'topic' | 'inlineTopic' | 'scriptTopic' | 'tagNames' | 'known'>;
+export type Outlet = Pick<
+  AttachedAlert,
+  'name' | 'globals' | 'topic' | 'scriptTopic' | 'tagNames' | 'known' | 'isCritical'
+>;
 type Sender = Pick<Outlet, 'tagNames' | 'known'> & { readonly task: string };
 
-export interface Wiring {
+export interface Moment {
   readonly state: AlertsState;
   readonly wallMs: number;
   /** The error of each handler that can't deliver, by `topic/handler`. */
@@ -25,27 +29,37 @@ const summary: Sender = { task: anything, tagNames: () => [], known: () => [] };
 
 const stronger = (a: Silencing, b: Silencing): Silencing => (silencings.indexOf(a) > silencings.indexOf(b) ? a : b);
 
-export function receiversOf(task: string, outlet: Outlet, wiring: Wiring): readonly Receiver[] {
-  const seen = new Set(['']);
-  const follow = (topic: string, sender: Sender, before: Silencing): readonly Receiver[] => {
-    if (seen.has(topic)) return [];
-    seen.add(topic);
-    const silence = stronger(before, silencingOf(topic, sender, wiring));
-    const queues = wiring.state.handlers.get(topic)?.filter(({ isDeleted }) => !isDeleted) ?? [];
-    return queues.flatMap(({ spec, prepared: { effect } }) => {
-      if (effect.kind === 'publish') return effect.topics.flatMap((next) => follow(next, sender, silence));
-      if (effect.kind !== 'send') return follow(effect.topic, summary, silence);
-      const error = wiring.refusals.get(`${shownTopic(topic)}/${spec.id}`);
-      const name = spec.topic === outlet.inlineTopic ? `${spec.kind} in its script` : `${spec.id} of ${topic}`;
-      return { name, isRefusing: error !== undefined, error, silence };
-    });
-  };
-  const own = { task, tagNames: outlet.tagNames, known: outlet.known };
-  return [outlet.inlineTopic, outlet.scriptTopic, outlet.topic].flatMap((topic) => follow(topic, own, 'none'));
+export function stateOfRoute(
+  route: Route,
+  outlet: Outlet | undefined,
+  moment: Moment,
+): Pick<Receiver, 'isRefusing' | 'error' | 'silence'> {
+  let sender = outlet === undefined ? summary : { task: route.task, tagNames: outlet.tagNames, known: outlet.known };
+  let silence: Silencing = 'none';
+  for (const step of route.via) {
+    silence = stronger(silence, silencingOf(feedOf(step, outlet, moment), sender, moment));
+    if (step.kind !== 'publish') sender = summary;
+  }
+  const error = moment.refusals.size === 0 ? undefined : moment.refusals.get(handlerKeyOf(route, outlet, moment));
+  return { isRefusing: error !== undefined, error, silence };
+}
+
+/** The route's last handler as `topic/handler`, as warnings about deliveries name it. */
+export function handlerKeyOf({ via }: Route, outlet: Outlet | undefined, moment: Moment): string {
+  const last = via.at(-1);
+  return last === undefined ? '' : `${shownTopic(feedOf(last, outlet, moment))}/${last.handler}`;
+}
+
+/** A handler in a script gets the events of the script topic, if members share it. */
+function feedOf({ topic, handler, origin }: Step, outlet: Outlet | undefined, { state }: Moment): string {
+  if (origin === 'topic' || outlet === undefined) return topic;
+  return state.handlers.get(outlet.scriptTopic)?.some(({ spec }) => spec.id === handler) === true
+    ? outlet.scriptTopic
+    : topic;
 }
 
 /** The weakest cover that any of the sender's alerts has in this topic. */
-function silencingOf(topic: string, sender: Sender, { state, wallMs }: Wiring): Silencing {
+function silencingOf(topic: string, sender: Sender, { state, wallMs }: Moment): Silencing {
   if (state.silences.records.size === 0) return 'none';
   const { index } = activeSilences(state, wallMs);
   const topics = [topic, state.silences.namedTopics.get(topic) ?? []].flat();

@@ -8,7 +8,7 @@ import type { MemberReport } from '../../../api/member-report.ts';
 import type { Intention } from '../../../api/task-health.ts';
 import type { Observation } from '../../../base/observation.ts';
 import { taskCountsOf, taskWarnings, type JudgedTask } from '../../../base/task-health/task-report.ts';
-import { finding, type Warning } from '../../../base/warning.ts';
+import { finding, isCauseOf, type Warning } from '../../../base/warning.ts';
 import { warningKinds } from '../../../base/warnings.ts';
 import type { AlertsLink } from '../alerts-link.ts';
 import { standingFailures } from '../firing.ts';
@@ -17,13 +17,16 @@ import type { StoreLink } from '../store-link.ts';
 import { deliveryFindings } from './delivery-findings.ts';
 import { changeLog, eventLog, membershipEvents, wasCutShort, type NewEvent } from './event-log.ts';
 import { Refusals } from './refusals.ts';
+import { TaskRoutes, type Obstacles } from './task-routes.ts';
 import { TaskWatch, type DefinedTask, type TaskWatchOptions } from './task-watch.ts';
+import { unmatchedAlerts } from './unmatched-alerts.ts';
 import { WarningTimes } from './warning-times.ts';
 
 export interface StatusWatchOptions extends TaskWatchOptions {
   readonly clock: ClockPort;
   readonly store: StoreLink;
   readonly alerts: Pick<AlertsLink, 'state'>;
+  readonly handlers: () => readonly HandlerSpec[];
   readonly view: () => ClusterView;
   readonly watch: (listener: (observation: Observation) => void) => () => void;
 }
@@ -32,6 +35,8 @@ export interface StatusWatchOptions extends TaskWatchOptions {
 export interface StatusSource {
   warnings(): readonly Warning[];
   tasks(): readonly DefinedTask[];
+  /** Returns the same function until the configuration changes. Without it, every handler counts as usable. */
+  obstacles?(): Obstacles;
   /** What keeps the member from being ready, beside the warnings that fail `/health`. */
   lacks(): readonly string[];
   load(): Pick<MemberReport, 'cpu' | 'memory-bytes'>;
@@ -41,6 +46,8 @@ interface Judgement {
   readonly tasks: readonly JudgedTask[];
   /** About the tasks and their deliveries. */
   readonly warnings: readonly Warning[];
+  /** See `TaskWatch`. */
+  readonly besidePagers: ReadonlySet<string>;
 }
 
 const [sampleMs, reviewMs] = [1_000, 5_000];
@@ -52,11 +59,19 @@ const aboutMembers: ReadonlySet<Observation['kind']> = new Set([
   'cluster-state',
 ]);
 
-const raisesAlert = ({ code }: Warning): boolean => warningKinds[code].severity !== 'none';
+/** Whether it is among the member's own warnings, which `/health` lists and monitoring counts. */
+const isCounted = ({ code, severity }: Warning): boolean =>
+  severity === undefined && warningKinds[code].severity !== 'none';
+const noObstacle: Obstacles = () => null;
+
+/** A chat that fails beside a working pager puts alerts at risk, but doesn't stop them. */
+const isMinor = ({ code, subjects }: Warning, besidePagers: ReadonlySet<string>): boolean =>
+  (code === 'alerts-refused' || code === 'handler-behind') && subjects.every((one) => besidePagers.has(one));
 
 export class StatusWatch {
   readonly #options: StatusWatchOptions;
   readonly #tasks: TaskWatch;
+  readonly #routes = new TaskRoutes();
   readonly #refusals: Refusals;
   readonly #log: ReturnType<typeof eventLog>;
   readonly #changes: ReturnType<typeof changeLog>;
@@ -65,7 +80,7 @@ export class StatusWatch {
   #view: ClusterView;
   #running: { readonly source: StatusSource; readonly unwatch: () => void } | null = null;
   #timer: Timer | undefined;
-  #judgement: Judgement = { tasks: [], warnings: [] };
+  #judgement: Judgement = { tasks: [], warnings: [], besidePagers: new Set() };
   #isJudged = false;
   #reviewedMs = Number.NEGATIVE_INFINITY;
 
@@ -142,14 +157,25 @@ export class StatusWatch {
     return this.#tasks.inputAgeMs(id);
   }
 
-  /** The judge's warnings that raise an alert. */
+  /** The judge's warnings that count among the member's own. */
   taskWarnings(): readonly Warning[] {
-    return this.#judge().warnings.filter(raisesAlert);
+    return this.#judge().warnings.filter(isCounted);
   }
 
-  /** The warnings that raise no alert. */
+  /** The judge's other warnings that may raise an alert. */
+  alerting(): readonly Warning[] {
+    return this.#judge().warnings.filter(({ severity }) => severity !== undefined);
+  }
+
+  /** See `TaskWatch`. */
+  isUnwired(id: string): boolean {
+    this.#judge();
+    return this.#tasks.isUnwired(id);
+  }
+
+  /** The warnings that don't count among the member's own. */
   findings(): readonly Warning[] {
-    return this.#running === null ? [] : this.#review(this.#running.source).filter((one) => !raisesAlert(one));
+    return this.#running === null ? [] : this.#review(this.#running.source).filter((one) => !isCounted(one));
   }
 
   /** See `Refusals`. */
@@ -177,14 +203,17 @@ export class StatusWatch {
   }
 
   /** Returns the tasks that this member lacks. */
-  accept({ tasks = [], 'cut-within-ms': withinMs }: Intention): readonly string[] {
+  accept({ tasks = [], losses = [], 'cut-within-ms': withinMs }: Intention): readonly string[] {
     const nowMs = this.#options.clock.nowMs();
     this.#judge();
     this.#tasks.accept(tasks, nowMs);
     if (withinMs !== undefined) this.#tasks.acceptCuts(withinMs);
+    this.#tasks.acceptLosses(losses);
     this.#tasks.save(nowMs, true);
     this.#isJudged = false;
-    return tasks.filter((id) => this.#tasks.get(id) === undefined);
+    return [...new Set([...tasks, ...losses.map(({ task }) => task)])].filter(
+      (id) => this.#tasks.get(id) === undefined,
+    );
   }
 
   events(fromMs: number, untilMs: number): MemberEvents {
@@ -201,21 +230,32 @@ export class StatusWatch {
     this.#isJudged = true;
     clock.afterPendingIo(() => (this.#isJudged = false));
     const standing = standingFailures(state);
-    const wiring = { state, wallMs: clock.wallMs(), refusals: this.#refusals.review(state, standing) };
-    const tasks = this.#tasks.judge(this.#running.source.tasks(), wiring, clock.nowMs());
-    const warnings = [...deliveryFindings(state, standing), ...this.#refusals.warnings(), ...taskWarnings(tasks)];
-    return (this.#judgement = { tasks, warnings });
+    const { source } = this.#running;
+    const moment = { state, wallMs: clock.wallMs(), refusals: this.#refusals.review(state, standing) };
+    this.#routes.update(this.#options.handlers(), source.obstacles?.() ?? noObstacle);
+    const tasks = this.#tasks.judge(source.tasks(), this.#routes, moment, clock.nowMs());
+    const warnings = [
+      ...deliveryFindings(state, standing),
+      ...unmatchedAlerts(state, this.#startedMs + this.#offsetMs()),
+      ...this.#refusals.warnings(),
+      ...taskWarnings(tasks),
+    ];
+    return (this.#judgement = { tasks, warnings, besidePagers: this.#tasks.besidePagers(moment) });
   }
 
   #review(source: StatusSource): readonly Warning[] {
     const nowMs = (this.#reviewedMs = this.#options.clock.nowMs());
     const lacks = source.lacks().join('; ');
-    const warnings = [
+    const { besidePagers } = this.#judge();
+    const all = [
       // The source has the others, among the member's own.
-      ...this.#judge().warnings.filter((one) => !raisesAlert(one)),
+      ...this.#judge().warnings.filter((one) => !isCounted(one)),
       ...source.warnings(),
       ...(lacks === '' ? [] : [{ ...finding('not-ready', [], 'this member is not ready yet'), text: lacks }]),
     ];
+    const warnings = all
+      .filter((one) => one.cause === undefined || isCounted(one) || !all.some((other) => isCauseOf(other, one)))
+      .map((one) => (isMinor(one, besidePagers) ? { ...one, impact: 'risks' as const } : one));
     this.#noteMembers();
     this.#noteWarnings(warnings, nowMs);
     return warnings;

@@ -1,15 +1,21 @@
 /** Fills the record of each of a member's tasks, has it judged, and stores what must outlast a restart. */
 import type { Millis } from '../../../base/deadline.ts';
+import { alertsIn, type Outline } from '../../../base/routes/outline.ts';
+import type { Loss } from '../../../base/routes/reach.ts';
+import { roleRank } from '../../../base/routes/route.ts';
 import type { StoreWrite } from '../../../base/store.ts';
 import { judgeTask } from '../../../base/task-health/judge.ts';
+import type { Receiver } from '../../../base/task-health/record.ts';
 import { TaskHistory } from '../../../base/task-health/task-history.ts';
 import { isTroubled, type JudgedTask } from '../../../base/task-health/task-report.ts';
 import type { Vitals } from '../../../base/task-health/vitals.ts';
+import { unknownWays, waysOf } from '../../../base/task-health/ways.ts';
 import type { OpinionPeers } from '../opinion-peers.ts';
 import type { StoreLink } from '../store-link.ts';
 import { PeerInputs } from './peer-inputs.ts';
-import { receiversOf, type Outlet, type Wiring } from './receivers.ts';
+import { handlerKeyOf, stateOfRoute, type Moment, type Outlet } from './receivers.ts';
 import { Sources, type SourceState } from './sources.ts';
+import type { TaskRoutes } from './task-routes.ts';
 
 export interface DefinedTask {
   readonly id: string;
@@ -21,8 +27,8 @@ export interface DefinedTask {
   readonly error: string;
   /** Null unless it runs. */
   readonly vitals: Vitals | null;
-  /** The topic of each alert node, which may be empty. It is asked only of a task that doesn't run. */
-  topics(): readonly string[];
+  /** The same object until the task changes. */
+  outline(): Outline;
 }
 
 /** A running task with alerts. */
@@ -45,6 +51,11 @@ const [table, sourcesKey] = ['task-health', 'the databases'];
 const saveEveryMs = 30 * 60_000;
 /** A member that was frozen has not watched, so that time is no pause of its data. */
 const longestStepMs = 5_000;
+
+const outletOf = (outlets: readonly Outlet[], { node }: { readonly node: string }) =>
+  outlets.find(({ name }) => name === node);
+const isWorkingPager = ({ route: { end }, isRefusing }: Receiver): boolean =>
+  end.destination.role === 'pager' && end.obstacle === null && isRefusing === false;
 
 export class TaskWatch {
   readonly #options: TaskWatchOptions;
@@ -75,34 +86,62 @@ export class TaskWatch {
     this.#sources.sample(read, nowMs, elapsedMs);
   }
 
-  judge(tasks: readonly DefinedTask[], wiring: Wiring, nowMs: Millis): readonly JudgedTask[] {
+  judge(tasks: readonly DefinedTask[], routes: TaskRoutes, moment: Moment, nowMs: Millis): readonly JudgedTask[] {
     const running = this.#options.running();
     const fed = new Set([...running.values()].flatMap(({ outlets }) => outlets.map(({ topic }) => topic)));
-    const isUnfed = (topic: string): boolean => !fed.has(topic) && (wiring.state.handlers.get(topic)?.length ?? 0) > 0;
+    const isUnfed = (topic: string): boolean => !fed.has(topic) && routes.hasHandlers(topic);
     const judged = tasks.map((task): JudgedTask => {
       const { id, isEnabled, isInternal, error, vitals } = task;
       const [history, { sources = [], outlets = [] } = {}] = [this.#historyOf(id), running.get(id)];
       history.sample(vitals, 0);
-      const topics = vitals === null ? task.topics() : [];
-      const ways = outlets.map((outlet) => ({ topic: outlet.topic, receivers: receiversOf(id, outlet, wiring) }));
-      const unheard = ways.filter(({ topic, receivers }) => topic !== '' && receivers.length === 0);
+      const outline = task.outline();
+      const alerts = alertsIn(outline);
+      const ways =
+        vitals === null || outline.known === 'nothing'
+          ? unknownWays
+          : waysOf(
+              routes.of(outline, () => [...new Set(outlets.flatMap(({ globals }) => globals))]),
+              (route) => stateOfRoute(route, outletOf(outlets, route), moment),
+            );
       const record = history.recordOf({
         isEnabled,
         isInternal,
-        hasAlerts: outlets.length + topics.length > 0,
+        hasAlerts: alerts.length > 0,
         stop: vitals === null && error !== '' ? error : null,
         source: isInternal ? null : this.#sources.lackOf(sources, nowMs),
         isBehindPeers: this.#peers.isBehind(id),
-        receivers: vitals === null ? null : ways.flatMap(({ receivers }) => receivers),
-        unheard: [...new Set(unheard.map(({ topic }) => topic))],
-        unfed: topics.find(isUnfed) ?? null,
+        receivers: ways.receivers,
+        reach: ways.reach,
+        unusable: ways.unusable,
+        unheard: ways.unheard,
+        unfed: vitals === null ? (alerts.find(({ topic }) => isUnfed(topic))?.topic ?? null) : null,
       });
-      return { id, name: task.name ?? id, record, findings: judgeTask(record) };
+      const isCritical = record.shortfalls.some(({ now }) =>
+        record.reach?.some((one) => one.key === now.key && outletOf(outlets, one)?.isCritical() === true),
+      );
+      return { id, name: task.name ?? id, record, findings: judgeTask(record), isCritical };
     });
     this.#judged = new Map(judged.map((one) => [one.id, one]));
     this.#askPeers(nowMs);
     this.save(nowMs, nowMs - this.#savedMs >= saveEveryMs);
     return judged;
+  }
+
+  /** The refusing chats and logs, as `topic/handler`, all of whose alert nodes also have a pager that works. */
+  besidePagers(moment: Moment): ReadonlySet<string> {
+    if (moment.refusals.size === 0) return new Set();
+    const [minor, major] = [new Set<string>(), new Set<string>()];
+    const running = this.#options.running();
+    for (const { id, record } of this.#judged.values())
+      for (const { route } of record.receivers?.filter(({ isRefusing }) => isRefusing) ?? []) {
+        const isBesidePager =
+          roleRank(route.end.destination.role) <= roleRank('chat') &&
+          record.receivers?.some((other) => other.route.node === route.node && isWorkingPager(other)) === true;
+        (isBesidePager ? minor : major).add(
+          handlerKeyOf(route, outletOf(running.get(id)?.outlets ?? [], route), moment),
+        );
+      }
+    return new Set([...minor].filter((key) => !major.has(key)));
   }
 
   /** As of the last judgement. */
@@ -139,6 +178,18 @@ export class TaskWatch {
     for (const history of this.#histories.values()) history.acceptCut(withinMs);
   }
 
+  /** A plan takes these away. */
+  acceptLosses(losses: readonly Loss[]): void {
+    for (const { task, left } of losses) this.#histories.get(task)?.acceptLoss(left);
+  }
+
+  /** Whether the task is known to have no handler, and to have never had one for long. */
+  isUnwired(id: string): boolean {
+    const { reach, routes } = this.#histories.get(id)?.memory ?? {};
+    const hasHad = reach?.isOwed === true || routes?.settled.some(({ count }) => count > 0) === true;
+    return this.get(id)?.record.receivers?.length === 0 && !hasHad;
+  }
+
   /** Saves the tasks whose troubles have changed, or all. It forgets those that were deleted. */
   save(nowMs: Millis, isAll: boolean): void {
     const writes: StoreWrite[] = [];
@@ -153,7 +204,15 @@ export class TaskWatch {
       // Declared data is expected from its first point on, also after a crash.
       const isExpected = (record?.expectedMs ?? 0) > 0 && record?.supply !== 'waiting';
       const troubles = findings.filter(isTroubled).map(({ cause }) => cause);
-      const mark = [...troubles, ...(memory.reach.isOwed ? ['owed'] : []), ...(isExpected ? ['expected'] : [])].join();
+      const owed = memory.routes.settled
+        .filter(({ count }) => count > 0)
+        .map(({ key, role, count }) => key + role + count);
+      const mark = [
+        ...troubles,
+        ...owed,
+        ...(memory.reach.isOwed ? ['owed'] : []),
+        ...(isExpected ? ['expected'] : []),
+      ].join();
       if (!isAll && mark === (this.#saved.get(key) ?? '')) continue;
       this.#saved.set(key, mark);
       writes.push({ table, key, value: { ...memory, flows: memory.flows.map((flow) => ({ ...flow })) } });

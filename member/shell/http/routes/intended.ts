@@ -2,6 +2,7 @@
 import { basePath, intendedPath } from '../../../api/paths.ts';
 import type { Intention } from '../../../api/task-health.ts';
 import { isObject } from '../../../base/shape.ts';
+import { isReach } from '../../../base/task-health/route-memory.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import { failure, json } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
@@ -17,16 +18,22 @@ export function intendedRoute(accept: (intended: Intention) => readonly string[]
       if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
       const data = plainJson(body.value);
       if (!isIntention(data))
-        return failure(400, 'give "tasks", which is a list of IDs, or "cut-within-ms", which is a number from 0');
+        return failure(
+          400,
+          'give "tasks", which is a list of IDs, "losses", each with a "task" and what is "left", or "cut-within-ms", which is a number from 0',
+        );
       return json({ unknown: accept(data) });
     },
   };
 }
 
+const isLoss = (one: unknown): boolean => isObject(one) && typeof one['task'] === 'string' && isReach(one['left']);
+
 function isIntention(body: unknown): body is Intention {
-  const isValid = ([key, value]: [string, unknown]): boolean =>
-    key === 'tasks'
-      ? Array.isArray(value) && value.every((id) => typeof id === 'string')
-      : key === 'cut-within-ms' && typeof value === 'number' && value >= 0;
+  const isValid = ([key, value]: [string, unknown]): boolean => {
+    if (key === 'tasks') return Array.isArray(value) && value.every((id) => typeof id === 'string');
+    if (key === 'losses') return Array.isArray(value) && value.every(isLoss);
+    return key === 'cut-within-ms' && typeof value === 'number' && value >= 0;
+  };
   return isObject(body) && Object.keys(body).length > 0 && Object.entries(body).every(isValid);
 }

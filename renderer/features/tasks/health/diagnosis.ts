@@ -3,37 +3,38 @@ import type { TaskFindings } from '../../../../member/api/task-health.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { ownOf } from '../../../../member/base/own-members.ts';
 import { sharingOption } from '../../../../member/base/script-topic.ts';
-import type { Cause } from '../../../../member/base/task-health/judge.ts';
+import { causes, taskStates, type Cause } from '../../../../member/base/task-health/causes.ts';
 import { isTroubled } from '../../../../member/base/task-health/task-report.ts';
 import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';
 import { counted, dayAndTime, listed } from '../../../state/selectors/words.ts';
 import type { TaskRow } from '../task-rows.ts';
 
-/** Worst first. Those before `differs` count in the verdict, and those from `untold` on are only notes. */
-export const problems = {
-  failing: 'Fails on every point',
-  stopped: 'Stopped by an error',
-  overdue: 'Data is overdue',
-  undelivered: 'Handler failing',
-  hanging: 'Query hangs',
-  misdated: 'Points are dated 1970',
-  unwritten: 'Loses its writes',
-  cut: 'Cut off',
-  silent: 'No input',
-  unfed: 'Disabled, but needed',
+type Shown = NonNullable<(typeof causes)[Cause]['shown']>[0];
+
+/** What *Tasks* finds by itself, beside the judge's causes. */
+const ownLabels = {
   other: 'Not working',
   differs: 'Differs between members',
   inline: 'Handlers in the script',
   outdated: 'May run an older script',
   loaded: 'From the [load] folder',
-  untold: 'No handler',
-  muted: 'Silenced',
-  waiting: 'No input yet',
-  quiet: 'No input lately',
-  errors: 'Fails on some points',
 } as const;
 
-export type Problem = keyof typeof problems;
+export type Problem = Exclude<Shown, 'unknown'> | keyof typeof ownLabels;
+
+const ofCauses = (isWanted: (row: { readonly state: string; readonly cause: string }) => boolean) =>
+  Object.entries(causes)
+    .filter(([cause, { state }]) => isWanted({ state, cause }))
+    .sort(([, a], [, b]) => taskStates.indexOf(a.state) - taskStates.indexOf(b.state))
+    .flatMap(([, { shown }]) => (shown === null || shown[0] === 'unknown' ? [] : [shown]));
+
+/** The label of each, worst first. Those before `differs` count in the verdict, and those from `untold` on are only notes. */
+export const problems = Object.fromEntries<string>([
+  ...ofCauses(isTroubled),
+  ...Object.entries(ownLabels),
+  ...ofCauses((row) => !isTroubled(row)),
+  // The cast is safe because the keys are those kinds.
+]) as Readonly<Record<Problem, string>>;
 
 export interface Diagnosis {
   readonly kind: Problem | 'unknown' | 'well' | 'disabled';
@@ -41,35 +42,6 @@ export interface Diagnosis {
   /** A topic that needs a handler. */
   readonly topic?: string | undefined;
 }
-
-/** Null for what is not worth a line in each row. */
-const kindOfCause: Readonly<Record<Cause, Diagnosis['kind'] | null>> = {
-  stopped: 'stopped',
-  failing: 'failing',
-  overdue: 'overdue',
-  refused: 'undelivered',
-  'query-unanswered': 'hanging',
-  misdated: 'misdated',
-  'output-lost': 'unwritten',
-  'receiver-lost': 'cut',
-  'long-silence': 'cut',
-  'source-stopped': 'silent',
-  'source-gap': 'silent',
-  'source-paused': 'silent',
-  'behind-peers': 'silent',
-  blind: 'silent',
-  needed: 'unfed',
-  unheard: 'untold',
-  silenced: 'muted',
-  new: 'unknown',
-  waiting: 'waiting',
-  quiet: 'quiet',
-  'some-errors': 'errors',
-  disabled: null,
-  'no-alerts': null,
-  unverified: null,
-  ready: null,
-};
 
 const order: readonly Diagnosis['kind'][] = [...(Object.keys(problems) as Problem[]), 'unknown', 'well', 'disabled'];
 
@@ -112,13 +84,14 @@ function* ofFindings({ findings, facts }: Evidence): Iterable<Diagnosis> {
   const all = [...findings].flatMap(([member, own]) => own.map((one) => ({ ...one, member })));
   for (const [cause, alike] of grouped(all, (one) => one.cause)) {
     const [first] = alike;
-    const kind = first && (ownOf(kindOfCause, cause) ?? (isTroubled(first) ? 'other' : null));
+    const kind = first && (ownOf(causes, cause)?.shown?.[0] ?? (isTroubled(first) ? 'other' : null));
     if (first === undefined || !kind) continue;
     const where = alike.length < findings.size ? `on ${listed(alike.map(({ member }) => member))}, ` : '';
     const { text, error } = first;
     const said =
       error === undefined ? `${text}.` : ['stopped', 'failing'].includes(cause) ? error : `${text}: ${error}`;
-    const topic = ['unheard', 'receiver-lost'].includes(cause) ? facts.topics[0] : undefined;
+    const isOnly = facts.topics.length === 1 && ['unheard', 'receiver-lost'].includes(cause);
+    const topic = first.topic ?? (isOnly ? facts.topics[0] : undefined);
     yield { kind, topic, text: `${kind === 'unknown' ? 'Health is unknown, because ' : ''}${where}${said}` };
   }
 }

@@ -1,0 +1,72 @@
+/** Takes every combination of `every-way.ts` through the functions that the judge, `plan` and the app share. */
+import { expect, test } from 'vitest';
+import { shortfallsOf } from '../../member/base/routes/reach.ts';
+import { taskWarningKinds } from '../../member/base/task-health/causes.ts';
+import { wiredOf } from '../../member/base/task-health/ways.ts';
+import { routesOf, wiringOf } from '../../member/handlers/routes/routes.ts';
+import { outlineOfTask } from '../../member/tasks/outline-task.ts';
+import { acts, cellName, globalsOf, obstacleIn, settingsFor, taskOf } from './every-way.ts';
+
+const outlines = new Map();
+
+function outlineIn(setting) {
+  const task = taskOf(setting);
+  if (!outlines.has(task.script)) outlines.set(task.script, outlineOfTask(task));
+  return outlines.get(task.script);
+}
+
+const whole = { outline: (outline) => outline, handler: (spec) => spec };
+
+function wiredIn(setting, reading) {
+  const outline = reading.outline(outlineIn(setting));
+  const services = { globals: globalsOf(setting), obstacle: obstacleIn(setting) };
+  return wiredOf(outline, routesOf(outline, wiringOf(setting.handlers.map(reading.handler), services)));
+}
+
+/** The cells in which the definitions alone give another finding than they must. */
+function wrongCells(act, reading = whole) {
+  return settingsFor(act).flatMap((before) => {
+    const { reach, unusable } = wiredIn({ ...before, ...act.change(before) }, reading);
+    const [shortfall] = shortfallsOf(wiredIn(before, reading).reach, reach);
+    const found = unusable.length > 0 ? 'failing' : (shortfall?.kind ?? 'fine');
+    return found === (act.isUnforeseen ? 'fine' : act.found(before.companion)[0]) ? [] : cellName(before);
+  });
+}
+
+const unplanned = acts.filter(({ during }) => during !== 'its own apply');
+
+test.each(unplanned)('the routes of every rule show what happens if $name', (act) => {
+  expect(wrongCells(act)).toEqual([]);
+});
+
+const named = (name) => acts.find((act) => act.name === name);
+
+test("a reader that ignores a script's handlers fails the table", () => {
+  const outline = (own) => ({ ...own, alerts: own.alerts.map((alert) => ({ ...alert, handlers: [] })) });
+  expect(wrongCells(named('its service is off'), { ...whole, outline })).toContain('plain, script, none');
+});
+
+test('a reader that ignores match fails the table', () => {
+  const handler = (spec) => ({ ...spec, match: '' });
+  expect(wrongCells(named('a match excludes CRITICAL'), { ...whole, handler })).toContain('plain, topic, none');
+});
+
+/** No way to write a rule changes these, so `task-states.system.test.ts` and `rule-cases.ts` play them with one. */
+const playedOnce = [
+  'data-awaited',
+  'data-overdue',
+  'no-data',
+  'points-from-1970',
+  'query-unanswered',
+  'task-disabled',
+  'task-idle',
+  'task-silenced',
+  'task-stopped',
+  'topic-unfed',
+  'topic-unheard',
+];
+
+test('every warning about rules has a row in the table', () => {
+  const missing = Object.keys(taskWarningKinds).filter((code) => acts.every((act) => act.code !== code));
+  expect(missing.sort()).toEqual(playedOnce);
+});

@@ -1,0 +1,410 @@
+/** One row for each cause that the judge can find: its state, its words, and its warning with that warning's remedy. */
+import { ageText, lengthText } from '../duration.ts';
+import { fewNames } from '../few-names.ts';
+import { receiverName } from '../routes/route.ts';
+import { quiet, type Impact, type WarningKind } from '../warning-kind.ts';
+import type { TaskRecord } from './record.ts';
+
+/** Worst first. */
+export const troubledStates = ['broken', 'overdue', 'refused', 'stuck', 'cut', 'blind'] as const;
+export const taskStates = [
+  ...troubledStates,
+  ...(['off', 'unwired', 'muted', 'waiting', 'quiet', 'unverified', 'ready'] as const),
+] as const;
+export type TaskState = (typeof taskStates)[number];
+
+/** Tasks with equal wordings share one warning. What is set here replaces that of the warning's code. */
+export interface Wording {
+  /** For a cause that its database explains. */
+  readonly code?: 'data-awaited';
+  /** A whole summary, or what follows "1 task" and what follows "2 tasks". */
+  readonly says: string | readonly [one: string, several: string];
+  /** Set if `/health` lists the warning. It follows the tasks and their errors. */
+  readonly advice?: string;
+  /** For a code whose other warnings are not about single tasks. */
+  readonly namesTasks?: true;
+  readonly impact?: Impact;
+  readonly effect?: string;
+  readonly remedy?: string;
+}
+
+export interface CauseRow {
+  readonly state: TaskState;
+  /** Its kind and its label in *Tasks*. Null if it is not worth a line in each row. */
+  readonly shown: readonly [kind: string, label: string] | null;
+  /** A clause about the task. Every reader sees it, so it quotes no error (rule D27). */
+  readonly text: (record: TaskRecord) => string;
+  /** A cause without one is no news, or has a warning about something else, such as a handler or a database. */
+  readonly warning?: WarningKind & { readonly code: string };
+  readonly wording?: (record: TaskRecord, name: string) => Wording;
+  /** The others give a warning only for tasks with alerts. */
+  readonly isOfAnyTask?: true;
+}
+
+const is = (what: string) => [`is ${what}`, `are ${what}`] as const;
+const has = (what: string) => [`has ${what}`, `have ${what}`] as const;
+const orIntended = 'If it is meant to be so, choose That is intended, or run kapacitor-lab intended.';
+const listed = { listsSubjects: true, ...quiet } as const;
+const missing = { impact: 'member', effect: 'Its alerts are missing.', scope: 'cluster', listsSubjects: true } as const;
+
+const lack = ({ intake }: TaskRecord): string =>
+  intake === 'none' ? 'it has had no data' : 'points arrive, but none has reached its alert';
+const lately = (record: TaskRecord): string => `${lack(record)} for ${ageText(record.silentMs)}`;
+
+const cutOff = {
+  code: 'task-cut-off',
+  meaning:
+    'A running task has lost its pager or its last handler, or a one-off silence of over a day covers all its alerts. A loss that is certain raises an alert.',
+  impact: 'risks',
+  effect: 'Its alerts reach nobody.',
+  remedy: 'Add a handler or end the silence. If it is meant to be so, run kapacitor-lab intended.',
+  ...listed,
+  id: () => 'rules are cut off',
+  scope: 'cluster',
+} as const;
+
+const noData = {
+  code: 'no-data',
+  meaning: "All of a member's data has stopped, or a task has had none for much longer than is usual for it.",
+  impact: 'member',
+  effect: 'Its tasks raise no alerts, except for deadmen.',
+  remedy: "Check the writers, and InfluxDB's subscriptions.",
+  ...quiet,
+} as const;
+
+const dataAwaited = {
+  code: 'data-awaited',
+  meaning:
+    'A database has had no writes lately. That counts if it had been steady for an hour, or if no task gets data.',
+  impact: 'unknown',
+  effect: 'It is unknown whether its tasks get data.',
+  remedy: "Wait for the next data, or check the writers and InfluxDB's subscriptions.",
+  ...quiet,
+} as const;
+
+const idle = {
+  warning: {
+    code: 'task-idle',
+    meaning: "No points have reached a task's alert lately.",
+    impact: 'none',
+    effect: 'It raises no alerts meanwhile.',
+    remedy: 'If you expect data, check its measurement and its conditions.',
+    ...listed,
+  },
+  wording({ source, supply }: TaskRecord): Wording {
+    if (source === null) return { says: has(`had no data ${supply === 'waiting' ? 'yet' : 'lately'}`) };
+    const when = source.state === 'unwritten' ? 'since the start' : 'lately';
+    return { code: dataAwaited.code, says: `no data has come for ${source.name} ${when}`, impact: 'none' };
+  },
+} as const;
+
+const silent = { state: 'blind', shown: ['silent', 'No input'] } as const;
+const cut = { state: 'cut', shown: ['cut', 'Cut off'], warning: cutOff } as const;
+const refused = { state: 'refused', shown: ['undelivered', 'Handler failing'] } as const;
+
+/** In the order in which their warnings are listed. The names of states, causes and codes are released. */
+export const causes = {
+  stopped: {
+    state: 'broken',
+    shown: ['stopped', 'Stopped by an error'],
+    text: () => 'it has stopped',
+    warning: {
+      code: 'task-stopped',
+      meaning: 'A task has stopped with an error.',
+      id: (task) => `stopped with an error: ${task}`,
+      remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
+      ...missing,
+    },
+    wording: () => ({ says: is('stopped with an error'), advice: 'correct the script and reload' }),
+    isOfAnyTask: true,
+  },
+  failing: {
+    state: 'broken',
+    shown: ['failing', 'Fails on every point'],
+    text: ({ failures }) => `${failures?.node} fails every time`,
+    warning: {
+      code: 'task-failing',
+      meaning: 'A task fails on every point or query.',
+      id: (task) => `failing on every point: ${task}`,
+      remedy:
+        'Check the names and types of its fields, or its query and the login for InfluxDB. kapacitor show TASK has the error.',
+      ...missing,
+    },
+    wording: aboutFailures,
+    isOfAnyTask: true,
+  },
+  overdue: {
+    state: 'overdue',
+    shown: ['overdue', 'Data is overdue'],
+    text: (record) => `${lately(record)}, and expect_data is ${lengthText(record.expectedMs ?? 0)}`,
+    warning: {
+      code: 'data-overdue',
+      meaning: 'A task has had no data for longer than its var expect_data allows.',
+      id: () => 'expected data is missing',
+      remedy:
+        'Check the writers, and the names of measurement, tags and fields. If the data has ended for good, disable the task, or set its expect_data to 0s.',
+      ...missing,
+    },
+    wording: () => ({ says: is('missing expected data'), advice: 'check the writers' }),
+    isOfAnyTask: true,
+  },
+  refused: {
+    ...refused,
+    text: ({ receivers }) => `the handler ${receivers?.find(({ isRefusing }) => isRefusing)?.name} can't deliver`,
+  },
+  unusable: {
+    ...refused,
+    text: ({ unusable: [first] }) =>
+      `the handler ${first && receiverName(first.route)} can't send, because ${first?.reason}`,
+  },
+  'query-unanswered': {
+    state: 'stuck',
+    shown: ['hanging', 'Query hangs'],
+    text: ({ query }) => `InfluxDB has not answered it for ${ageText(query?.waitedMs ?? 0)}`,
+    warning: {
+      code: 'query-unanswered',
+      meaning: 'A query has had no answer for three intervals, and at least a minute.',
+      impact: 'risks',
+      effect: 'The task runs no other query until this one is answered or cancelled.',
+      remedy: 'Check InfluxDB and any proxy before it. Reloading the task cancels the query.',
+      ...listed,
+    },
+    wording: () => ({ says: is('waiting for an answer from InfluxDB') }),
+    isOfAnyTask: true,
+  },
+  misdated: {
+    state: 'stuck',
+    shown: ['misdated', 'Points are dated 1970'],
+    text: () => 'their time stands still, so no window or duration ends',
+    warning: {
+      code: 'points-from-1970',
+      meaning: "A task's points are dated 1970, and their time stands still.",
+      impact: 'risks',
+      effect: 'Its windows and durations never end, so it raises no alerts.',
+      remedy: 'Make the writer name its precision, such as precision=ms.',
+      ...listed,
+    },
+    wording: () => ({ says: is('getting points that are dated 1970') }),
+    isOfAnyTask: true,
+  },
+  'output-lost': {
+    state: 'stuck',
+    shown: ['unwritten', 'Loses its writes'],
+    text: ({ lostWrites }) =>
+      isWriter(lostWrites?.node)
+        ? `every write of ${lostWrites?.node} fails`
+        : `${lostWrites?.node} fails every time, but feeds no alert`,
+    warning: {
+      code: 'output-lost',
+      meaning: 'Every write of an influxDBOut node fails, or a node of a rule that feeds no alert fails every time.',
+      impact: 'risks',
+      effect:
+        'Those points are missing in InfluxDB. The warning ends with the next write that succeeds, or with a reload.',
+      remedy:
+        'Check that the database and its retention policy exist, and that the login may write there. The log has the error.',
+      ...listed,
+    },
+    wording: ({ lostWrites }) =>
+      isWriter(lostWrites?.node)
+        ? { says: is('losing every write to InfluxDB') }
+        : {
+            says: is('failing in a branch that feeds no alert'),
+            effect: 'What that branch writes or posts is missing. Its alerts are not affected.',
+            remedy:
+              'Check the fields that the node reads, or the service that it calls. kapacitor show TASK has the error.',
+          },
+    isOfAnyTask: true,
+  },
+  'receiver-lost': { ...cut, text: lossText, wording: aboutLoss },
+  'long-silence': {
+    ...cut,
+    text: () => 'a silence of over a day holds back all its alerts',
+    wording: () => ({
+      says: is('silenced completely, for over a day'),
+      remedy: `End or narrow the silence. ${orIntended}`,
+    }),
+  },
+  silenced: {
+    state: 'muted',
+    shown: ['muted', 'Silenced'],
+    text: () => 'all its alerts are held back',
+    warning: {
+      code: 'task-silenced',
+      meaning: 'Silences cover all alerts of a task.',
+      impact: 'none',
+      effect: 'Its alerts are held back until the silence ends.',
+      remedy: 'End the silence, if you need the alerts.',
+      ...listed,
+    },
+    wording: () => ({ says: is('silenced completely') }),
+  },
+  'source-stopped': {
+    ...silent,
+    text: ({ source }) => `the data for ${source?.name} has stopped`,
+    warning: noData,
+    wording: ({ source }) => ({ says: `the data for ${source?.name} has stopped` }),
+  },
+  'source-gap': { ...silent, text: ({ source }) => `only the other members get data for ${source?.name}` },
+  'behind-peers': {
+    ...silent,
+    text: (record) => `${lately(record)}, while other members get its data`,
+    warning: noData,
+    wording: () => blindness(has('had no data lately, while other members have')),
+  },
+  blind: {
+    ...silent,
+    text: (record) => `${lately(record)}, which is much longer than usual`,
+    warning: noData,
+    wording: () => blindness(has('had no data for much longer than usual')),
+  },
+  'source-paused': {
+    ...silent,
+    state: 'quiet',
+    text: ({ source }) => `the steady data for ${source?.name} has stopped`,
+    warning: dataAwaited,
+    wording: ({ source }) => ({
+      says: `the steady data for ${source?.name} has stopped`,
+      remedy: `Check the writers, and InfluxDB's subscriptions. ${orIntended}`,
+    }),
+  },
+  new: { state: 'waiting', shown: ['unknown', ''], text: () => 'it has only just started' },
+  waiting: {
+    state: 'waiting',
+    shown: ['waiting', 'No input yet'],
+    text: (record) => `${lack(record)} since it started`,
+    ...idle,
+  },
+  quiet: { state: 'quiet', shown: ['quiet', 'No input lately'], text: lately, ...idle },
+  disabled: {
+    state: 'off',
+    shown: null,
+    text: () => 'it is disabled',
+    warning: {
+      code: 'task-disabled',
+      meaning: 'A task with alerts is disabled.',
+      impact: 'none',
+      effect: 'It raises no alerts.',
+      remedy: 'Enable it, if you need it.',
+      ...listed,
+    },
+    wording: () => ({ says: is('disabled') }),
+  },
+  needed: {
+    state: 'off',
+    shown: ['unfed', 'Disabled, but needed'],
+    text: ({ unfed }) => `nothing feeds the topic ${unfed}`,
+    warning: {
+      code: 'topic-unfed',
+      meaning: 'Only disabled tasks feed a topic that has handlers.',
+      impact: 'member',
+      effect: 'Those handlers get no alerts.',
+      remedy: 'Enable the task, or delete it.',
+      ...quiet,
+    },
+    wording: ({ unfed }, name) => ({ says: `the task ${name} is disabled, so nothing feeds the topic ${unfed}` }),
+  },
+  unheard: {
+    state: 'unwired',
+    shown: ['untold', 'No handler'],
+    text: unheardText,
+    // Its warning is about the topic, so it has no wording for tasks.
+    warning: {
+      code: 'topic-unheard',
+      meaning: 'A running task feeds a topic that has no handler, or whose handlers pass its alerts to no receiver.',
+      impact: 'none',
+      effect: 'Its alerts go nowhere.',
+      remedy: 'Give the topic a handler.',
+      ...quiet,
+    },
+  },
+  'no-alerts': { state: 'unwired', shown: null, text: () => 'it has no alert node' },
+  unverified: {
+    state: 'unverified',
+    shown: null,
+    text: ({ receivers }) =>
+      receivers === null ? 'its receivers are not known' : 'this server does not report deliveries',
+  },
+  'some-errors': {
+    state: 'ready',
+    shown: ['errors', 'Fails on some points'],
+    text: ({ lastError }) => `${lastError?.node} has had errors lately`,
+  },
+  ready: { state: 'ready', shown: null, text: () => 'it gets data, and has a receiver' },
+} as const satisfies Record<string, CauseRow>;
+
+export type Cause = keyof typeof causes;
+type Rows = (typeof causes)[Cause];
+export type TaskWarningCode = Extract<Rows, { readonly warning: unknown }>['warning']['code'];
+
+/** The rows of `warnings.ts` for what the judge finds. */
+export const taskWarningKinds = Object.fromEntries<WarningKind>(
+  Object.values<CauseRow>(causes).flatMap(({ warning }) => (warning === undefined ? [] : [[warning.code, warning]])),
+  // The cast is safe because the keys are the codes of those rows.
+) as Readonly<Record<TaskWarningCode, WarningKind>>;
+
+function isWriter(node: string | undefined): boolean {
+  return node?.startsWith('influxdb_out') === true;
+}
+
+function blindness(says: Wording['says']): Wording {
+  const remedy = `Check the writers, and the names of the measurement, its tags and its fields. ${orIntended}`;
+  return { says, impact: 'risks', remedy, namesTasks: true };
+}
+
+function aboutFailures({ failures }: TaskRecord): Wording {
+  const { node = '', error = '' } = failures ?? {};
+  const isQuery = node.startsWith('query');
+  const what = isQuery
+    ? /\b40[13]\b|auth/i.test(error)
+      ? 'the login in [[influxdb]], and what it may read'
+      : 'the query, and the address and login in [[influxdb]]'
+    : /^http_post|autoscale/.test(node)
+      ? 'the service that it calls'
+      : 'the names and types of the fields';
+  return {
+    says: is(`failing on every ${isQuery ? 'query' : 'point'}`),
+    advice: `check ${what}`,
+    remedy: `Check ${what}. ${error === '' ? "The server's log" : 'kapacitor show TASK'} has the error.`,
+  };
+}
+
+export function unheardText({ unheard }: Pick<TaskRecord, 'unheard'>): string {
+  if (unheard.length === 0) return 'its alerts go to nobody';
+  const [topics, isOne] = [fewNames(unheard.map(({ topic }) => topic)), unheard.length === 1];
+  const what = unheard.every(({ isEmpty }) => isEmpty)
+    ? `${isOne ? 'has' : 'have'} no handler`
+    : `${isOne ? 'passes' : 'pass'} alerts to no receiver`;
+  return `the ${isOne ? 'topic' : 'topics'} ${topics} ${what}`;
+}
+
+/** The topics that need a handler. */
+export function lackingTopics({ shortfalls: [worst], receivers, unheard }: TaskRecord): readonly string[] {
+  const all = receivers?.length === 0 ? unheard.map(({ topic }) => topic) : [worst?.now.topic ?? ''];
+  return all.filter((topic) => topic !== '');
+}
+
+function lossText(record: TaskRecord): string {
+  const [worst] = record.shortfalls;
+  if (worst === undefined || record.receivers?.length === 0) return unheardText(record);
+  const { level, receivers } = worst.now;
+  const left = receivers.length === 0 ? 'nobody' : `only ${fewNames(receivers.map(receiverName))}`;
+  return `it has lost a receiver, so its ${level} alerts reach ${left}`;
+}
+
+function aboutLoss(record: TaskRecord): Wording {
+  const [topics, [worst], { receivers }] = [lackingTopics(record), record.shortfalls, record];
+  const where = topics.length === 0 ? 'the script' : `the topic ${fewNames(topics)}`;
+  const remedy = `Give ${where} a handler, or correct the script. ${orIntended}`;
+  if (worst === undefined || receivers?.length === 0)
+    return { says: ['has lost its last handler', 'have lost their last handler'], remedy };
+  const { kind, now } = worst;
+  if (now.count === 0)
+    return { says: has(`lost every receiver of ${now.level} alerts`), effect: 'Those alerts reach nobody.', remedy };
+  return kind === 'cut'
+    ? { says: ['has lost its pager', 'have lost their pager'], effect: 'Its alerts reach only a chat or mail.', remedy }
+    : {
+        says: has('lost a receiver that may have paged'),
+        effect: 'It is unknown whether its alerts still page anybody.',
+        remedy,
+      };
+}

@@ -1,0 +1,21 @@
+import type { HandlerSpec } from '../../alerts/model/event.ts';
+import { chosenEntry } from '../assumed-services.ts';
+import { textOf } from '../json-parts.ts';
+
+/** The options that replace the address or the credential in the configuration. A channel or a recipient is neither. */
+const addressing = /^(url|channel-url|address|prog|path|token|(routing|service|user|app)-key)$/i;
+const templatedHost = /^[^/]*(\/\/[^/]*)?\{\{/;
+
+/**
+ * The same for handlers that send to one address with one credential. It holds secrets, so it stays in memory, and is never
+ * shown, even as a hash.
+ */
+export function destinationKey(spec: HandlerSpec): string {
+  const { kind, topic, id, options } = spec;
+  const own = Object.entries(options ?? {})
+    .map(([name, value]) => [name.toLowerCase(), textOf(value)] as const)
+    .filter(([name, value]) => addressing.test(name) && value !== '')
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  const isUnknown = own.some(([name, value]) => name === 'url' && templatedHost.test(value));
+  return JSON.stringify([kind, chosenEntry(spec), own, isUnknown ? [topic, id] : []]);
+}
