@@ -20,6 +20,9 @@ const patterns = {
   'not-one-select': /^query (?:must be a single|is not a) select statement/,
   /** From InfluxDB 1, 2 or 3. */
   'no-database': /(?:database|retention policy) not found|could not find bucket/,
+  /** It has stopped a task, and comes from the program of a UDF. */
+  'udf-gone':
+    /UDF exited before|process exited unexpectedly|keepalive timedout|dial unix |write error: (?:write [|u]|broken pipe|(?:read|write) E[A-Z]+)/,
   'unset-var': /^missing value for var /,
   'reference-as-string': /^(?=.*\*ast\.ReferenceNode).*type string/s,
   /** A lambda that no value can satisfy. */

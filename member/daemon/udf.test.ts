@@ -88,6 +88,10 @@ test('a failing function stops only its own task, which says why', async () => {
   );
   expect([status, executing]).toEqual(['enabled', false]);
   expect(error).toMatch(/^hanging2: keepalive timedout, last keepalive received was: /);
+  expect(await api.text('/cluster')).toContain(
+    '1 task has stopped, because its UDF has exited, hung or closed its socket',
+  );
+  expect(await api.text('/cluster')).not.toMatch(/correct the script/i);
   await api.write('cpu value=6 2');
   await meanBecomes(api, 'average', 336);
   // The member kills an unresponsive UDF after twice the configured timeout. The test sets that timeout to ten seconds,

@@ -16,7 +16,7 @@ const judgedTasks = z.object({ tasks: z.array(z.object({ id: z.string(), health:
  */
 export async function tellIntended(
   { name, api }: Pick<ReachedMember, 'name' | 'api'>,
-  json: Intention | { readonly losses: readonly Loss[] },
+  json: Intention,
   older?: Intention,
 ): Promise<Result<readonly string[] | null, string>> {
   const cluster = await api.call('GET', '/cluster');

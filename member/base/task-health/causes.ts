@@ -1,5 +1,6 @@
 /** One row for each cause that the judge can find: its state, its words, and its warning with that warning's remedy. */
 import { ageText, lengthText } from '../duration.ts';
+import { isErrorOf } from '../error-words.ts';
 import { fewNames } from '../few-names.ts';
 import { receiverName } from '../routes/route.ts';
 import { quiet, type Impact, type WarningKind } from '../warning-kind.ts';
@@ -50,6 +51,9 @@ const missing = { impact: 'member', effect: 'Its alerts are missing.', scope: 'c
 const lack = ({ intake }: TaskRecord): string =>
   intake === 'none' ? 'it has had no data' : 'points arrive, but none has reached its alert';
 const lately = (record: TaskRecord): string => `${lack(record)} for ${ageText(record.silentMs)}`;
+
+const udfGone = 'its UDF has exited, hung or closed its socket';
+const hasLostUdf = ({ stop }: TaskRecord): boolean => isErrorOf('udf-gone', stop ?? '');
 
 const cutOff = {
   code: 'task-cut-off',
@@ -107,7 +111,7 @@ export const causes = {
   stopped: {
     state: 'broken',
     shown: ['stopped', 'Stopped by an error'],
-    text: () => 'it has stopped',
+    text: (record) => `it has stopped${hasLostUdf(record) ? `, because ${udfGone}` : ''}`,
     warning: {
       code: 'task-stopped',
       meaning: 'A task has stopped with an error.',
@@ -115,7 +119,18 @@ export const causes = {
       remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
       ...missing,
     },
-    wording: () => ({ says: is('stopped with an error'), advice: 'correct the script and reload' }),
+    wording: (record) =>
+      hasLostUdf(record)
+        ? {
+            says: [
+              `has stopped, because ${udfGone}`,
+              'have stopped, because their UDFs have exited, hung or closed their sockets',
+            ],
+            advice: "get the UDF's program running, and reload",
+            remedy:
+              "Get the UDF's program running again, and then run kapacitor reload TASK. kapacitor show TASK has the error.",
+          }
+        : { says: is('stopped with an error'), advice: 'correct the script and reload' },
     isOfAnyTask: true,
   },
   failing: {
