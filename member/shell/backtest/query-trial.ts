@@ -39,14 +39,15 @@ export async function tryQueries(
   if (fresh.points > 0)
     return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
   const old = before?.points ?? 0;
+  const lack = fresh.everyMs === 0 ? 'query has a cron schedule, and was not run' : 'query gives no points now';
   const reason =
     (before === null || before.series.size > 0 ? fresh.day.emptyReason : undefined) ??
     (old > 0 && !fresh.day.asksForValues ? `Its query gives no points. The old version's gives ${old}.` : undefined);
   if (reason !== undefined && !ignored.includes('selects-nothing'))
     return doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
   return fresh.day.newestMs === undefined
-    ? noRecentData('its query gives no points now')
-    : note('Its query gives no points now, so only a test can prove the rest.');
+    ? noRecentData(`its ${lack}`)
+    : note(`Its ${lack}, so only a test can prove the rest.`);
 }
 
 /** Each query runs for the last times at which it was due. If that gives nothing, it runs for when its data last came. */

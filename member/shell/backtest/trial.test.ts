@@ -166,6 +166,12 @@ test.each([
     /^warning: .*'dump', 'mail'/,
   ],
   ['a query for an hourly field', query(''), null, /^good/],
+  [
+    'a query with a cron schedule',
+    { ...rule(), script: query('').script.replace('.every(5m)', ".cron('0 0 * * *')") },
+    null,
+    /^note: .*cron schedule, and was not run/,
+  ],
   ['a query for a value that has not come', query('WHERE rare > 50'), query(''), /^note/],
 ])('judges %s alike at any minute', async (_name, draft, deployed, verdict) => {
   for (const minutes of [0, 25, 58])
