@@ -8,6 +8,7 @@ import { lastLab } from '../lab/storage/lab-files.ts';
 import { command, type Command, type Context, type Options, type Order, type Syntax } from './command.ts';
 import type { inLab } from './common-options.ts';
 import type { Given } from './options.ts';
+import { watchSlowStarts } from './slow-starts.ts';
 
 const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
 const notRunning = (dir: string): string => `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${dir}`;
@@ -31,7 +32,16 @@ export async function withLab(
 ): Promise<number> {
   const dir = await labDir(order, context);
   const client = dir === null ? null : await connectControl(dir);
-  if (client !== null) return work(client).finally(() => client.close());
+  if (client !== null) {
+    const stopWatching = watchSlowStarts(
+      () => snapshot(client.bridge),
+      (text) => context.output.trouble(text),
+    );
+    return work(client).finally(() => {
+      stopWatching();
+      client.close();
+    });
+  }
   if (dir !== null && ifStopped !== undefined) return ifStopped(dir);
   context.output.trouble(dir === null ? noLab : notRunning(dir));
   return 1;

@@ -19,6 +19,7 @@ import { durationMs } from './duration-argument.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
 import { humanLine, membersTable, planText, writeText } from './human.ts';
 import { flag, oneOf, optional, quoted, repeated, valued, wholeNumber } from './options.ts';
+import { watchSlowStarts } from './slow-starts.ts';
 import type { Output } from './output.ts';
 import { folderStamp, fullPath } from '../deploy/folder/project-folder.ts';
 import { fileText, projectText } from './project-text.ts';
@@ -155,7 +156,11 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Co
   tellEvents(opened.value, output);
   const starting = lab.start();
   void interrupted.then(() => lab.stop());
-  const started = await starting;
+  const stopWatching = watchSlowStarts(
+    async () => lab.store.state,
+    (slow) => (isDetachedChild() && process.connected ? process.send?.({ slow }) : output.trouble(slow)),
+  );
+  const started = await starting.finally(stopWatching);
   if (!started.ok) {
     output.trouble(started.error.message);
     for (const line of lab.store.state.lab.error?.log ?? []) output.trouble(`  ${line}`);
@@ -291,7 +296,8 @@ export function startDetached(
     stdio: ['ignore', log, log, 'ipc'],
   });
   return new Promise((resolve) => {
-    child.on('message', (message: { line: EventLine; text: string }) => {
+    child.on('message', (message: { line: EventLine; text: string } | { slow: string }) => {
+      if ('slow' in message) return output.trouble(message.slow);
       output.event(message.line);
       output.text(
         `${message.text}\n\nThe lab keeps running as process ${child.pid ?? ''}. To stop it: kapacitor-lab down --dir ${folder.dir}`,

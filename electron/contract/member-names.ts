@@ -23,3 +23,8 @@ export function isDown({ members }: HostState, name: string): boolean {
     .flatMap((observer) => observer.views.filter(({ member }) => nameOf(members, member) === name));
   return views.length > 0 && views.every(({ status }) => status === 'dead' || status === 'left');
 }
+
+/** The members that have been starting for so long that the user should be told. */
+export function slowToStart(members: readonly LabMember[], now: number): readonly LabMember[] {
+  return members.filter(({ process, processSince }) => process === 'starting' && now - processSince >= 20_000);
+}

@@ -1,6 +1,7 @@
 /** Says that a lab's members are slow to start. The lab waits for them, so the user decides when to give up. */
 import { Hourglass, Square } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { slowToStart } from '../../../electron/contract/member-names.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -8,8 +9,6 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { presentHost, useHost, useIsLab, useIsLost, useIsPast, useWorldParts } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
-
-const slowAfterMs = 20_000;
 
 export function SlowStart(): ReactElement | null {
   const starting = useWorldParts((world) => presentHost(world).members.filter(({ process }) => process === 'starting'));
@@ -24,7 +23,7 @@ function Waiting({ starting }: { readonly starting: readonly LabMember[] }): Rea
   const actions = useActions();
   // While the whole lab starts, Cancel stops it.
   const canStop = useHost((host) => host.lab.status === 'running');
-  const slow = starting.filter(({ processSince }) => now - processSince >= slowAfterMs).map(({ name }) => name);
+  const slow = slowToStart(starting, now).map(({ name }) => name);
   if (slow.length === 0) return null;
   const stop = async (): Promise<void> => {
     await Promise.all(slow.map((name) => actions.process('stop', name)));
