@@ -49,6 +49,19 @@ describe('saved connections', () => {
     expect(await book.secretsOf('prod-us')).toEqual({});
   });
 
+  it('keep the login of InfluxDB with its address through a restart and a rename, until they are removed', async () => {
+    const login = { address: 'https://influx.example.com', user: 'reader', password: 'hunter22', skipVerify: false };
+    const first = await openBook();
+    await first.save(aConnection(), {});
+    await first.keepInfluxLogin('prod-eu', login);
+    expect(await allText()).not.toMatch(/hunter22|influx\.example/);
+    const book = await openBook();
+    await book.save(aConnection({ name: 'prod-us' }), {}, 'prod-eu');
+    expect([await book.influxLoginOf('prod-us'), await book.influxLoginOf('prod-eu')]).toEqual([login, null]);
+    await book.remove('prod-us');
+    expect(await book.influxLoginOf('prod-us')).toBeNull();
+  });
+
   it('cannot be renamed to a name that is already taken', async () => {
     const book = await openBook(memorySecrets());
     await book.save(aConnection(), {});

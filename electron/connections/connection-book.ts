@@ -6,8 +6,8 @@ import { errorText } from '../../member/base/error-text.ts';
 import { formatVersions, newerFile } from '../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { lookAlikeWarnings, parseJson, withWarnings } from '../../member/base/text-checks.ts';
-import { connectionSecrets, connectionSettings } from '../contract/connections.ts';
-import type { ConnectionSecrets, ConnectionSettings, FoundMember } from '../contract/connections.ts';
+import { connectionSecrets, connectionSettings, influxLogin } from '../contract/connections.ts';
+import type { ConnectionSecrets, ConnectionSettings, FoundMember, InfluxLogin } from '../contract/connections.ts';
 import { savedText } from '../system/saved-file.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { FoundMembers } from './found-members.ts';
@@ -17,6 +17,9 @@ const bookSchema = z.object({
   version: z.literal([1, formatVersions.connections]),
   connections: z.array(connectionSettings.omit({ found: true })),
 });
+
+/** An entry of its own, because earlier releases drop secrets that have an unknown part. No connection's name has a slash. */
+const influxKey = (name: string): string => `${name}/influxdb`;
 
 export class ConnectionBook {
   private readonly file: string;
@@ -74,6 +77,15 @@ export class ConnectionBook {
     return (json.ok ? connectionSecrets.safeParse(json.value).data : undefined) ?? {};
   }
 
+  async influxLoginOf(name: string): Promise<InfluxLogin | null> {
+    const json = parseJson((await this.secrets.get(influxKey(name))) ?? 'null');
+    return (json.ok ? influxLogin.safeParse(json.value).data : undefined) ?? null;
+  }
+
+  keepInfluxLogin(name: string, login: InfluxLogin | null): Promise<Result<void, string>> {
+    return this.secrets.set(influxKey(name), login && JSON.stringify(login));
+  }
+
   /**
    * Adds a connection, or replaces the one whose name is passed as `before`. If the name changes, the secrets are kept
    * under the new name.
@@ -91,11 +103,19 @@ export class ConnectionBook {
     const hasSecrets = Object.keys(kept).length > 0;
     const stored = await this.secrets.set(settings.name, hasSecrets ? JSON.stringify(kept) : null);
     if (!stored.ok) return stored;
+    if (before !== settings.name) {
+      // A new connection must not inherit what an earlier release has left behind under its name.
+      const moved = await this.keepInfluxLogin(
+        settings.name,
+        before === null ? null : await this.influxLoginOf(before),
+      );
+      if (!moved.ok) return moved;
+    }
     const place = this.connections.findIndex(({ name }) => name === before);
     const { found = [], ...saved } = this.withFound(settings, before);
     await this.write(place === -1 ? [...this.connections, saved] : this.connections.with(place, saved));
     await this.found.set(saved, found, before ?? saved.name);
-    return before === null || before === settings.name ? ok(undefined) : this.secrets.set(before, null);
+    return before === null || before === settings.name ? ok(undefined) : this.forget(before);
   }
 
   async remove(name: string): Promise<Result<void, string>> {
@@ -103,7 +123,12 @@ export class ConnectionBook {
     const removed = this.find(name);
     if (removed !== undefined) await this.found.set(removed, []);
     await this.write(this.connections.filter((connection) => connection.name !== name));
-    return this.secrets.set(name, null);
+    return this.forget(name);
+  }
+
+  private async forget(name: string): Promise<Result<void, string>> {
+    const [own, influx] = [await this.secrets.set(name, null), await this.keepInfluxLogin(name, null)];
+    return own.ok ? influx : own;
   }
 
   /**

@@ -72,6 +72,15 @@ export const connectionSecrets = z.strictObject({
   tunnelPassword: z.string().max(4_096).nullable().optional(),
 });
 
+/** How to reach a connection's InfluxDB. The key store has it whole, so that a login never goes to another address. */
+export const influxLogin = z.object({
+  address: z.url({ protocol: /^https?$/ }).max(2_048),
+  user: z.string().max(4_096),
+  password: z.string().max(65_536),
+  skipVerify: z.boolean(),
+});
+export type InfluxLogin = z.infer<typeof influxLogin>;
+
 /** The steps that must succeed, in order, before a member's API can be used. */
 export const probeStepNames = ['tunnel', 'name', 'route', 'port', 'tls', 'login', 'kapacitor'] as const;
 

@@ -10,6 +10,7 @@ import {
   connectionSettings,
   copyName,
   copyResult,
+  influxLogin,
 } from './connections.ts';
 import { connectionState } from './state.ts';
 
@@ -58,6 +59,14 @@ export const windowRequests = {
   'connections.task': call(z.object({ name: connectionName, id: z.string().min(1) }), scriptVersion.nullable(), false),
   /** The address of the InfluxDB that a connection's members use. */
   'connections.influx': call(z.object({ name: connectionName }), z.string(), false),
+  /** The login that is kept for that InfluxDB. The page needs it, because it passes it on to labs, which are other hosts. */
+  'connections.influxLogin': call(z.object({ name: connectionName }), influxLogin.nullable(), false),
+  /** A null `login` is forgotten. */
+  'connections.keepInfluxLogin': call(
+    z.object({ name: connectionName, login: influxLogin.nullable() }),
+    z.object({ secretsIn: z.enum(['system', 'memory']) }),
+    false,
+  ),
   /** How far the running `connections.contents` or `connections.copy` has got. Null if neither is running. */
   'connections.progress': call(z.object({ name: connectionName }), z.string().nullable(), false),
   /** Stops those two calls. What has been copied stays in the lab. */

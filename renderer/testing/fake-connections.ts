@@ -1,4 +1,5 @@
 /** The fake host's responses for remote clusters. */
+import type { InfluxLogin } from '../../electron/contract/connections.ts';
 import type { HostCalls, RequestName, RequestOutput } from '../../electron/contract/requests.ts';
 import type { HostState } from '../../electron/contract/state.ts';
 
@@ -113,6 +114,7 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
 ];
 
 export function connectionAnswers(state: () => HostState): ConnectionCalls {
+  let login: InfluxLogin | null = null;
   return {
     'connection.useInflux': async () => null,
     'connection.raised': async () => ({ events: [], next: null }),
@@ -133,6 +135,11 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
     'connection.cancel': async () => null,
     'rollout.compare': async () => ({ changes: [...sampleChanges] }),
     'connections.influx': async () => 'http://influxdb.example.com:8086',
+    'connections.influxLogin': async () => login,
+    'connections.keepInfluxLogin': async (input) => {
+      login = input.login;
+      return { secretsIn: 'system' };
+    },
     'connections.task': async ({ id }) => ({ task: id, ...version(cpuScript) }),
     'connections.account': async () => 'ops',
     'rollout.last': async () => null,

@@ -97,6 +97,7 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     'connections.task': ({ name, id }) =>
       readFrom(book, name, (settings, secrets) => readDeployedTask(settings, secrets, id)),
     'connections.influx': ({ name }) => readFrom(book, name, readInfluxAddress),
+    ...influxLoginCalls(book),
     'connections.progress': async ({ name }) => running.progress(name),
     'connections.cancel': async ({ name }) => {
       running.cancel(name);
@@ -108,6 +109,23 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
       const read = readConnections(text);
       if (!read.ok) throw new HostFailure('invalid-input', read.error);
       return { connections: [...read.value] };
+    },
+  };
+}
+
+function influxLoginCalls(
+  book: ConnectionBook,
+): Pick<CallGroup<'connections'>, 'connections.influxLogin' | 'connections.keepInfluxLogin'> {
+  const known = (name: string): string => {
+    if (book.find(name) === undefined) throw new HostFailure('not-found', `there is no connection named ${name}`);
+    return name;
+  };
+  return {
+    'connections.influxLogin': async ({ name }) => book.influxLoginOf(known(name)),
+    'connections.keepInfluxLogin': async ({ name, login }) => {
+      const kept = await book.keepInfluxLogin(known(name), login);
+      if (!kept.ok) throw new HostFailure('refused', kept.error);
+      return { secretsIn: book.secretsKind };
     },
   };
 }

@@ -17,6 +17,7 @@ import { Estimate, isRunOf, jobUntilNow, type PlannedJob } from './backtest-esti
 import { BacktestResults } from './backtest-results.tsx';
 import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
 import { useDeployed } from './use-deployed.ts';
+import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
 import { useClusterInflux, useSubjects } from './use-subjects.ts';
 
 export default function BacktestScreen(): ReactElement {
@@ -27,7 +28,7 @@ export default function BacktestScreen(): ReactElement {
   const subject =
     subjects?.find(({ draft }) => draft.task === (choice.subject ?? idOfFile(shownTask ?? ''))) ?? subjects?.[0];
   const clusterInflux = useClusterInflux();
-  const influx = choice.influx ?? clusterInflux;
+  const influx = useInfluxChoice().influx ?? clusterInflux;
   const isLab = useIsLab();
   const connection = useHost((host) => host.connection?.settings.name);
   const deployed = useDeployed(subject);

@@ -62,7 +62,7 @@ export function BacktestToolbar({ subjects, subject, influx, onRun }: BacktestTo
           )
         )}
       </span>
-      {isAsking && <InfluxDialog address={influx} onClose={() => setAsking(false)} />}
+      {isAsking && <InfluxDialog usual={influx} onClose={() => setAsking(false)} />}
     </div>
   );
 }

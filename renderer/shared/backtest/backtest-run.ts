@@ -6,7 +6,19 @@ import type { BacktestJob, ScriptVersion } from '../../../member/api/backtest.ts
 import { wallNow } from '../../ui/clock.ts';
 import { goTo, session, useSession } from '../app/session.ts';
 
-export interface BacktestChoice {
+export interface InfluxChoice {
+  /** Null for the InfluxDB that the cluster uses. */
+  readonly influx: string | null;
+  readonly user: string;
+  readonly password: string;
+  readonly skipVerify: boolean;
+  /** Whether the key store has it. Otherwise a login is never saved. */
+  readonly isKept: boolean;
+  /** The connection that can keep it. Null if there is none, and undefined until that is known. */
+  readonly keeper: string | null | undefined;
+}
+
+export interface BacktestChoice extends InfluxChoice {
   /** The ID of the task. */
   readonly subject: string | null;
   /** The two versions of a change that is about to be rolled out. They replace those of the task. */
@@ -16,12 +28,6 @@ export interface BacktestChoice {
   readonly isCompared: boolean;
   /** The connection that has the deployed version. Null for the cluster of this tab. */
   readonly against: string | null;
-  /** Null for the InfluxDB that the cluster uses. */
-  readonly influx: string | null;
-  /** The login is never saved. */
-  readonly user: string;
-  readonly password: string;
-  readonly skipVerify: boolean;
   readonly hours: number;
 }
 
@@ -45,6 +51,8 @@ const fresh: State = {
   user: '',
   password: '',
   skipVerify: false,
+  isKept: false,
+  keeper: undefined,
   hours: 7 * 24,
   run: null,
 };
