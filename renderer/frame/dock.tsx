@@ -12,7 +12,7 @@ import { EmptyPanel } from '../ui/panels.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
 import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/app/session.ts';
 import { dockTabsFor } from './places.tsx';
-import { useFrame } from '../shared/app/frame-context.tsx';
+import { useInspectorOpen } from '../shared/app/use-inspector.ts';
 
 /**
  * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
@@ -28,6 +28,8 @@ const screenPx = 244;
 const captionsPx = 76;
 /** With the fault panel beside the map, the reserved height must also hold a member's switches. */
 const switchesPx = 336;
+/** An editor keeps 15 lines, below the header and its own bar, and above the bar of *Try*. */
+const editorPx = 448;
 /** A student works in the terminals, so they get twelve lines before the map gets its room. */
 const exerciseTerminals = 'min(310px, 100% - 48px)';
 
@@ -40,9 +42,9 @@ function useDockTabs(): ReturnType<typeof dockTabsFor> {
 export function Dock(): ReactElement {
   const areSeparate = useHost((host) => host.lab.plan.isUnjoined === true || separateClusters(host).size > 0);
   const isExercise = useHost((host) => host.exercise !== undefined);
-  const { isNarrow } = useFrame();
-  const isInspectorOnMap = useSession(({ screen, panes }) => screen === 'topology' && panes.topology.isInspectorOpen);
-  const hasSwitches = useCanBreak() && isInspectorOnMap && !isNarrow;
+  const [isOnMap, isInspectorOpen] = [useSession(({ screen }) => screen === 'topology'), useInspectorOpen()];
+  const hasEditor = useSession(({ screen }) => screen === 'tasks' || screen === 'configuration');
+  const hasSwitches = useCanBreak() && isOnMap && isInspectorOpen;
   const dockTabs = useDockTabs();
   const isLeftOut =
     useSession(({ dockTab }) => dockTab === 'timeline') && dockTabs.every(({ id }) => id !== 'timeline');
@@ -60,8 +62,8 @@ export function Dock(): ReactElement {
       ? { flex: '1 1 0' }
       : {
           height: isPast && active === 'timeline' ? Math.max(height, pastPx) : height,
-          maxHeight: `calc(100% - ${hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0)}px)`,
-          minHeight: isExercise && active === 'terminals' ? exerciseTerminals : dockLimits.smallest,
+          maxHeight: `calc(100% - ${hasEditor ? editorPx : hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0)}px)`,
+          minHeight: isExercise && active === 'terminals' && !hasEditor ? exerciseTerminals : dockLimits.smallest,
         };
   return (
     <section

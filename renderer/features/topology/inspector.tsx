@@ -1,10 +1,8 @@
-/** The pane beside the map with a lab's faults and the selection's details. In a narrow window it is a drawer over the map. */
+/** The pane beside the map with a lab's faults and the selection's details. */
 import { Tabs } from 'radix-ui';
 import type { ReactElement } from 'react';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanBreak, useIsPast, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
-import { classes } from '../../ui/class-names.ts';
 import { ClusterInspector } from './cluster-inspector.tsx';
 import { OutlookInspector } from './failover/outlook-inspector.tsx';
 import { JournalPanel } from './journal-panel.tsx';
@@ -14,15 +12,13 @@ import { CloseInspector } from '../../shared/screen/inspector-parts.tsx';
 import { FaultPanel } from './faults/fault-panel.tsx';
 
 export function Inspector(): ReactElement {
-  const { isNarrow } = useFrame();
   const isPast = useIsPast();
   const canBreak = useCanBreak();
-  const place = isNarrow ? 'absolute inset-y-0 right-0 z-20 w-(--kl-w-inspector) shadow-menu appear' : 'flex-1';
   return (
     <aside
       data-region="inspector"
       aria-label={isPast ? 'Journal' : 'Inspector'}
-      className={classes('flex min-h-0 flex-col overflow-y-auto bg-raised', place)}
+      className="flex min-h-0 flex-1 flex-col overflow-y-auto bg-raised"
     >
       {isPast ? <JournalPanel /> : canBreak ? <LabTabs /> : <Details />}
     </aside>

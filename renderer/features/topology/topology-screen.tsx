@@ -1,5 +1,5 @@
 import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
-import { useRef, type ReactElement } from 'react';
+import { useMemo, useRef, type ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -10,7 +10,7 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { useSize } from '../../ui/use-size.ts';
+import { useSize, type Size } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
 import { RaiseButton } from './raise-button.tsx';
@@ -39,7 +39,7 @@ function ClusterScreen(): ReactElement {
   const isLow = size !== null && size.height < (isSlim ? slimLowBelow : lowBelow);
   const canBreak = useCanBreak();
   // A short map needs its full width, so the inspector is hidden, unless it has the fault switches. In a narrow window,
-  // the inspector is a drawer that overlays the map, so it can always open.
+  // it starts closed, so it is open only because the user wants it.
   const isInspectorShown = isInspectorOpen && (isNarrow || canBreak || !isLow);
   const cards = !isLow && (
     <>
@@ -54,27 +54,30 @@ function ClusterScreen(): ReactElement {
       <div className="relative flex min-h-31 flex-1 overflow-hidden">
         <div ref={area} className="relative flex min-w-0 flex-1 flex-col">
           <div ref={map} className="flex min-h-0 flex-1">
-            {mapSize !== null && <ClusterMap size={mapSize} />}
+            {mapSize !== null && <FittedMap size={mapSize} />}
           </div>
           {isSlim && cards}
         </div>
         {/* The cards share the inspector's column, so they never cover the map or take more of its room. */}
         <div className="flex w-(--kl-w-inspector) shrink-0 flex-col border-l border-line-1 bg-raised empty:hidden">
           {!isSlim && cards}
-          {isInspectorShown && !isNarrow && <Inspector />}
+          {isInspectorShown && <Inspector />}
         </div>
-        {isInspectorShown && isNarrow && <Inspector />}
-        {isNarrow && isInspectorShown && (
-          <button
-            type="button"
-            aria-hidden="true"
-            tabIndex={-1}
-            className="absolute inset-0 z-10"
-            onClick={() => setInspector(false, isNarrow)}
-          />
-        )}
       </div>
     </>
+  );
+}
+
+/** In less width than this, the members would overlap. So a narrower map is drawn smaller. */
+const mapWidth = 620;
+
+function FittedMap({ size: { width, height } }: { readonly size: Size }): ReactElement {
+  const zoom = width > 0 ? Math.min(1, width / mapWidth) : 1;
+  const size = useMemo(() => ({ width: width / zoom, height: height / zoom }), [width, height, zoom]);
+  return (
+    <div style={{ zoom }} className="flex min-w-0 flex-1">
+      <ClusterMap size={size} />
+    </div>
   );
 }
 

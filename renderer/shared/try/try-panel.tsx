@@ -81,11 +81,10 @@ function backtest({ task: name, script, dbrps, vars }: TryPanelProps): void {
   openBacktest({ subject: task, unsaved: { task, script, dbrps: [...dbrps], vars: vars ?? {} } });
 }
 
-/** The script gets its 15 lines first, unless the user has dragged the edge, or Try would be left without any room. */
+/** The script gets its 15 lines first, unless the user has dragged the edge, or the window is narrow. */
 function useYieldsToScript(): boolean {
   const { isNarrow } = useFrame();
-  const isDockOpen = useSession(({ panes, screen }) => panes[screen].isDockOpen);
-  return useTryChoice(({ height }) => height === null) && !isNarrow && !isDockOpen;
+  return useTryChoice(({ height }) => height === null) && !isNarrow;
 }
 
 export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactElement {
@@ -97,6 +96,7 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
   const source = sourceOf(choice, facts, influx);
   const read = useTryData(source);
   const height = choice.height ?? (choice.view === 'chart' ? 176 : 260);
+  const isDockOpen = useSession(({ panes, screen }) => panes[screen].isDockOpen);
   const yields = useYieldsToScript() && !isBeside;
   const result = useRef<HTMLDivElement>(null);
   const resultHeight = useSize(result)?.height || height;
@@ -133,7 +133,9 @@ export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactEleme
       className={classes(
         '@container relative flex shrink-0 flex-col border-line-2',
         isBeside ? 'w-[46%] border-l' : 'min-h-10 border-t',
-        !isBeside && (yields ? 'max-h-[max(100%-320px,112px)]' : 'max-h-[min(70%,100%-9rem)]'),
+        !isBeside && !yields && 'max-h-[min(70%,100%-9rem)]',
+        // Above an open dock, there may be room for the bar only.
+        yields && (isDockOpen ? 'max-h-[max(100%-312px,40px)] overflow-y-auto' : 'max-h-[max(100%-320px,112px)]'),
       )}
     >
       {!isBeside && (
