@@ -118,7 +118,10 @@ const shots = {
   'try-points': ['scene=topology&still&screen=tasks', tryScript('Points')],
   'try-events': ['scene=topology&still&screen=tasks', tryScript('Events')],
   'try-lines': ['scene=topology&still&screen=tasks', tryScript('Chart', 'cpu,cpu=cpu-total,host=a usage_idle=5')],
-  data: ['scene=topology&still&screen=data', (page) => page.getByRole('radio', { name: 'gap' }).nth(3).click()],
+  data: [
+    'scene=topology&still&screen=data',
+    (page) => page.getByRole('button', { name: 'web-03', exact: true }).click(),
+  ],
   'data-stale': ['scene=topology&still&screen=data&lost', (page) => page.waitForTimeout(400)],
   'data-off': ['scene=no-data&still&screen=data'],
   'data-lines': ['scene=topology&still&screen=data', ownLines],
@@ -237,10 +240,7 @@ function beforeReading(state, scene, wait) {
     [`inbox-${state}`]: at('alerts', openTab(/^Inbox/)),
     [`configuration-${state}`]: at('configuration'),
     [`what-if-${state}`]: at('configuration', openTab('What if')),
-    [`data-${state}`]: at(
-      'data',
-      openTab('InfluxDB', (page) => page.getByRole('button', { name: 'Look on this computer' }).click()),
-    ),
+    [`data-${state}`]: at('data', lookForInflux),
     [`troubleshooting-${state}`]: at('troubleshooting'),
   };
 }
@@ -273,7 +273,7 @@ async function misspell(page) {
 }
 
 async function ownLines(page) {
-  await page.getByRole('tab', { name: 'Write points' }).click();
+  await addData(page, 'Write points');
   const line = (idle) => `cpu,host=web-07,cpu=cpu-total usage_idle=${idle},usage_user=${95 - idle}`;
   const lines = [64.2, 18.4, 6.1, 5.2, 4.9].map(line);
   lines.splice(3, 0, 'cpu,host=web-07 cpu=cpu-total,usage_idle=5.8');
@@ -281,9 +281,18 @@ async function ownLines(page) {
   await page.waitForTimeout(500);
 }
 
-async function influx(page) {
-  await page.getByRole('tab', { name: 'InfluxDB' }).click();
+async function addData(page, name) {
+  await page.getByRole('button', { name: 'Add data' }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+async function lookForInflux(page) {
+  await addData(page, 'InfluxDB');
   await page.getByRole('button', { name: 'Look on this computer' }).click();
+}
+
+async function influx(page) {
+  await lookForInflux(page);
   await page.getByText('duplicate').click();
 }
 
@@ -311,8 +320,8 @@ async function createHandler(page) {
 async function makeRule(page) {
   await page.getByRole('button', { name: 'New task' }).click();
   await page.getByRole('button', { name: 'Make your own rule' }).click();
-  await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('10');
-  await page.getByRole('spinbutton', { name: 'warning threshold' }).fill('20');
+  await page.getByRole('spinbutton', { name: 'Critical at' }).fill('10');
+  await page.getByRole('spinbutton', { name: 'Warning at' }).fill('20');
   await page.waitForTimeout(1_500);
 }
 

@@ -66,8 +66,7 @@ test('no editor loses a line break while a line is wrong', async ({ start, home 
     ':',
     page.getByRole('alert').filter({ hasText: /^Line/ }),
   );
-  await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Write points' }).click();
+  await lab.data.add('Write points');
   await retype(app, editor(/^Line protocol/), ['cpu v=1', 'cpu v=', 'cpu v=3'], '25', message);
   await lab.runFromPalette('recordings', 'Recordings');
   await page.getByRole('button', { name: 'Record a query' }).click();

@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { Alerts } from './alerts.ts';
 import { FirstStart } from './first-start.ts';
+import { Data } from './data.ts';
 import { Player } from './player.ts';
 import { Tasks } from './tasks.ts';
 import { Terminals } from './terminals.ts';
@@ -27,6 +28,7 @@ export class LabWindow {
   readonly topology: Topology;
   readonly alerts: Alerts;
   readonly tasks: Tasks;
+  readonly data: Data;
   readonly terminals: Terminals;
   readonly player: Player;
   readonly story: Locator;
@@ -40,6 +42,7 @@ export class LabWindow {
     this.topology = new Topology(page);
     this.alerts = new Alerts(page);
     this.tasks = new Tasks(page);
+    this.data = new Data(page);
     this.terminals = new Terminals(page);
     this.player = new Player(page);
     this.ownFaults = page.getByRole('note', { name: 'What you have done' });

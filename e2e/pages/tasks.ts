@@ -28,6 +28,13 @@ export class Tasks {
       await toggle.click();
   }
 
+  /** Saves the rule whose page is open, and goes back to the list. */
+  async saveRule(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Save', exact: true }).click();
+    await expect(this.page.getByText('saved', { exact: true })).toBeVisible();
+    await this.page.getByRole('button', { name: 'Back to Tasks' }).click();
+  }
+
   /** From the script that is open. */
   async openRecordings(): Promise<void> {
     await this.page.getByRole('radio', { name: 'Recording', exact: true }).click();

@@ -106,7 +106,11 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   await expect(page.getByRole('button', { name: 'Discard', exact: true })).toBeVisible();
   await expectNoViolation(page, 'a ready-made rule');
   await page.getByRole('button', { name: 'Make your own rule' }).click();
-  await expectNoViolation(page, 'a new task');
+  await page.getByLabel('Critical at').fill('10');
+  await page.getByLabel('Send to').selectOption('Slack');
+  await page.getByRole('button', { name: 'Message and more' }).click();
+  await expectNoViolation(page, 'a rule');
+  await page.getByRole('button', { name: 'Back to Tasks' }).click();
   await page.getByRole('button', { name: 'Discard', exact: true }).click();
 });
 
@@ -143,15 +147,15 @@ test('scenarios, settings, the player as a card and in presenter mode, the palet
 test('data with each of its sources, and troubleshooting with its report', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Data');
-  await expect(page.getByRole('table', { name: 'Latest points' }).getByRole('row').nth(3)).toBeVisible();
-  await expectNoViolation(page, 'generator');
-  await page.getByRole('tab', { name: 'Write points' }).click();
+  await lab.data.expand('web-01');
+  await expect(page.getByRole('region', { name: 'Latest points' }).getByRole('listitem').nth(3)).toBeVisible();
+  await expectNoViolation(page, 'data');
+  await lab.data.add('Write points');
   await page.getByRole('textbox', { name: 'Line protocol' }).fill('cpu,host=a idle=high\ncpu,host=a idle=3');
   await expect(page.getByRole('alert')).toBeVisible();
   await expectNoViolation(page, 'own lines');
-  await page.getByRole('tab', { name: 'InfluxDB' }).click();
+  await lab.data.add('InfluxDB');
   await expectNoViolation(page, 'InfluxDB');
-  await page.getByRole('tab', { name: 'Generator' }).click();
   await lab.goTo('Troubleshooting');
   await expect(page.getByRole('region', { name: 'Checks' })).toBeVisible();
   await expectNoViolation(page, 'troubleshooting');

@@ -2,43 +2,54 @@
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { Data } from '../pages/data.ts';
 import { FirstStart } from '../pages/first-start.ts';
 
-test('three clicks from a fresh lab to the first alert', async ({ fresh }) => {
+test('a host’s menu raises the first alert of a fresh lab', async ({ fresh }) => {
   const { page } = await fresh();
+  const data = new Data(page);
   await new FirstStart(page).start.click();
   await page.getByRole('link', { name: 'Data', exact: true }).click({ timeout: 20_000 });
-  await page.getByRole('button', { name: 'Raise an alert for web-01' }).click();
+  await data.choose('web-01', 'Raise an alert');
+  await data.expand('web-01');
   await expect(page.getByRole('button', { name: /^CRITICAL cpu_high:web-01, / })).toBeVisible({ timeout: 15_000 });
 });
 
 test('a shape changes what a host sends, from the window and from the command line', async ({ lab }) => {
   await lab.goTo('Data');
-  const shapes = lab.page.getByRole('radiogroup', { name: 'Shape of web-04' });
-  const row = lab.page.getByRole('row', { name: /^web-04, / });
-  await shapes.getByRole('radio', { name: 'gap' }).click();
+  const row = lab.data.host('web-04');
+  await lab.data.expand('web-04');
+  const newest = row.getByRole('region', { name: 'Latest points' }).getByRole('listitem').first();
+  const ageOfNewest = () =>
+    newest.evaluate((item) => {
+      const seconds = (text) =>
+        /(\d\d):(\d\d):(\d\d)/
+          .exec(text)
+          .slice(1)
+          .reduce((sum, part) => sum * 60 + Number(part), 0);
+      return (seconds(new Date().toTimeString()) - seconds(item.textContent) + 86_400) % 86_400;
+    });
+  await lab.data.choose('web-04', 'Gap');
   await expect(row).toHaveAccessibleName(/silent, \d+ s left/);
-  const points = lab.page.getByRole('table', { name: 'Latest points' });
-  await expect(points.getByRole('row').nth(4)).toContainText('web-05');
+  await expect.poll(ageOfNewest).toBeGreaterThan(4);
   await labCommand(lab.home, 'data', 'web-04', 'flapping');
-  await expect(shapes.getByRole('radio', { name: 'flapping' })).toBeChecked();
+  await expect(row).toHaveAccessibleName(/changes every/);
   const rates = lab.page.getByRole('region', { name: 'Points per second' });
   await lab.page.getByRole('button', { name: 'Pause' }).click();
   await expect(rates).toContainText('paused');
   await lab.page.getByRole('button', { name: 'Resume' }).click();
   await expect(rates).toContainText('all equal');
-  await lab.page.getByRole('button', { name: 'Reset all hosts' }).click();
-  await expect(shapes.getByRole('radio', { name: 'steady' })).toBeChecked();
-  await expect(points.getByRole('row').nth(4)).toContainText('web-04');
-  await expect(points.getByRole('row').nth(4)).toContainText('kapacitor-1, kapacitor-2, kapacitor-3');
+  await lab.data.choose('web-04', 'Reset all hosts');
+  await expect(row).toHaveAccessibleName(/steady/);
+  await expect.poll(ageOfNewest).toBeLessThan(4);
+  await expect(newest).toContainText('kapacitor-1, kapacitor-2 and kapacitor-3');
 });
 
 test('own lines are checked while typing, tried without sending, and then reach the chosen members only', async ({
   lab,
 }) => {
   const { page } = lab;
-  await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Write points' }).click();
+  await lab.data.add('Write points');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
   await editor.fill('cpu,host=web-77 cpu=cpu-total,usage_idle=3');
   await expect(page.getByRole('alert')).toContainText('cpu-total is not a number.');
@@ -91,8 +102,7 @@ test('lists the subscriptions of an InfluxDB, marks those that hurt, and drops o
     await subscribe(`kapacitor-${removed.id}`, removed.api);
     await subscribe('stranger', 'http://127.0.0.1:1');
 
-    await lab.goTo('Data');
-    await page.getByRole('tab', { name: 'InfluxDB' }).click();
+    await lab.data.add('InfluxDB');
     await page.getByRole('textbox', { name: 'InfluxDB URL' }).fill(influx.url);
     await page.keyboard.press('Enter');
     const row = (name: string) => page.getByRole('row').filter({ hasText: name });

@@ -22,12 +22,15 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await open(page, keys, 3, 'Scripts');
   await keys.activate(page.getByRole('button', { name: 'New task' }));
   await keys.activate(page.getByRole('button', { name: 'Make your own rule' }));
-  await keys.write(page.getByRole('spinbutton', { name: 'critical threshold' }), '15');
+  await keys.write(page.getByRole('spinbutton', { name: 'Critical at' }), '15');
   await keys.write(page.getByRole('textbox', { name: 'Task name' }), id);
+  await keys.press('ControlOrMeta+e');
   await keys.reach(tasks.editor(id));
   await keys.press('ControlOrMeta+End');
   await page.keyboard.insertText('// typed\n');
-  await keys.activate(page.getByRole('button', { name: 'Save on 3 members' }));
+  await keys.activate(page.getByRole('button', { name: 'Save', exact: true }));
+  await expect(page.getByText('saved', { exact: true })).toBeVisible();
+  await keys.activate(page.getByRole('button', { name: 'Back to Tasks' }));
   await expect(tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
 
   await keys.runFromPalette('raise web-04', 'Raise an alert for web-04');
@@ -88,13 +91,20 @@ test('a setting of one member is changed', async ({ lab }) => {
 test('sample data is shaped, own lines are sent, and data is recorded', async ({ lab }) => {
   const { page } = lab;
   const keys = new Keyboard(page);
-  await open(page, keys, 5, 'Generator');
-  const shapes = page.getByRole('radiogroup', { name: 'Shape of web-04' });
-  await keys.choose(shapes, shapes.getByRole('radio', { name: 'gap' }));
-  await expect(page.getByRole('row', { name: /^web-04, silent, / })).toBeVisible();
-  await keys.activate(page.getByRole('button', { name: 'Reset all hosts' }));
+  await keys.press('ControlOrMeta+5');
+  await keys.reach(page.getByRole('button', { name: 'Data of web-04' }));
+  await keys.press('3');
+  await expect(lab.data.host('web-04')).toHaveAccessibleName(/silent, /);
+  await keys.press('Enter');
+  await expect(page.getByRole('menuitem', { name: 'Raise an alert' })).toBeFocused();
+  await page.keyboard.type('Reset');
+  await expect(page.getByRole('menuitem', { name: 'Reset all hosts' })).toBeFocused();
+  await keys.press('Enter');
+  await expect(lab.data.host('web-04')).toHaveAccessibleName(/steady/);
 
-  await open(page, keys, 5, 'Write points');
+  await keys.activate(page.getByRole('button', { name: 'Add data' }));
+  await expect(page.getByRole('menuitem', { name: 'Write points' })).toBeFocused();
+  await keys.press('Enter');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
   await keys.write(editor, 'cpu,host=web-88,cpu=cpu-total usage_idle=50');
   // The test before this one ends by restarting that member.

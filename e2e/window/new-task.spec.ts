@@ -16,18 +16,22 @@ test.afterEach(async ({ lab }) => {
 test('a threshold rule is written as TICKscript, fires, and opens as a form again', async ({ lab }) => {
   const { page } = lab;
   const words = page.getByRole('status', { name: 'The rule in words' });
-  const critical = page.getByRole('spinbutton', { name: 'critical threshold' });
+  const critical = page.getByRole('spinbutton', { name: 'Critical at' });
   await lab.goTo('Tasks');
   await page.getByRole('button', { name: 'New task' }).click();
   await page.getByRole('button', { name: 'Make your own rule' }).click();
-  await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
+  await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('telegraf.autogen.cpu');
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
+  await critical.fill('14');
+  await page.getByRole('button', { name: 'Script', exact: true }).click();
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
   const script = page.getByRole('region', { name: 'TICKscript of the rule' });
   await expect(script).toContainText('var crit = 15.0');
   await expect(script).toContainText('from the form');
-  await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(/\d+ events?/);
+  await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(
+    /It would (not )?have fired/,
+  );
 
   // The threshold can be changed in the chart, too.
   await page.getByRole('slider', { name: 'Critical threshold' }).press('ArrowUp');
@@ -38,11 +42,11 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await lab.tasks.write(id, typed.replace('var crit = 16.0', 'var crit = 12.0'));
   await expect(critical).toHaveValue('12');
   await lab.tasks.write(id, typed.replace('    |alert()', '    |log()\n    |alert()'));
-  await expect(words).toContainText('The form can’t show this script.');
+  await expect(page.getByText('The form can’t show this script.')).toBeVisible();
   await page.getByRole('button', { name: 'Back to form' }).click();
   await expect(script).toContainText('var crit = 12.0');
 
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
+  await lab.tasks.saveRule();
   await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
   for (const { api } of await runningMembers(lab.home))
     expect((await kapacitor(api, 'show', id)).stdout).toContain('var crit = 12.0');
@@ -56,24 +60,25 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('button', { name: `Actions for ${id}` }).click();
   await page.getByRole('menuitem', { name: 'Open as form' }).click();
   await expect(critical).toHaveValue('12');
+  await page.getByRole('button', { name: 'Script', exact: true }).click();
   await expect(words).toContainText('Critical when the mean usage_idle of a host');
-  await page.getByRole('button', { name: 'Discard' }).click();
+  await page.getByRole('button', { name: 'Back to Tasks' }).click();
 });
 
 test('members accept what the form writes for relative and deadman rules', async ({ lab }) => {
   const { page } = lab;
   const [member] = await runningMembers(lab.home);
   for (const [kind, node] of [
-    ['Relative', 'join'],
-    ['Deadman', 'deadman'],
+    ['changing by more than', 'join'],
+    ['not arriving', 'deadman'],
   ] as const) {
     await lab.goTo('Tasks');
     await page.getByRole('button', { name: 'New task' }).click();
     await page.getByRole('button', { name: 'Make your own rule' }).click();
-    await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
-    await page.getByRole('radio', { name: kind }).click();
+    await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('telegraf.autogen.cpu');
+    await page.getByRole('combobox', { name: 'Is', exact: true }).selectOption(kind);
     await page.getByRole('textbox', { name: 'Task name' }).fill(id);
-    await page.getByRole('button', { name: 'Save on 3 members' }).click();
+    await lab.tasks.saveRule();
     await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
     const { stdout } = await kapacitor(member?.api ?? '', 'show', id);
     expect(stdout).toContain(`|${node}(`);
@@ -134,12 +139,11 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   await measurement.selectOption('Another name…');
   await page.keyboard.type('queue');
   await page.getByLabel('Field', { exact: true }).fill('length');
-  await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('100');
+  await page.getByRole('spinbutton', { name: 'Critical at' }).fill('100');
   await page.getByRole('button', { name: 'Make up data' }).click();
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
-  await page.getByRole('button', { name: 'Add a handler' }).click();
+  await page.getByLabel('Send to').selectOption('Slack');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#queues');
-  await page.getByRole('button', { name: 'Save handler' }).click();
+  await lab.tasks.saveRule();
   await lab.openDock('Inbox');
   const paged = page.getByRole('row', { name: /CRITICAL queue_length_high:made-up .*Slack, #queues/ });
   await expect(paged.first()).toBeVisible({ timeout: 90_000 });
@@ -147,7 +151,7 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   for (const { api } of await runningMembers(lab.home))
     for (const path of [
       'tasks/queue_length_high',
-      'alerts/topics/queue-alerts/handlers/handler-1',
+      'alerts/topics/queue-alerts/handlers/rule-queue_length_high',
       'alerts/topics/queue-alerts',
     ])
       await labFetch(`${api}/kapacitor/v1/${path}`, { method: 'DELETE' });

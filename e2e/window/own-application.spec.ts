@@ -9,16 +9,14 @@ import { inboxOf, labCommand, runningMembers } from '../fixtures/running-lab.ts'
 import { expect, test } from '../fixtures/window-test.ts';
 
 test.afterEach(async ({ lab }) => {
-  const topic = 'alerts/topics/latency-alerts';
+  const rulePaths = (name) => [
+    `tasks/${name}_ms_high`,
+    `alerts/topics/${name}-alerts/handlers/rule-${name}_ms_high`,
+    `alerts/topics/${name}-alerts`,
+  ];
   for (const { api } of await runningMembers(lab.home)) {
     await labFetch(`${api}/kapacitor/v1/config/slack/`, { method: 'POST', body: '{"delete": ["enabled", "url"]}' });
-    for (const path of [
-      'tasks/latency_ms_high',
-      'tasks/e2e_orders',
-      `${topic}/handlers/inbox`,
-      `${topic}/handlers/chat`,
-      topic,
-    ])
+    for (const path of ['tasks/e2e_orders', ...['latency', 'checkout'].flatMap(rulePaths)])
       await labFetch(`${api}/kapacitor/v1/${path}`, { method: 'DELETE' });
   }
 });
@@ -31,19 +29,22 @@ test('a percentile for each endpoint reaches the inbox', async ({ lab }) => {
   };
   await write('latency,endpoint=/cart,host=laptop ms=20\nlatency,endpoint=/pay,host=laptop ms=30');
   await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Generator' }).click();
-  await expect(page.getByRole('list', { name: 'Arrived' })).toContainText(
-    'latency in shop.autogen, 2 points. No task reads it.',
-  );
-  await expect(page.getByRole('list', { name: 'Arrived' })).toContainText('ms=30');
+  const arrived = page
+    .getByRole('list', { name: 'Arrived' })
+    .getByRole('listitem')
+    .filter({ hasText: 'latency in shop' });
+  await expect(arrived).toContainText('ms20No task reads it.');
+  await arrived.getByRole('button', { name: 'latency in shop' }).click();
+  await expect(arrived).toContainText('2 points in shop.autogen');
+  await expect(arrived).toContainText('endpoint=/pay,host=laptop ms=30');
+  await withHugeText(page);
   await page.getByRole('button', { name: 'New rule for latency' }).click();
   await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('ms');
   await withHugeText(page);
-  await page.getByRole('combobox', { name: 'Take the' }).selectOption('99th percentile');
-  await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
-  await page.getByRole('button', { name: 'Route to the inbox' }).click();
-  await expect(page.getByRole('button', { name: 'Route to the inbox' })).toBeHidden();
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
+  await page.getByRole('combobox', { name: 'When the' }).selectOption('p99');
+  await page.getByRole('spinbutton', { name: 'Critical at' }).fill('500');
+  await expect(page.getByLabel('Send to')).toHaveValue('inbox');
+  await lab.tasks.saveRule();
   await expect(lab.tasks.task('latency_ms_high')).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);
   await write([15, 10, 5, 0].map((ago) => `latency,endpoint=/pay ms=900 ${now - ago}`).join('\n'));
@@ -75,10 +76,7 @@ test('a pasted script gets what it needs, and Try does not deny what went straig
   await expect(trial).toContainText('The members have received orders');
 });
 
-test('a new rule reaches Slack through the handler form alone, and is saved as a file', async ({
-  lab,
-  runningApp,
-}, info) => {
+test('a new rule reaches Slack from its one page, and is saved as a file', async ({ lab, runningApp }, info) => {
   const { page } = lab;
   const posts = [];
   const slack = createServer((request, response) => {
@@ -87,32 +85,28 @@ test('a new rule reaches Slack through the handler form alone, and is saved as a
   await once(slack.listen(0, '127.0.0.1').unref(), 'listening');
   const url = new URL('/write?db=shop&precision=s', await inboxOf(lab.home));
   const write = (body) => labFetch(url.href, { method: 'POST', body });
-  await write('latency,endpoint=/cart,host=laptop ms=20\nlatency,endpoint=/pay,host=laptop ms=30');
+  await write('checkout,endpoint=/cart,host=laptop ms=20\ncheckout,endpoint=/pay,host=laptop ms=30');
   await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Generator' }).click();
-  await page.getByRole('button', { name: 'New rule for latency' }).click();
-  await expect(page.getByRole('status', { name: 'The rule in words' })).toContainText(' ms ');
-  await page.getByRole('spinbutton', { name: 'critical threshold' }).fill('500');
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
-  await expect(lab.tasks.task('latency_ms_high')).toBeVisible();
+  await page.getByRole('button', { name: 'New rule for checkout' }).click();
+  await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('ms');
+  await page.getByRole('spinbutton', { name: 'Critical at' }).fill('500');
+  await page.getByLabel('Send to').selectOption('Slack');
+  await page.getByLabel('Webhook address').fill(`http://127.0.0.1:${slack.address().port}/hook`);
+  await page.getByRole('button', { name: 'Make it fire' }).click();
+  const news = page.getByRole('status', { name: 'The made-up alert' });
+  await expect(news).toContainText('CRITICAL checkout_ms_high:made-up was delivered', { timeout: 60_000 });
+  expect(posts).toEqual([expect.stringContaining('checkout_ms_high:made-up is CRITICAL')]);
+  await page.getByRole('button', { name: 'End the alert' }).click();
+  await expect(news).toContainText('OK checkout_ms_high:made-up was delivered', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Back to Tasks' }).click();
+  await expect(lab.tasks.task('checkout_ms_high')).toBeVisible();
   const file = info.outputPath('saved.tick');
-  await page.getByRole('button', { name: 'Actions for latency_ms_high' }).click();
+  await page.getByRole('button', { name: 'Actions for checkout_ms_high' }).click();
   await runningApp.save(file, () => page.getByRole('menuitem', { name: 'Save as file' }).click());
   await expect.poll(() => readFileSync(file, 'utf8')).toContain('dbrp "shop"."autogen"');
 
-  await lab.goTo('Topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).first().click();
-  await page.getByRole('combobox', { name: 'For the topic' }).selectOption('latency-alerts');
-  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('chat');
-  await page.getByRole('combobox', { name: 'Type' }).selectOption('slack');
-  const setup = page.getByRole('region', { name: 'Slack is not set up yet' });
-  await setup.getByLabel('url').fill(`http://127.0.0.1:${slack.address().port}/hook`);
-  expect(await setup.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-  await page.getByRole('button', { name: 'Save handler' }).click();
-  await expect(page.getByText('Slack is not set up')).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Send test alert' })).toBeVisible();
   const now = Math.floor(Date.now() / 1_000);
-  await write([15, 10, 5, 0].map((ago) => `latency,endpoint=/new ms=900.126 ${now - ago}`).join('\n'));
-  await expect.poll(() => posts).toEqual([expect.stringContaining('is CRITICAL: 900.13 (limit 500)')]);
+  await write([15, 10, 5, 0].map((ago) => `checkout,endpoint=/new ms=900.126 ${now - ago}`).join('\n'));
+  await expect.poll(() => posts.slice(2)).toEqual([expect.stringContaining('is CRITICAL: 900.13 (limit 500)')]);
   slack.close();
 });

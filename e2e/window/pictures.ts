@@ -14,7 +14,7 @@ import type { Page } from '@playwright/test';
 import { removeHome, type AppHost } from '../fixtures/app-host.ts';
 import { fault, root, startLab } from '../fixtures/lab-process.ts';
 import { clusterTopics } from '../fixtures/member-api.ts';
-import { labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
+import { inboxOf, labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
@@ -108,7 +108,34 @@ test('a lab, for the manual', async ({ fresh }) => {
   await trial.getByRole('radio', { name: 'Chart' }).click();
   await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/);
   await takeForManual(page, 'tasks');
+  await ruleForShop(lab);
+  await takeForManual(page, 'rule');
 });
+
+/** Writes a quarter of an hour with one slow spell, and fills in a rule for it. */
+async function ruleForShop(lab: LabWindow): Promise<void> {
+  const { page } = lab;
+  const now = Math.floor(Date.now() / 1_000);
+  const lines = Array.from({ length: 900 }, (_, index) => {
+    const [spell, noise] = [
+      430 * Math.exp(-(((index - 550) / 50) ** 2)),
+      8 * Math.sin(index / 7) + 5 * Math.sin(index / 17),
+    ];
+    const at = now - 899 + index;
+    return `checkout,region=eu latency_ms=${150 + spell + noise} ${at}\ncheckout,region=us latency_ms=${95 - noise} ${at}`;
+  });
+  const url = new URL('/write?db=shop&precision=s', await inboxOf(lab.home));
+  expect((await fetch(url, { method: 'POST', body: lines.join('\n') })).ok).toBe(true);
+  await page.setViewportSize({ ...manualSize, height: 720 });
+  await lab.goTo('Data');
+  await page.getByRole('button', { name: 'New rule for checkout' }).click();
+  await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('latency_ms');
+  await page.getByLabel('Warning at').fill('300');
+  await page.getByLabel('Critical at').fill('500');
+  await page.getByLabel('Send to').selectOption('Slack');
+  await page.getByLabel('Channel').fill('#shop-alerts');
+  await expect(page.getByRole('status', { name: 'Rule result' })).toContainText('fired once');
+}
 
 test('a connection, for the manual', async ({ fresh }) => {
   const remote = await startLab(['--data', 'spawn']);

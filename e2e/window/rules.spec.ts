@@ -46,8 +46,7 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
 
 test('a described series is written until it is stopped', async ({ lab }) => {
   const { page } = lab;
-  await lab.goTo('Data');
-  await page.getByRole('tab', { name: 'Write points' }).click();
+  await lab.data.add('Write points');
   const editor = page.getByRole('textbox', { name: 'Line protocol or series' });
   const describe = async (steps: string): Promise<void> => {
     await editor.press('ControlOrMeta+a');
@@ -61,5 +60,4 @@ test('a described series is written until it is stopped', async ({ lab }) => {
     await labCommand(lab.home, 'inbox', 'wait', 'id=cpu_high:web-88', `level=${level}`);
   await page.getByRole('button', { name: 'Stop cpu' }).click();
   await expect(page.getByRole('region', { name: 'Being written' })).toContainText('Nothing yet.');
-  await page.getByRole('tab', { name: 'Generator' }).click();
 });

@@ -10,15 +10,26 @@ export interface TimedLines {
 
 export type MeasurementName = Pick<LatestPoint, 'db' | 'rp' | 'name'>;
 
-/** The newest point of a measurement. The values are written as in line protocol. */
+/** The values are written as in line protocol. */
+const shownPoint = z.object({ at: z.number(), tags: z.string(), fields: z.array(z.string()) });
+
+/** What a measurement has got lately. */
 export const latestPoint = z.object({
   db: z.string(),
   rp: z.string(),
   name: z.string(),
   series: z.number(),
+  /** The time of its newest point. */
   at: z.number(),
-  tags: z.string(),
-  fields: z.array(z.string()),
+  /** Its ten newest points, newest first. */
+  newest: z.array(shownPoint),
+  /** The series that it has had for longest. `line` has a field's means over the last 15 minutes, in equal steps. */
+  first: z.object({
+    tags: z.string(),
+    fields: z.array(
+      z.object({ name: z.string(), value: z.union([z.number(), z.string()]), line: z.array(z.number().nullable()) }),
+    ),
+  }),
   /** Why queries don't see some of its points. */
   conflict: z.string().nullable(),
 });

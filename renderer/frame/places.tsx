@@ -48,7 +48,7 @@ const BacktestScreen = lazy(() => import('../features/backtest/backtest-screen.t
 const InboxPane = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxPane }));
 const InboxTools = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxTools }));
 const TopicsScreen = lazy(() => import('../features/topics/topics-screen.tsx'));
-const GeneratorView = lazy(() => import('../features/data/generator-view.tsx'));
+const DataScreen = lazy(() => import('../features/data/data-screen.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
 const TroubleshootingScreen = lazy(() => import('../features/troubleshooting/troubleshooting-screen.tsx'));
 const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
@@ -81,8 +81,8 @@ export interface ScreenView {
   readonly isLive?: boolean;
   /** True if the view is left out for InfluxData's Kapacitor, except while the past is shown. */
   readonly needsOurs?: boolean;
-  /** True for a source of *Try* that needs the whole screen. It has no tab. */
-  readonly isPartOfTry?: boolean;
+  /** Set for a source of data that needs the whole screen. It has no tab, and is opened from there. */
+  readonly partOf?: 'Try' | 'Data';
 }
 
 export interface ScreenPlace {
@@ -116,8 +116,8 @@ const screens: readonly ScreenPlace[] = [
     icon: FileCode2,
     body: [
       { id: 'scripts', name: 'Scripts', body: <Scripts /> },
-      { id: 'recordings', name: 'Recordings', body: <RecordingsScreen />, isPartOfTry: true },
-      { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, isPartOfTry: true },
+      { id: 'recordings', name: 'Recordings', body: <RecordingsScreen />, partOf: 'Try' },
+      { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, partOf: 'Try' },
       { id: 'differences', name: 'Differences', body: <DifferencesView /> },
       { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections' },
     ],
@@ -129,9 +129,9 @@ const screens: readonly ScreenPlace[] = [
     name: 'Data',
     icon: Activity,
     body: [
-      { id: 'generator', name: 'Generator', body: <GeneratorView /> },
-      { id: 'lines', name: 'Write points', body: <LinesView /> },
-      { id: 'influxdb', name: 'InfluxDB', body: <InfluxView /> },
+      { id: 'overview', name: 'Data', body: <DataScreen /> },
+      { id: 'lines', name: 'Write points', body: <LinesView />, partOf: 'Data' },
+      { id: 'influxdb', name: 'InfluxDB', body: <InfluxView />, partOf: 'Data' },
     ],
   },
   {
@@ -185,7 +185,7 @@ export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {
 }
 
 export function viewTabsOf(screen: ScreenPlace): readonly ScreenView[] {
-  return viewsOf(screen).filter(({ isPartOfTry }) => isPartOfTry !== true);
+  return viewsOf(screen).filter(({ partOf }) => partOf === undefined);
 }
 
 /** The screen without the views that make no sense at the moment. */

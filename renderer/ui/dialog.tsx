@@ -15,6 +15,7 @@ interface DialogProps {
   readonly foot?: ReactNode;
   /** The usual foot: *Cancel*, and then this button. */
   readonly confirm?: ButtonProps;
+  readonly cancelName?: string;
   readonly width?: number;
   readonly className?: string;
   /** `alertdialog` interrupts the user with a question. */
@@ -55,6 +56,7 @@ export function Dialog({
   children,
   hasHeading = true,
   confirm,
+  cancelName = 'Cancel',
   foot = confirm && <Button look="primary" {...confirm} />,
   width = 520,
   className,
@@ -103,7 +105,7 @@ export function Dialog({
             <div data-foot className="flex items-center gap-2 border-t border-line-2 px-[22px] py-3">
               {confirm && (
                 <Button look="ghost" className="ml-auto" onClick={onClose}>
-                  Cancel
+                  {cancelName}
                 </Button>
               )}
               {foot}

@@ -1,4 +1,5 @@
 /** Form fields with a label above. An error appears below its field, and screen readers read it out with the field. */
+import { ChevronDown } from 'lucide-react';
 import {
   useId,
   useState,
@@ -9,6 +10,7 @@ import {
   type TextareaHTMLAttributes,
 } from 'react';
 import { classes } from './class-names.ts';
+import { Icon } from './icon.tsx';
 
 interface FieldProps {
   readonly label: string;
@@ -150,22 +152,25 @@ export function SelectField<V extends string>({
   return (
     <Field label={label} error={error} hint={hint} {...(className === undefined ? {} : { className })}>
       {(parts) => (
-        <select
-          {...parts}
-          value={value}
-          disabled={isOff}
-          onChange={(event) => {
-            const chosen = options.find((option) => option.value === event.target.value);
-            if (chosen !== undefined) onChange(chosen.value);
-          }}
-          className={classes(control, 'h-7 px-[7px] [&>option]:bg-overlay')}
-        >
-          {options.map((option) => (
-            <option key={option.value} value={option.value}>
-              {option.name}
-            </option>
-          ))}
-        </select>
+        <span className="relative grid min-w-0">
+          <select
+            {...parts}
+            value={value}
+            disabled={isOff}
+            onChange={(event) => {
+              const chosen = options.find((option) => option.value === event.target.value);
+              if (chosen !== undefined) onChange(chosen.value);
+            }}
+            className={classes(control, 'h-7 appearance-none truncate pr-6 pl-[9px] [&>option]:bg-overlay')}
+          >
+            {options.map((option) => (
+              <option key={option.value} value={option.value}>
+                {option.name}
+              </option>
+            ))}
+          </select>
+          <Icon of={ChevronDown} size={14} className="pointer-events-none absolute top-[7px] right-2 text-ink-2" />
+        </span>
       )}
     </Field>
   );

@@ -42,10 +42,12 @@ interface LineChartProps {
   /** Whether the value axis must include 0, so that tiny changes in a steady value don't look large. */
   readonly hasZero?: boolean;
   /** Shaded spans, such as the time above a threshold. */
-  readonly spans?: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' | 'plain' }[];
+  readonly spans?: readonly { readonly from: number; readonly to: number; readonly tone: keyof typeof spanTones }[];
   readonly marks?: readonly ChartMark[];
   /** Extra space between the plot and the time axis, where the `children` function can draw additional rows. */
   readonly below?: number;
+  /** Room to the right of the plot. The series are then named there, and `children` must label the limits. */
+  readonly gutter?: number;
   /** Formats the times on the axis. */
   readonly timeText?: (at: number) => string;
   readonly className?: string;
@@ -65,6 +67,7 @@ export interface ChartScale {
 }
 
 const room = { left: 34, right: 10, top: 16, bottom: 20 } as const;
+const spanTones = { critical: 'var(--kl-dead-soft)', warning: 'var(--kl-suspect-soft)', plain: 'var(--kl-hover)' };
 const limitTones = { warning: 'var(--kl-suspect)', critical: 'var(--kl-dead)', info: 'var(--kl-info)' } as const;
 
 export function LineChart(props: LineChartProps): ReactElement {
@@ -87,10 +90,10 @@ export function LineChart(props: LineChartProps): ReactElement {
 
 function Plot(props: LineChartProps & { readonly width: number }): ReactElement {
   const { from, to, series, height, width, limits = [], spans = [], marks = [], below = 0, children } = props;
-  const { timeText = (at) => clockText(at, times) } = props;
+  const { timeText = (at) => clockText(at, times), gutter = 0 } = props;
   const ticks = valueTicks(series, limits, props.hasZero);
   const [low = 0, high = 1] = [ticks[0], ticks.at(-1)];
-  const scale = scaleOf({ from, to, width, height: height - below, low, high });
+  const scale = scaleOf({ from, to, width: width - gutter, height: height - below, low, high });
   const { x, y, left, right, floor } = scale;
   const times = timeTicks(from, to, right - left);
   const fits = (at: number): boolean => x(at) + (timeText(at).length * digitWidth) / 2 <= width;
@@ -98,12 +101,12 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
     <>
       {spans.map((span) => (
         <rect
-          key={`${span.from}-${span.to}`}
+          key={`${span.tone} ${span.from}-${span.to}`}
           x={x(span.from)}
           y={room.top}
           width={Math.max(1, x(span.to) - x(span.from))}
           height={floor - room.top}
-          fill={span.tone === 'critical' ? 'var(--kl-dead-soft)' : 'var(--kl-hover)'}
+          fill={spanTones[span.tone]}
         />
       ))}
       {ticks.map((value) => (
@@ -132,8 +135,12 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
             strokeLinejoin="round"
           />
         ))}
-      {series.map(
-        (one) => one.isStrong === true && <SeriesName key={one.name} of={one} scale={scale} limits={limits} />,
+      {gutter > 0 ? (
+        <EndNames series={series} scale={scale} limits={limits} room={gutter} />
+      ) : (
+        series.map(
+          (one) => one.isStrong === true && <SeriesName key={one.name} of={one} scale={scale} limits={limits} />,
+        )
       )}
       {limits.map(({ value, label, tone }) => (
         <line
@@ -147,7 +154,7 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
         />
       ))}
       {/* The labels are drawn after the lines, so that no line covers a label. */}
-      {limits.map(({ value, label, tone }, index) => (
+      {(gutter > 0 ? [] : limits).map(({ value, label, tone }, index) => (
         <text
           key={label}
           x={left + 4 + labelWidth * crowdOf(limits.slice(0, index), value, y)}
@@ -226,6 +233,33 @@ function SeriesName({
       {name}
     </text>
   );
+}
+
+/** Names each series at the end of its line, unless a limit's label or a more important name is already there. */
+function EndNames({
+  series,
+  scale,
+  limits,
+  room: width,
+}: Pick<LineChartProps, 'series'> & {
+  readonly scale: ChartScale;
+  readonly limits: readonly ChartLimit[];
+  readonly room: number;
+}): ReactNode {
+  const taken = limits.map(({ value }) => scale.y(value));
+  const most = Math.floor(width / digitWidth);
+  return series
+    .toSorted((a, b) => Number(b.isStrong === true) - Number(a.isStrong === true))
+    .map(({ name, points, isStrong }) => {
+      const last = points.findLast(({ value }) => value !== null)?.value ?? null;
+      if (last === null || taken.some((y) => Math.abs(y - scale.y(last)) < 14)) return null;
+      taken.push(scale.y(last));
+      return (
+        <text key={name} x={scale.right + 7} y={scale.y(last) + 4} fill={`var(--kl-ink-${isStrong === true ? 1 : 3})`}>
+          {name.length > most ? `${name.slice(0, most - 1)}…` : name}
+        </text>
+      );
+    });
 }
 
 function scaleOf(of: {

@@ -15,7 +15,7 @@ import type { EdgeType, Graph } from '../graph/node.ts';
 const shiftDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ShiftNode' });
 
 /** `shift`: moves the timestamps of points and batches forward or back. */
-class ShiftNode extends PipelineNode {
+export class ShiftNode extends PipelineNode {
   readonly definition = shiftDefinition;
   readonly kind = 'shift';
   readonly shiftNs: bigint;

@@ -29,8 +29,28 @@ test('passes on a point of another type, and says why queries lack it', () => {
   write('m,h=a v=1i 1');
   expect(write('m v=1.5 2').writes).toHaveLength(1);
   expect(latest()).toMatchObject([
-    { tags: 'h=a', fields: ['v=1i'], conflict: expect.stringContaining('has the type int') },
+    { newest: [{ tags: 'h=a', fields: ['v=1i'] }], conflict: expect.stringContaining('has the type int') },
   ]);
+});
+
+test('describes the first series that still reports, and the ten newest points of all', () => {
+  write('m,h=gone v=9 500');
+  for (let second = 980; second <= 1_000; second++) write(`m,h=a s="up",v=${second} ${second}\nm,h=b v=0 ${second}`);
+  const [{ first, newest }] = latest();
+  expect(first).toMatchObject({
+    tags: 'h=a',
+    fields: [
+      { name: 's', value: 'up' },
+      { name: 'v', value: 1_000 },
+    ],
+  });
+  expect(first.fields[1].line.slice(-4).map((mean) => mean && Number(mean.toFixed(1)))).toEqual([
+    null,
+    984.5,
+    994.5,
+    1_000,
+  ]);
+  expect(newest.map(({ at }) => at / 1_000)).toEqual([1_000, 1_000, 999, 999, 998, 998, 997, 997, 996, 996]);
 });
 
 test('follows the statements with which clients begin and end', async () => {
@@ -84,7 +104,9 @@ test('gives its recent points in order, and counts old times from their arrival'
 
 test("finds the user's newest point among those of the sample hosts", () => {
   write('cpu,host=own v=2 2\ncpu,host=own v=1 1\ncpu,host=sample v=3 3\nmem,host=sample v=3 3');
-  expect(latest()).toMatchObject([{ name: 'cpu', series: 1, at: 2_000, tags: 'host=own', fields: ['v=2'] }]);
+  expect(latest()).toMatchObject([
+    { name: 'cpu', series: 1, at: 2_000, newest: [{ tags: 'host=own', fields: ['v=2'] }, { fields: ['v=1'] }] },
+  ]);
 });
 
 test('takes writes during a long query, and ends it when its sender leaves', async () => {

@@ -82,7 +82,7 @@ export class LabStore implements StoreCalls {
   }
 
   latest(wanted: StoreMessage<'latest'>['input']): LatestPoint[] {
-    return latestPoints(this.#points.tables, wanted);
+    return latestPoints(this.#points.tables, wanted, nsOf(this.#nowMs()));
   }
 
   async #answer(parameters: QueryParameters, signal?: AbortSignal): Promise<QueryReply> {

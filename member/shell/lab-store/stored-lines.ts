@@ -74,13 +74,12 @@ function fieldsAt({ table, series }: Omit<Source, 'shiftNs'>, at: number): reado
   return fields;
 }
 
-/** The newest point of each of the `count` measurements that have the newest. */
+/** Describes the `count` measurements that have the newest points. */
 export function latestPoints(
   tables: readonly Table[],
   { count, without }: StoreMessage<'latest'>['input'],
+  nowNs: bigint,
 ): LatestPoint[] {
-  const short = (text: string): string => (text.length > shownLength ? `${text.slice(0, shownLength)}…` : text);
-  const newestOf = ({ times }: Series): bigint => times.at(-1) ?? 0n;
   return tables
     .flatMap((table) => {
       const skipped = table.db === without.db && without.measurements.includes(table.name) ? without.hosts : [];
@@ -91,16 +90,63 @@ export function latestPoints(
     })
     .sort((a, b) => compareTimes(newestOf(b.series), newestOf(a.series)))
     .slice(0, count)
-    .map(({ table, all, series }) => ({
-      db: table.db,
-      rp: table.rp,
-      name: table.name,
-      series: all.length,
-      at: Number(newestOf(series) / 1_000_000n),
-      tags: short(formatKey('', Object.fromEntries(series.tags)).slice(1)),
-      fields: fieldsAt({ table, series }, series.times.length - 1)
-        .slice(0, shownFields)
-        .map(short),
-      conflict: table.conflict ?? null,
+    .map(({ table, all, series }) => {
+      // A series that has stopped, such as that of a replaced container, would show only old values.
+      const first = all.find((one) => newestOf(one) >= newestOf(series) - staleNs) ?? series;
+      return {
+        db: table.db,
+        rp: table.rp,
+        name: table.name,
+        series: all.length,
+        at: Number(newestOf(series) / 1_000_000n),
+        newest: newestPoints(table, all),
+        first: { tags: tagsOf(first), fields: fieldLines(first, nowNs) },
+        conflict: table.conflict ?? null,
+      };
+    });
+}
+
+const short = (text: string): string => (text.length > shownLength ? `${text.slice(0, shownLength)}…` : text);
+const newestOf = ({ times }: Series): bigint => times.at(-1) ?? 0n;
+const tagsOf = ({ tags }: Series): string => short(formatKey('', Object.fromEntries(tags)).slice(1));
+
+const [shownPoints, lineSteps, mostLines] = [10, 90, 60];
+const [stepNs, staleNs] = [10_000_000_000n, 120_000_000_000n];
+
+function newestPoints(table: Table, all: readonly Series[]): LatestPoint['newest'] {
+  return all
+    .toSorted((a, b) => compareTimes(newestOf(b), newestOf(a)))
+    .slice(0, shownPoints)
+    .flatMap((series) => {
+      const from = Math.max(0, series.times.length - shownPoints);
+      return series.times.slice(from).map((ns, index) => ({ series, ns, row: from + index }));
+    })
+    .sort((a, b) => compareTimes(b.ns, a.ns))
+    .slice(0, shownPoints)
+    .map(({ series, ns, row }) => ({
+      at: Number(ns / 1_000_000n),
+      tags: tagsOf(series),
+      fields: fieldsAt({ table, series }, row).slice(0, shownFields).map(short),
     }));
+}
+
+function fieldLines({ times, columns }: Series, nowNs: bigint): LatestPoint['first']['fields'] {
+  // The steps keep their places, so that a line doesn't change its shape with each reading.
+  const endNs = (nowNs / stepNs + 1n) * stepNs;
+  const starts = Array.from({ length: lineSteps + 1 }, (_, step) =>
+    indexOf(times, endNs - BigInt(lineSteps - step) * stepNs),
+  );
+  const isNumber = (value: unknown): boolean => typeof value === 'bigint' || Number.isFinite(value);
+  return [...columns]
+    .sort(([a], [b]) => a.localeCompare(b))
+    .slice(0, mostLines)
+    .flatMap(([name, column]) => {
+      const value = column.findLast((one) => !Number.isNaN(one));
+      if (value === undefined) return [];
+      const line = starts.slice(1).map((end, step) => {
+        const numbers = column.slice(starts[step], end).filter(isNumber).map(Number);
+        return numbers.length === 0 ? null : numbers.reduce((sum, one) => sum + one / numbers.length, 0);
+      });
+      return { name: short(name), value: isNumber(value) ? Number(value) : short(String(value)), line };
+    });
 }

@@ -1,7 +1,7 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // The app lazy-loads these views. Importing them here makes them open immediately.
-import './generator-view.tsx';
+import './data-screen.tsx';
 import './influx-view.tsx';
 import './lines-view.tsx';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
@@ -14,25 +14,29 @@ async function data(view: string, scene = 'topology'): Promise<RenderedLab> {
 
 const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.state.commands.map(({ line }) => line);
 
-test('a shape is chosen with one click or key, and can be ended for all hosts', async () => {
-  const lab = await data('generator');
-  expect(screen.getByText('cpu_high')).toBeTruthy();
-  const hosts = within(screen.getByRole('table', { name: 'Hosts' }));
-  const shapes = hosts.getByRole('radiogroup', { name: 'Shape of web-02' });
-  const gap = within(shapes).getByRole('radio', { name: 'gap' });
-  expect(gap.title).toBe('gap');
-  await lab.user.click(gap);
+async function choose(lab: RenderedLab, host: string, item: string): Promise<void> {
+  await lab.user.click(screen.getByLabelText(new RegExp(`^Data of ${host}:`)));
+  await lab.user.click(within(screen.getByRole('menu')).getByText(item));
+}
+
+test('a shape is chosen from a menu or with one key, and can be ended for all hosts', async () => {
+  const lab = await data('overview');
+  const hosts = within(screen.getByRole('list', { name: 'Hosts' }));
+  await lab.user.click(hosts.getByText('web-01'));
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-02, silent, \d+ s left$/ })).toBeTruthy();
+  expect(hosts.getByText('cpu_high')).toBeTruthy();
+  await choose(lab, 'web-02', 'Gap');
+  await lab.pass(50);
+  expect(hosts.getByRole('listitem', { name: /^web-02, silent, \d+ s left$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}h');
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-03, alerting, \d+ s left$/ })).toBeTruthy();
+  expect(hosts.getByRole('listitem', { name: /^web-03, alerting, \d+ s left$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}{Shift>}[Digit3]{/Shift}');
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
-  await lab.user.click(screen.getByRole('button', { name: 'Reset all hosts' }));
+  expect(hosts.getByRole('listitem', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
+  await choose(lab, 'web-01', 'Reset all hosts');
   await lab.pass(50);
-  expect(hosts.getAllByRole('row', { name: /^web-0\d, steady$/ })).toHaveLength(6);
+  expect(hosts.getAllByRole('listitem', { name: /^web-0\d, steady$/ })).toHaveLength(6);
   expect(commands(lab).slice(-4)).toEqual([
     'kapacitor-lab data web-02 gap',
     'kapacitor-lab data web-03 spike',
@@ -57,10 +61,10 @@ test('only subscriptions that the lab can prove useless are ticked, and dropping
 });
 
 test('a lab without data offers four shapes, and the chosen one begins at once', async () => {
-  const lab = await data('generator', 'no-data');
+  const lab = await data('overview', 'no-data');
   await lab.user.click(screen.getByRole('button', { name: /^alert/ }));
   await lab.pass(50);
-  expect(screen.getByRole('row', { name: /^web-01, alerting, \d+ s left$/ })).toBeTruthy();
+  expect(screen.getByRole('listitem', { name: /^web-01, alerting, \d+ s left$/ })).toBeTruthy();
   expect(commands(lab).at(-1)).toBe('kapacitor-lab data web-01 spike');
 });
 
@@ -84,20 +88,16 @@ test('an InfluxDB that did not answer can be asked again at the same address', a
 });
 
 test('controls are disabled while the connection to the lab is lost', async () => {
-  const lab = await data('generator');
+  const lab = await data('overview');
   lab.feed.setConnected(false);
   await lab.pass(100);
-  const gap = within(screen.getByLabelText('Shape of web-02')).getByTitle('gap');
-  const controls = [
-    gap,
-    screen.getByText('Pause'),
-    screen.getByText('Reset all hosts'),
-    screen.getByText('Raise an alert for web-01'),
-  ];
-  for (const control of controls) expect(control.closest('button')?.getAttribute('aria-disabled')).toBe('true');
+  expect(screen.getByText('Pause').getAttribute('aria-disabled')).toBe('true');
+  const menu = screen.getByLabelText(/^Data of web-02:/);
+  await lab.user.click(menu);
+  for (const item of screen.getAllByRole('menuitem')) expect(item.getAttribute('aria-disabled')).toBe('true');
   const before = lab.asked().length;
-  fireEvent.click(gap);
-  fireEvent.keyDown(gap, { key: 'h' });
+  fireEvent.click(screen.getByText('Gap'));
+  fireEvent.keyDown(menu, { key: 'h' });
   expect(lab.asked()).toHaveLength(before);
 });
 
@@ -117,13 +117,13 @@ test('InfluxDB charts what each member receives, and labels the one that gets po
 });
 
 test("a rule's incident is raised from a host's menu, says what the lab has changed, and is ended", async () => {
-  const lab = await data('generator');
-  await lab.user.click(screen.getByRole('button', { name: 'Incidents for web-02' }));
-  await lab.user.click(screen.getByText('Full disk'));
+  const lab = await data('overview');
+  await choose(lab, 'web-02', 'Full disk');
   await lab.pass(2_000);
-  expect(screen.getByRole('row', { name: 'web-02, has a full disk' })).toBeTruthy();
+  expect(screen.getByRole('listitem', { name: 'web-02, has a full disk' })).toBeTruthy();
   expect(screen.getByText('The lab has defined the task disk_full.')).toBeTruthy();
-  await lab.user.click(screen.getByRole('button', { name: 'End the alert for web-02' }));
+  await choose(lab, 'web-02', 'End the alert');
   await lab.pass(2_000);
-  expect(screen.getByRole('button', { name: 'Raise an alert for web-02' })).toBeTruthy();
+  await lab.user.click(screen.getByLabelText(/^Data of web-02:/));
+  expect(screen.getByRole('menuitem', { name: 'Raise an alert' })).toBeTruthy();
 });

@@ -25,6 +25,7 @@ import { classes } from '../../ui/class-names.ts';
 import { CheckField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { BackToData } from './data-parts.tsx';
 import { DropDialog } from './drop-dialog.tsx';
 import { influxOf, influxStory, keyOf, placesOf, readInflux, type Place } from './influx-subscriptions.ts';
 import { SubscriptionInspector } from './subscription-inspector.tsx';
@@ -50,7 +51,8 @@ export default function InfluxView(): ReactElement {
   return (
     <>
       <ScreenHeader
-        title="Data"
+        title="InfluxDB"
+        lead={<BackToData />}
         facts={
           answer !== null && (
             <>

@@ -27,7 +27,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { checkLines, type CheckedLine } from './check-lines.ts';
 import { lineProtocol } from './line-protocol.ts';
-import { OwnApplication } from './own-application.tsx';
+import { BackToData } from './data-parts.tsx';
 import { dbrpOf, ownLinesOf, sendLines, stopSending, type Pace } from './own-lines.ts';
 import {
   seriesMistakes,
@@ -72,7 +72,8 @@ export default function LinesView(): ReactElement {
   return (
     <>
       <ScreenHeader
-        title="Data"
+        title="Write points"
+        lead={<BackToData />}
         facts={
           lines.length > 0 && (
             <Fact>
@@ -143,7 +144,6 @@ export default function LinesView(): ReactElement {
         <SideColumn label="About these lines">
           <WrittenSeries />
           {isDescribed ? <SeriesSteps /> : <LinesSide lines={lines} running={running} tasks={tasks} />}
-          <OwnApplication listsOwn />
         </SideColumn>
       </div>
     </>

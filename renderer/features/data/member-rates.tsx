@@ -1,14 +1,9 @@
-/**
- * The panel beside the sample data generator. It shows how many points each member receives, where the points are
- * written, and which tasks read them.
- */
+/** For the sample data: how many points each member receives, where they are written, and which tasks read them. */
 import type { ReactElement } from 'react';
 import { z } from 'zod';
 import { hosts, inputs, inputSeconds, pointsPerSecond, seriesPerHost } from '../../../electron/contract/sample-data.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useHost, useIsLost } from '../../shared/app/lab-context.tsx';
-import { goTo } from '../../shared/app/session.ts';
-import { Button } from '../../ui/button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { SideSection } from './side-section.tsx';
 import { useReceivers, type Taken } from './use-taken.ts';
@@ -146,34 +141,17 @@ const facts = [
 ] as const;
 
 export function WrittenAs(): ReactElement {
+  const way = useHost(({ data }) => (data.url === null ? 'each member' : 'InfluxDB'));
   return (
     <SideSection title="Written as">
       <dl className="grid grid-cols-[92px_1fr] gap-y-1.5 text-xs">
-        {facts.map(([name, value]) => (
+        {[['Sent to', way], ...facts].map(([name, value]) => (
           <div key={name} className="contents">
             <dt className="text-ink-3">{name}</dt>
-            <dd className={name === 'Series' ? '' : 'mono'}>{value}</dd>
+            <dd className={name === 'Series' || name === 'Sent to' ? '' : 'mono'}>{value}</dd>
           </div>
         ))}
       </dl>
-    </SideSection>
-  );
-}
-
-export function HowItArrives(): ReactElement {
-  const isDirect = useHost((host) => host.data.url === null);
-  if (isDirect)
-    return (
-      <SideSection title="Directly to the members">
-        <p className="text-xs text-ink-2">
-          No InfluxDB is needed. The same points are written directly to each member.
-        </p>
-      </SideSection>
-    );
-  return (
-    <SideSection title="Through InfluxDB">
-      <p className="mb-2 text-xs text-ink-2">InfluxDB sends each point to every member that has subscribed.</p>
-      <Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>
     </SideSection>
   );
 }

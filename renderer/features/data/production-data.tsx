@@ -1,5 +1,5 @@
 /** In a copy: offers to follow production's data, and then says what comes and which tasks get nothing. */
-import { BellOff, BellRing, Database } from 'lucide-react';
+import { BellOff, BellRing, Radio } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { costText } from '../../../electron/contract/following.ts';
 import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
@@ -8,14 +8,15 @@ import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { SelectField } from '../../ui/fields.tsx';
 import { showNote } from '../../ui/toasts.tsx';
-import { FollowDialog } from './follow-dialog.tsx';
+import { SourceLine } from './data-parts.tsx';
 import { nameOfTask, UnfedTasks, useEnabledTasks } from './unfed-tasks.tsx';
 
-export function ProductionData(): ReactElement | null {
+export const useIsCopy = (): boolean => useHost(({ lab, data }) => lab.plan.keepsAlerts && data.url === null);
+
+export function ProductionData({ onFollow }: { readonly onFollow: () => void }): ReactElement | null {
   const [{ bridge }, canChange] = [useLab(), useCanChange()];
-  const isCopy = useHost(({ lab, data }) => lab.plan.keepsAlerts && data.url === null);
+  const isCopy = useIsCopy();
   const following = useHost(({ data }) => data.following);
-  const [isAsking, setAsking] = useState(false);
   if (!isCopy) return null;
   const active = following?.ended === null ? following : null;
   const stop = async (): Promise<void> => {
@@ -23,31 +24,28 @@ export function ProductionData(): ReactElement | null {
     if (!answer.ok) showNote({ title: 'Could not stop following.', text: answer.error.message });
   };
   return (
-    <section aria-label="Production’s data" className="grid shrink-0 gap-2 border-b border-line-1 px-5 py-3">
-      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <div className="min-w-0 flex-1 basis-64 wrap-anywhere">
-          <h2 className="font-semibold">Production’s data</h2>
-          <p className="text-xs text-ink-2">
-            {active !== null
-              ? `The lab follows ${active.from} until ${hourMinute(active.until)}, two minutes behind. ${costText({ ...active.cost, historyPoints: 0 })}`
-              : following === undefined
-                ? 'This lab keeps all its alerts, so its tasks can safely run on the data in your InfluxDB.'
-                : `The lab no longer follows ${following.from}. ${following.ended}`}
-          </p>
-          {typeof following?.failure === 'string' && (
-            <p className="text-xs text-suspect">The last read failed: {following.failure}</p>
-          )}
-        </div>
-        {canChange && active !== null && <Button onClick={stop}>Stop following</Button>}
-        {canChange && active === null && (
-          <Button icon={Database} onClick={() => setAsking(true)}>
-            Follow production’s data
-          </Button>
+    <section aria-label="Production’s data" className="grid gap-2">
+      <SourceLine
+        icon={Radio}
+        actions={
+          canChange && (
+            <Button onClick={active === null ? onFollow : stop}>
+              {active === null ? 'Follow production’s data' : 'Stop following'}
+            </Button>
+          )
+        }
+      >
+        {active !== null
+          ? `The lab follows ${active.from} until ${hourMinute(active.until)}, two minutes behind. ${costText({ ...active.cost, historyPoints: 0 })}`
+          : following === undefined
+            ? 'This lab keeps all its alerts, so its tasks can safely run on the data in your InfluxDB.'
+            : `The lab no longer follows ${following.from}. ${following.ended}`}
+        {typeof following?.failure === 'string' && (
+          <p className="text-xs text-suspect">The last read failed: {following.failure}</p>
         )}
-      </div>
+      </SourceLine>
       {active !== null && <UnfedTasks unfed={active.cost.unfed} />}
       {active !== null && canChange && <RaiseForRule />}
-      {isAsking && <FollowDialog onClose={() => setAsking(false)} />}
     </section>
   );
 }
@@ -62,7 +60,7 @@ function RaiseForRule(): ReactElement | null {
     if (!(await incidents.raise([task], tasks)))
       showNote({
         title: `The lab finds no data that makes ${nameOfTask(task)} fire.`,
-        text: 'Wait for its first points, or describe a series under Write points.',
+        text: 'Wait for its first points, or describe a series under Add data.',
       });
   };
   return (

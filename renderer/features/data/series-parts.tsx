@@ -1,5 +1,5 @@
 /** The parts of *Write points* for a text that describes series. The lab writes those until they are stopped. */
-import { Square } from 'lucide-react';
+import { Square, Waves } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { seriesName, type LabSeries } from '../../../electron/contract/lab-series.ts';
@@ -7,16 +7,18 @@ import { lengthText } from '../../../member/base/duration.ts';
 import { isSeries, readSeries } from '../../../member/base/series/read-series.ts';
 import type { Described } from '../../../member/base/series/series.ts';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
+import { goTo } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { problems } from '../../ui/editor/problems.ts';
 import { LineChart } from '../../ui/line-chart.tsx';
+import { SourceLine } from './data-parts.tsx';
 import { dbrpOf, ownLinesOf, type OwnLines } from './own-lines.ts';
 import { seriesChart } from './series-chart.ts';
 import { SideSection } from './side-section.tsx';
 
-const example =
+export const exampleSeries =
   'every 1s\nqueue,name=mail\n  length: 10 for 10s, to 500 over 20s, 500 for 30s, to 10 over 10s, repeat\n';
 const noSeries: readonly LabSeries[] = [];
 
@@ -66,43 +68,55 @@ export function SeriesPreview({ of }: { readonly of: Described | null }): ReactE
   );
 }
 
+/** One line for each series that the lab is writing. */
+export function SeriesLines(): ReactElement[] {
+  const store = ownLinesOf(useLab());
+  const all = useHost((host) => host.series ?? noSeries);
+  const [actions, canChange, isLost] = [useActions(), useCanChange(), useIsLost()];
+  const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
+  const edit = ({ name, text, db, rp }: LabSeries): void => {
+    store.setState({ name, text, place: `${db}.${rp}` });
+    goTo('data', 'lines');
+  };
+  return all.map((one) => (
+    <SourceLine
+      key={one.name}
+      icon={Waves}
+      actions={
+        <>
+          <Button look="ghost" spokenName={`Edit ${one.name}`} onClick={() => edit(one)}>
+            Edit
+          </Button>
+          <Button
+            icon={Square}
+            spokenName={`Stop ${one.name}`}
+            isOff={!canChange || isLost}
+            onClick={async () => void (await actions.writeSeries(one.name, null))}
+          >
+            Stop
+          </Button>
+        </>
+      }
+    >
+      <b className="font-[550] text-ink-1">{one.name}</b>{' '}
+      {isPaused ? 'waits, because all data is paused' : `has been written since ${hourMinute(one.since)}`}
+    </SourceLine>
+  ));
+}
+
 export function WrittenSeries(): ReactElement {
   const store = ownLinesOf(useLab());
   const isBlank = useStore(store, ({ text }) => text.trim() === '');
-  const all = useHost((host) => host.series ?? noSeries);
-  const onEdit = ({ name, text, db, rp }: LabSeries): void => store.setState({ name, text, place: `${db}.${rp}` });
-  const [actions, canChange, isLost] = [useActions(), useCanChange(), useIsLost()];
-  const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
+  const hasNone = useHost((host) => (host.series ?? noSeries).length === 0);
   return (
-    <SideSection title="Being written" note={isPaused && <span className="text-suspect">all data is paused</span>}>
-      {all.length === 0 && (
-        <p className="text-xs text-ink-2">
-          Nothing yet. If you describe a series instead of single points, the lab writes it until you stop it.
-        </p>
-      )}
-      <ul className="flex flex-col gap-2">
-        {all.map((one) => (
-          <li key={one.name} className="flex items-center gap-1">
-            <span className="min-w-0 flex-1">
-              <span className="block truncate font-[550]">{one.name}</span>
-              <span className="num block text-2xs text-ink-3">since {hourMinute(one.since)}</span>
-            </span>
-            <Button look="ghost" spokenName={`Edit ${one.name}`} onClick={() => onEdit(one)}>
-              Edit
-            </Button>
-            <Button
-              icon={Square}
-              spokenName={`Stop ${one.name}`}
-              isOff={!canChange || isLost}
-              onClick={async () => void (await actions.writeSeries(one.name, null))}
-            >
-              Stop
-            </Button>
-          </li>
-        ))}
-      </ul>
+    <SideSection title="Being written">
+      <div className="grid gap-2 text-xs text-ink-2">
+        {hasNone &&
+          'Nothing yet. If you describe a series instead of single points, the lab writes it until you stop it.'}
+        <SeriesLines />
+      </div>
       {isBlank && (
-        <Button className="mt-2" onClick={() => store.setState({ text: example, name: '' })}>
+        <Button className="mt-2" onClick={() => store.setState({ text: exampleSeries, name: '' })}>
           Insert a series
         </Button>
       )}

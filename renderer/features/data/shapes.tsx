@@ -1,7 +1,5 @@
 import type { KeyboardEvent, ReactElement } from 'react';
 import { shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
-import { useIsLost } from '../../shared/app/lab-context.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
 
 const drawings: Readonly<Record<Shape, string>> = {
   steady: 'M2 8c2-2 4-2 6 0s4 2 6 0 4-2 6 0 4 2 6 0',
@@ -29,36 +27,6 @@ export function ShapeDrawing({ of, scale = 1 }: { readonly of: Shape; readonly s
   );
 }
 
-/**
- * Lets the user choose the pattern of a host's sample data, such as a spike. Each option has a name and a small
- * drawing.
- */
-export function ShapeChoice({
-  host,
-  shape,
-  onChange,
-}: {
-  readonly host: string;
-  readonly shape: Shape;
-  readonly onChange: (shape: Shape) => void;
-}): ReactElement {
-  return (
-    <Segmented<Shape>
-      label={`Shape of ${host}`}
-      isTight
-      isOff={useIsLost()}
-      value={shape}
-      onChange={onChange}
-      segments={shapes.options.map((value) => ({
-        value,
-        name: shapeName(value),
-        title: shapeName(value),
-        label: <ShapeDrawing of={value} />,
-      }))}
-    />
-  );
-}
-
 /** The delay before a sample data pattern takes effect if the user holds Shift while choosing it. */
 export const laterSeconds = 30;
 
@@ -70,7 +38,9 @@ export function onHostKey(
   event: KeyboardEvent<HTMLElement>,
   choose: (shape: Shape, afterSeconds?: number) => void,
 ): void {
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  // React also reports the keys of the row's open menu.
+  const isInRow = event.target instanceof Node && event.currentTarget.contains(event.target);
+  if (event.ctrlKey || event.metaKey || event.altKey || !isInRow) return;
   // Use the key code, because with Shift the character depends on the keyboard layout.
   const [, digit] = /^(?:Digit|Numpad)(\d)$/.exec(event.code) ?? [];
   const chosen = event.key.toLowerCase() === 'h' ? 'spike' : shapes.options[Number(digit ?? event.key) - 1];
@@ -83,8 +53,8 @@ export function onHostKey(
         : undefined;
   if (chosen === undefined && next === undefined) return;
   event.preventDefault();
-  // Stop the event here, or the radio group would also move its selection.
+  // Stop the event here, or Down would also open the menu.
   event.stopPropagation();
   if (chosen !== undefined) choose(chosen, event.shiftKey ? laterSeconds : 0);
-  next?.querySelector<HTMLElement>('[role=radio][tabindex="0"]')?.focus();
+  next?.querySelector<HTMLElement>('[data-host-menu]')?.focus();
 }

@@ -1,5 +1,5 @@
 /**
- * The Data screen's side column. It shows where the data goes and which tasks read it. When the app's window is narrow,
+ * The side column of *Write points*. It shows where the data goes and which tasks read it. When the app's window is narrow,
  * the column becomes a drawer.
  */
 import { PanelRightClose, PanelRightOpen } from 'lucide-react';

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 
-/** A section of the side column on the Data screen. */
+/** A section of a side column, or of an expanded row. */
 export function SideSection({
   title,
   note,

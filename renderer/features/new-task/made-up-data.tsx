@@ -28,7 +28,7 @@ export function MadeUpData({
     <div
       role="group"
       aria-label="Made-up data"
-      className="mr-3.5 mb-1 ml-5 flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
+      className="mx-3.5 mb-1 flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
     >
       <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">
         {written === undefined

@@ -4,13 +4,17 @@ import { beforeEach, expect, test } from 'vitest';
 import './new-task-screen.tsx';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { changeNewTask, discardNewTask, openNewTask, openRuleFor, openVariables } from '../../shared/rules/new-task.ts';
+import { FakeApiError } from '../../testing/fake-api.ts';
+import { fakeTopicApi } from '../../testing/fake-topics.ts';
 import { offeredCommands, renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 // Discards the draft left by the previous test.
-beforeEach(discardNewTask);
+beforeEach(() => discardNewTask());
 
 async function newTask(): Promise<RenderedLab> {
   const lab = await renderLab('topology');
+  const { 'GET /tasks': _, 'GET /templates': __, ...topics } = fakeTopicApi();
+  Object.assign(lab.host.options.api, topics);
   act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
   return lab;
@@ -19,20 +23,27 @@ async function newTask(): Promise<RenderedLab> {
 const type = (role: string, name: string, value: string): void => {
   fireEvent.change(screen.getByRole(role, { name }), { target: { value } });
 };
-const words = (): string | null => screen.getByRole('status', { name: 'The rule in words' }).textContent;
-const script = (): string | null => screen.getByRole('region', { name: 'TICKscript of the rule' }).textContent;
+const click = (name: string): void => void fireEvent.click(screen.getByText(name));
+function besideScript(label: string): string | null {
+  if (screen.queryByLabelText(label) === null) click('Script');
+  return screen.getByLabelText(label).textContent;
+}
+const words = (): string | null => besideScript('The rule in words');
+const script = (): string | null => besideScript('TICKscript of the rule');
+const changes = ({ host }: RenderedLab) =>
+  host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => `${input.method} ${input.path}`);
 
 test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
   const lab = await newTask();
   expect(words()).toBe('Warn when the mean usage_idle of a host over 10 s is below …');
-  expect(screen.getByRole('button', { name: 'Save on 3 members' }).getAttribute('aria-disabled')).toBe('true');
-  type('spinbutton', 'critical threshold', '10');
+  expect(screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled')).toBe('true');
+  type('spinbutton', 'Critical at', '10');
   expect(words()).toBe('Critical when the mean usage_idle of a host over 10 s is below 10 %.');
   expect(script()).toContain('var crit = 10.0');
   await lab.pass(1_000);
   // The sample data contains one period of high CPU usage on the host web-03.
   expect(screen.getByRole('region', { name: 'When this rule would have fired' }).textContent).toContain(
-    '2 events for web-03',
+    'It would have fired once, for web-03 at 14:34.',
   );
 });
 
@@ -46,9 +57,11 @@ test('plays all 15 minutes of a lab that writes many other measurements', async 
   };
   act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
-  type('spinbutton', 'critical threshold', '10');
+  type('spinbutton', 'Critical at', '10');
   await lab.pass(1_000);
-  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toContain('2 events for web-03');
+  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toContain(
+    'It would have fired once, for web-03 at 14:34.',
+  );
 });
 
 test('proposes a field even if a threshold is typed before the data has been read', async () => {
@@ -62,7 +75,7 @@ test('proposes a field even if a threshold is typed before the data has been rea
   };
   act(() => openRuleFor({ db: 'telegraf', rp: 'autogen', measurement: 'cpu' }));
   await lab.pass(500);
-  type('spinbutton', 'critical threshold', '10');
+  type('spinbutton', 'Critical at', '10');
   answer();
   await lab.pass(500);
   expect(words()).toContain('the mean usage_idle of a host');
@@ -72,13 +85,13 @@ test('proposes a field even if a threshold is typed before the data has been rea
 
 test('is defined on all members, with a name that is free', async () => {
   const lab = await newTask();
-  type('spinbutton', 'warning threshold', '20');
+  type('spinbutton', 'Warning at', '20');
   type('textbox', 'Task name', 'cpu high');
   expect(screen.getByText('Use only letters, digits, hyphens, dots and underscores.')).toBeTruthy();
   type('textbox', 'Task name', 'cpu_high');
   expect(screen.getByText('There is already a task named cpu_high.')).toBeTruthy();
   type('textbox', 'Task name', 'idle');
-  fireEvent.click(screen.getByRole('button', { name: 'Save on 3 members' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Save' }));
   await lab.pass(500);
   expect(lab.host.cluster.state.commands.slice(-3).map(({ line }) => line)).toEqual(
     [19_092, 19_095, 19_098].map((port) => {
@@ -86,13 +99,16 @@ test('is defined on all members, with a name that is free', async () => {
       return `${kapacitor} define idle -tick idle.tick -dbrp telegraf.autogen && ${kapacitor} enable idle`;
     }),
   );
-  expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
+  expect(screen.getByText('saved')).toBeTruthy();
   expect(screen.getByText('idle is saved and enabled on three members.')).toBeTruthy();
+  // A saved rule is no draft, so it doesn't hide the list.
+  for (const name of ['Alerts', 'Tasks']) fireEvent.click(screen.getByRole('link', { name }));
+  expect(screen.queryByRole('textbox', { name: 'Task name' })).toBeNull();
 });
 
 test('a script that the user has emptied stays empty', async () => {
   const lab = await newTask();
-  type('spinbutton', 'warning threshold', '20');
+  type('spinbutton', 'Warning at', '20');
   act(() => changeNewTask({ script: '' }));
   await lab.pass(1_000);
   expect(script()).not.toContain('stream');
@@ -100,12 +116,14 @@ test('a script that the user has emptied stays empty', async () => {
 
 test('the draft survives leaving the screen, until it is discarded', async () => {
   const lab = await newTask();
-  type('spinbutton', 'warning threshold', '33');
+  type('spinbutton', 'Warning at', '33');
   fireEvent.click(screen.getByRole('link', { name: 'Alerts' }));
   fireEvent.click(screen.getByRole('link', { name: 'Tasks' }));
   await lab.pass(100);
   expect(script()).toContain('var warn = 33.0');
-  fireEvent.click(screen.getByRole('button', { name: 'Discard' }));
+  fireEvent.click(screen.getByLabelText('Back to Tasks'));
+  await lab.pass(100);
+  click('Discard');
   act(() => openNewTask({ from: 'rule' }));
   await lab.pass(500);
   expect(words()).toMatch(/is below …$/);
@@ -113,14 +131,14 @@ test('the draft survives leaving the screen, until it is discarded', async () =>
 
 test('the form stays usable while a line of the script is half typed, and what it replaces can be restored', async () => {
   const lab = await newTask();
-  type('spinbutton', 'warning threshold', '20');
+  type('spinbutton', 'Warning at', '20');
   const halfTyped = `${script()}\n        .detai`;
   act(() => changeNewTask({ script: halfTyped }));
   await lab.pass(50);
-  const threshold = screen.getByRole('spinbutton', { name: 'warning threshold' });
+  const threshold = screen.getByRole('spinbutton', { name: 'Warning at' });
   expect(threshold.closest('[inert]')).toBeNull();
-  expect(words()).toContain('The form can’t show this script.');
-  type('spinbutton', 'warning threshold', '30');
+  expect(screen.getByText(/^The form can’t show this script/)).toBeTruthy();
+  type('spinbutton', 'Warning at', '30');
   expect(script()).toContain('var warn = 30.0');
   expect(script()).not.toContain('.detai');
   fireEvent.click(screen.getByRole('button', { name: 'Restore my script' }));
@@ -131,7 +149,8 @@ test('the form stays usable while a line of the script is half typed, and what i
 
 test('the message is a field, and a menu explains its variables', async () => {
   const lab = await newTask();
-  type('spinbutton', 'critical threshold', '10');
+  type('spinbutton', 'Critical at', '10');
+  click('Message and more');
   type('textbox', 'Message', 'CPU of ');
   fireEvent.keyDown(screen.getByRole('button', { name: 'Insert variable' }), { key: 'Enter' });
   const variable = screen.getByRole('menuitem', { name: '{{ index .Tags "host" }}' });
@@ -144,7 +163,8 @@ test('the message is a field, and a menu explains its variables', async () => {
 
 test('says that nobody is notified if the rule has no topic', async () => {
   const lab = await newTask();
-  type('spinbutton', 'critical threshold', '10');
+  type('spinbutton', 'Critical at', '10');
+  click('Message and more');
   type('combobox', 'Topic', '');
   await lab.pass(1_000);
   expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toBe(
@@ -153,7 +173,9 @@ test('says that nobody is notified if the rule has no topic', async () => {
 });
 
 test('a task can begin with an empty script', async () => {
-  const lab = await newTask();
+  const lab = await renderLab('topology');
+  act(() => openNewTask());
+  await lab.pass(500);
   // The button that opened the screen is gone, so focus moves to the title.
   expect(document.activeElement?.textContent).toBe('New task');
   fireEvent.click(screen.getByRole('radio', { name: 'Empty script' }));
@@ -187,7 +209,7 @@ test("keeps all of a task's databases when its variables are changed", async () 
 
 test('restores an unfinished task that an existing one has replaced', async () => {
   const lab = await newTask();
-  type('spinbutton', 'warning threshold', '33');
+  type('spinbutton', 'Warning at', '33');
   act(() => openVariables(fromTemplate, 'host_threshold'));
   await lab.pass(100);
   fireEvent.click(screen.getByText('Undo'));
@@ -197,10 +219,10 @@ test('restores an unfinished task that an existing one has replaced', async () =
 
 test('asks for a threshold until there is a line to drag', async () => {
   await newTask();
-  expect(screen.queryByText(/^Drag a dashed line/)).toBeNull();
-  expect(screen.getByText('Enter a warning or critical threshold in the form')).toBeTruthy();
-  type('spinbutton', 'critical threshold', '10');
-  expect(screen.getByText(/^Drag a dashed line/)).toBeTruthy();
+  expect(screen.queryByRole('slider')).toBeNull();
+  expect(screen.getByText('Enter a warning or critical threshold.')).toBeTruthy();
+  type('spinbutton', 'Critical at', '10');
+  expect(screen.getByRole('slider', { name: 'Critical threshold' })).toBeTruthy();
 });
 
 test('Rename selects the suggested name, so that typing replaces it', async () => {
@@ -216,7 +238,7 @@ test('takes a measurement, a field and tags that have not arrived yet', async ()
   // On the way, the text is the name of the sample data.
   await lab.user.keyboard('cpu_queue{Tab}length');
   type('textbox', 'One alert for each', 'host, name,');
-  type('spinbutton', 'critical threshold', '100');
+  type('spinbutton', 'Critical at', '100');
   expect(words()).toBe('Critical when the mean length of a host and name over 10 s is above 100.');
   expect(script()).toContain(".measurement('cpu_queue')");
   expect(script()).not.toContain('cpu-total');
@@ -225,8 +247,8 @@ test('takes a measurement, a field and tags that have not arrived yet', async ()
 
 test('warns of a level that can never be reached', async () => {
   await newTask();
-  type('spinbutton', 'warning threshold', '10');
-  type('spinbutton', 'critical threshold', '20');
+  type('spinbutton', 'Warning at', '10');
+  type('spinbutton', 'Critical at', '20');
   expect(screen.getByRole('status', { name: 'Unreachable level' }).textContent).toMatch(/^WARNING can never be/);
 });
 
@@ -242,4 +264,68 @@ test('offers the ready-made rules first, and marks those whose data arrives', as
   expect(data()).toContain('cpu, which arrives in telegraf.autogen.');
   type('textbox', 'hold', 'soon');
   expect(screen.getByRole('button', { name: 'Save on 3 members' }).getAttribute('aria-disabled')).toBe('true');
+});
+
+/** Opens a rule that sends to Slack, with a typed address. `refusing` names members that reject the address. */
+async function slackRule({ isOn = false, refusing = new Set<string>(), plan = {} } = {}) {
+  const lab = await newTask();
+  const urls = new Map<string, string>();
+  const { lab: state } = lab.host.cluster.state;
+  lab.host.cluster.set({ part: 'lab', value: { ...state, plan: { ...state.plan, catchesAlerts: true, ...plan } } });
+  lab.host.options.api['GET /config'] = ({ member }) => ({
+    sections: {
+      slack: { elements: [{ options: { workspace: '', default: true, enabled: isOn || urls.has(member) } }] },
+    },
+  });
+  lab.host.options.api['POST /config/slack/'] = ({ member, json }) => {
+    if (refusing.has(member)) throw new FakeApiError(500, 'disk full');
+    urls.set(member, json.set.url);
+  };
+  const press = async (name: string): Promise<void> => {
+    fireEvent.click(screen.getAllByText(name).at(-1));
+    await lab.pass(300);
+  };
+  const enter = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  enter('Critical at', '10');
+  enter('Task name', 'idle');
+  enter('Send to', 'slack');
+  await lab.pass(300);
+  enter('Webhook address', 'https://hooks.example.com/key');
+  enter('Channel', '#idle');
+  return { lab, urls, press };
+}
+
+test('one Save stores address, handler and task, can be retried, and then asks before alerts leave the lab', async () => {
+  const refusing = new Set(['kapacitor-2']);
+  const { lab, urls, press } = await slackRule({ refusing });
+  await press('Save');
+  expect(screen.getByRole('alert').textContent).toContain('not saved on kapacitor-2: disk full');
+  expect(new Set(changes(lab))).toEqual(new Set(['POST /config/slack/']));
+  refusing.clear();
+  await press('Try again');
+  expect([...urls.values()]).toEqual(Array(3).fill('https://hooks.example.com/key'));
+  expect(changes(lab).slice(6)).toEqual(['POST /alerts/topics/cpu-alerts/handlers', ...Array(3).fill('POST /tasks')]);
+  const named = screen.getByLabelText('Destinations').textContent;
+  expect(named).toContain('Slack, #idleBy the handler rule-idle of cpu-alerts, for idle');
+  expect(named).toContain('HTTP POST to pager.example.com');
+  expect(lab.asked()).not.toContain('inbox.catch');
+  await press('Send them for real');
+  expect(screen.getByText(/^This lab sends its alerts for real/)).toBeTruthy();
+});
+
+test('a copy gets no offer to send for real, and Make it fire saves first', async () => {
+  const { lab, press } = await slackRule({ plan: { keepsAlerts: true } });
+  await press('Make it fire');
+  expect(changes(lab).at(-1)).toBe('POST /tasks');
+  expect(screen.queryByText('Send them for real')).toBeNull();
+  expect(lab.host.cluster.state.series).toMatchObject([{ text: expect.stringContaining('host=made-up') }]);
+  expect(screen.getByText('End the alert')).toBeTruthy();
+});
+
+test('names the other rules before it replaces a saved address', async () => {
+  const { lab, press } = await slackRule({ isOn: true });
+  await press('Save');
+  expect(screen.getByRole('alertdialog').textContent).toMatch(/also changes where the alerts of .*cpu_high/);
+  await press('Cancel');
+  expect(changes(lab)).toEqual([]);
 });

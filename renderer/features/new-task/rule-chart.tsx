@@ -7,8 +7,8 @@ import { numberText, unitOf } from '../../shared/rules/rule-words.ts';
 import { stepped } from './typed-field.tsx';
 
 const levels = [
-  { level: 'warn', tone: 'warning', name: 'Warning threshold', colour: 'var(--kl-suspect-fill)' },
-  { level: 'crit', tone: 'critical', name: 'Critical threshold', colour: 'var(--kl-critical)' },
+  { level: 'warn', tone: 'warning', name: 'Warning threshold', colour: 'var(--kl-suspect)' },
+  { level: 'crit', tone: 'critical', name: 'Critical threshold', colour: 'var(--kl-dead)' },
 ] as const;
 
 interface RuleChartProps {
@@ -31,9 +31,9 @@ export function RuleChart({ rule, fired, from, to, step, onAmount }: RuleChartPr
       label={`The rule’s values over the last ${minutes} minutes, and where it would have fired`}
       from={from}
       to={to}
-      height={172}
+      height={196}
+      gutter={58}
       series={fired.series}
-      marks={fired.marks}
       spans={fired.spans}
       limits={limits}
       className="mx-2.5"
@@ -89,6 +89,7 @@ function Handle({ name, colour, value, unit, step, scale, onChange }: HandleProp
     onChange(stepped(value, direction * step * (event.shiftKey ? 10 : 1)));
   };
   const y = scale.y(value);
+  const width = Math.min(66, 18 + 6.5 * numberText(value).length);
   return (
     <g
       role="slider"
@@ -103,19 +104,22 @@ function Handle({ name, colour, value, unit, step, scale, onChange }: HandleProp
       onPointerUp={() => (drag.current = null)}
       onKeyDown={onKeyDown}
     >
+      <title>Drag to change this threshold</title>
       <rect x={scale.left} y={y - 5} width={scale.right - scale.left + 10} height={10} fill="transparent" />
       <rect
-        x={scale.right - 4}
-        y={y - 4.5}
-        width={12}
-        height={9}
-        rx={2.5}
+        x={scale.right + 1}
+        y={y - 10}
+        width={width}
+        height={20}
+        rx={6}
         fill="var(--kl-raised)"
         stroke={colour}
-        strokeWidth={1.5}
+        strokeWidth={1.2}
         className="group-focus-visible:fill-(--kl-focus-soft) group-focus-visible:stroke-(--kl-focus) group-focus-visible:stroke-[3px]"
       />
-      <path d={`M${scale.right - 0.5} ${y - 1.2}h5m-5 2.4h5`} stroke="var(--kl-ink-2)" />
+      <text x={scale.right + 1 + width / 2} y={y + 4} textAnchor="middle" fill={colour} className="num font-semibold">
+        {numberText(value)}
+      </text>
     </g>
   );
 }

@@ -2,7 +2,7 @@
 import type { PreviewOutcome, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { isFromSums, nodeOf, type Rule } from '../../shared/rules/rule.ts';
 import type { SeverityShape } from '../../ui/glyphs.tsx';
-import type { ChartMark, ChartSeries } from '../../ui/line-chart.tsx';
+import type { ChartSeries } from '../../ui/line-chart.tsx';
 
 interface RuleEvent {
   readonly at: number;
@@ -33,35 +33,41 @@ export function ruleEvents(outcome: PreviewOutcome | null, rule: Rule): RuleEven
   return { events, series: seriesOf(outcome, rule), message: example?.message ?? null };
 }
 
+type Span = { from: number; to: number; readonly tone: 'warning' | 'critical' };
+
 export interface FiredInRange {
   readonly series: readonly ChartSeries[];
-  readonly marks: readonly ChartMark[];
-  /** The periods in which at least one alert was critical. */
-  readonly spans: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' }[];
-  /** The subjects of the events, such as host names. */
-  readonly names: readonly string[];
+  /** The events with which an alert began. */
+  readonly starts: readonly RuleEvent[];
+  /** The periods in which at least one alert had that level. */
+  readonly spans: readonly Span[];
 }
 
 export function firedBetween({ series, events }: RuleEvents, from: number, to: number): FiredInRange {
   const isIn = ({ at }: { readonly at: number }): boolean => at >= from && at <= to;
-  const shown = events.filter(isIn);
-  const names = [...new Set(shown.map(({ name }) => name))].toSorted();
+  const open = new Set<string>();
+  const starts = events.filter((event) => {
+    const isStart = event.level !== 'OK' && !open.has(event.id);
+    if (event.level === 'OK') open.delete(event.id);
+    else open.add(event.id);
+    return isStart && isIn(event);
+  });
+  const isStrong = (name: string): boolean => series.length === 1 || starts.some((event) => event.name === name);
   return {
-    names,
-    marks: shown.map(({ id, level, at }) => ({ at, level, label: `${level} ${id}` })),
-    series: series.map(({ name, points }) => ({ name, points: points.filter(isIn), isStrong: names.includes(name) })),
-    spans: criticalSpans(events, from, to),
+    starts,
+    series: series.map(({ name, points }) => ({ name, points: points.filter(isIn), isStrong: isStrong(name) })),
+    spans: [...spansOf('warning', events, from, to), ...spansOf('critical', events, from, to)],
   };
 }
 
-/** The periods between `from` and `to` in which an alert was critical. Overlapping periods are merged. */
-function criticalSpans(events: readonly RuleEvent[], from: number, to: number): FiredInRange['spans'] {
-  const spans: { from: number; to: number; tone: 'critical' }[] = [];
+/** The periods between `from` and `to` in which an alert had this level. Overlapping periods are merged. */
+function spansOf(tone: Span['tone'], events: readonly RuleEvent[], from: number, to: number): readonly Span[] {
+  const spans: Span[] = [];
   for (const [index, event] of events.entries()) {
-    if (event.level !== 'CRITICAL') continue;
-    const end = events.slice(index + 1).find(({ id, level }) => id === event.id && level !== 'CRITICAL')?.at ?? to;
+    if (event.level !== tone.toUpperCase()) continue;
+    const end = events.slice(index + 1).find(({ id, level }) => id === event.id && level !== event.level)?.at ?? to;
     if (end < from || event.at > to) continue;
-    const span = { from: Math.max(from, event.at), to: Math.min(to, end), tone: 'critical' as const };
+    const span = { from: Math.max(from, event.at), to: Math.min(to, end), tone };
     const last = spans.at(-1);
     if (last !== undefined && span.from <= last.to) last.to = Math.max(last.to, span.to);
     else spans.push(span);

@@ -1,15 +1,14 @@
-import { CircleX } from 'lucide-react';
+import { ChevronDown, CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { PreviewOutcome } from '../../../member/pipeline/preview/outcome.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { amountOf, withAmount } from '../../shared/rules/rule.ts';
-import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
+import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';
 import { useUnseenData } from '../../shared/try/unseen-data.ts';
-import { clock, counted, listed } from '../../state/selectors/words.ts';
+import { clock, counted, hourMinute, listed } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
+import { Button } from '../../ui/button.tsx';
+import { ButtonMenu } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { MadeUpData } from './made-up-data.tsx';
@@ -30,7 +29,6 @@ interface RuleFiringProps {
 
 /** How often the rule would have fired in the last few minutes. */
 export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): ReactElement {
-  const { isNarrow } = useFrame();
   const [range, setRange] = useState<RangeName>('15 min');
   const to = useNow(1000);
   // Data that has only just begun would be a sliver of the whole range.
@@ -44,29 +42,34 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
     draft.writes,
   );
   const why = useReason(draft, outcome) ?? unseen;
-  const hasLine = amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;
   return (
-    <section aria-label="When this rule would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
-      <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
-        <h2 className="font-[550] whitespace-nowrap">When this rule would have fired</h2>
-        {outcome?.kind === 'shown' && unseen === null && (
-          <span className="max-w-[45%] shrink-0">
-            <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />
-          </span>
+    <section
+      aria-label="When this rule would have fired"
+      className="col-span-full rounded-md bg-raised pb-1 shadow-line"
+    >
+      <div className="flex min-h-[38px] items-center gap-2 pr-1.5 pl-3.5">
+        {outcome?.kind === 'shown' && unseen === null ? (
+          <p role="status" aria-label="Rule result" className="min-w-0 py-1.5">
+            <Result of={firedSentence(outcome, fired)} />
+          </p>
+        ) : (
+          isForm && missingIn(rule).length > 0 && <p className="text-ink-2">{askFor(rule)}</p>
         )}
-        {!isNarrow && isForm && why === null && rule.kind !== 'deadman' && (
-          <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-            {hasLine
-              ? 'Drag a dashed line to change its threshold'
-              : 'Enter a warning or critical threshold in the form'}
-          </span>
-        )}
-        <Segmented
+        <ButtonMenu
           label="Range"
-          className="ml-auto"
-          value={range}
-          segments={(Object.keys(ranges) as RangeName[]).map((value) => ({ value, label: value }))}
-          onChange={setRange}
+          width={150}
+          groups={[
+            (Object.keys(ranges) as RangeName[]).map((name) => ({
+              name: `Last ${name}`,
+              isChecked: name === range,
+              run: () => setRange(name),
+            })),
+          ]}
+          trigger={
+            <Button look="ghost" className="ml-auto text-xs! font-normal!">
+              Last {range} <Icon of={ChevronDown} size={13} />
+            </Button>
+          }
         />
       </div>
       {isForm && draft.writes !== null && unseen === null && <MadeUpData rule={rule} known={draft.known} />}
@@ -80,18 +83,47 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
           onAmount={(level, value) => draft.setRule(withAmount(rule, level, value))}
         />
       ) : (
-        <div className="grid h-[172px] place-items-center px-5 text-center text-xs text-ink-2">{why}</div>
+        <div className="grid h-[196px] place-items-center px-5 text-center text-xs text-ink-2">{why}</div>
       )}
     </section>
   );
 }
 
+/** What the rule lacks, as a request. */
+export function askFor(rule: Rule): string {
+  return `Enter ${listed(missingIn(rule)).replace('a threshold', 'a warning or critical threshold')}.`;
+}
+
+const tones = { fine: '', warning: 'text-suspect', error: 'text-dead' };
+
+function Result({ of: { tone, strong, rest } }: { readonly of: TrySentence }): ReactElement {
+  return (
+    <span className={tones[tone]}>
+      <b className="font-semibold">{strong}</b>
+      {rest}
+    </span>
+  );
+}
+
 /** Says what went wrong or, if nothing did, how often the rule would have fired. */
-function firedSentence(outcome: PreviewOutcome, { marks, names }: FiredInRange): TrySentence {
+function firedSentence(outcome: PreviewOutcome, { starts, spans }: FiredInRange): TrySentence {
   const whole = trySentence(outcome);
   if (whole.tone !== 'fine') return whole;
+  const last = starts.at(-1);
+  if (last === undefined)
+    return {
+      tone: 'fine',
+      strong: spans.length > 0 ? 'It would have fired earlier.' : 'It would not have fired.',
+      rest: '',
+    };
+  const names = [...new Set(starts.map(({ name }) => name))].toSorted();
   const about = names.length > 3 ? counted(names.length, 'alert ID') : listed(names);
-  return { tone: 'fine', strong: counted(marks.length, 'event'), rest: about === '' ? '' : ` for ${about}` };
+  const [times, when] = starts.length === 1 ? ['once', ' at'] : [`${starts.length} times`, ', last at'];
+  return {
+    tone: 'fine',
+    strong: `It would have fired ${times},`,
+    rest: ` for ${about}${when} ${hourMinute(last.at)}.`,
+  };
 }
 
 /** The reason why no chart can be shown. Null if there is a chart. */

@@ -1,27 +1,36 @@
-import { Bell, SquarePen, TriangleAlert, Undo2 } from 'lucide-react';
-import { useMemo, useRef, type ReactElement, type RefObject } from 'react';
-import type { EditorView } from '@codemirror/view';
+/** A rule as one page: its data, its condition and its destination. */
+import { TriangleAlert, Undo2 } from 'lucide-react';
+import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { hasMod, keyText } from '../../shared/app/keys.ts';
-import { useHost } from '../../shared/app/lab-context.tsx';
+import { hasMod } from '../../shared/app/keys.ts';
+import { useMemberNames } from '../../shared/app/lab-context.tsx';
+import { FiringNote, useFiring } from '../../shared/rules/make-it-fire.tsx';
 import type { NewTask } from '../../shared/rules/new-task.ts';
+import { scriptOf } from '../../shared/rules/rule-script.ts';
+import { ruleSentence } from '../../shared/rules/rule-words.ts';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
-import { SendToInbox } from '../../shared/tasks/send-to-inbox.tsx';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { Sentence } from '../../shared/text/sentence.tsx';
+import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { recentLimits } from '../../shared/try/try-data.ts';
 import { useTry } from '../../shared/try/use-try.ts';
-import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
-import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
+import { ErrorPanel } from '../../ui/panels.tsx';
+import { ConditionFields } from './condition-fields.tsx';
+import { DestinationFields } from './destination-fields.tsx';
+import { MoreFields } from './more-fields.tsx';
+import { RedirectionNote } from './redirection.tsx';
 import { noEvents, ruleEvents, stepFor } from './rule-events.ts';
-import { RuleFiring } from './rule-firing.tsx';
-import { RuleForm } from './rule-form.tsx';
-import { ruleSentence } from '../../shared/rules/rule-words.ts';
-import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
+import { askFor, RuleFiring } from './rule-firing.tsx';
+import { RuleHead } from './rule-head.tsx';
+import { RuleStep } from './rule-step.tsx';
+import { useNameProblem } from './task-head.tsx';
+import { useDestination } from './use-destination.ts';
 import { useRuleDraft, type RuleDraft } from './use-rule-draft.ts';
-import { scriptOf } from '../../shared/rules/rule-script.ts';
+import { useSaveRule } from './use-save-rule.tsx';
+import { WatchFields } from './watch-fields.tsx';
 
 /** The preview limits are high, because the chart needs every value that the rule compares. */
 const limits = {
@@ -33,11 +42,72 @@ const limits = {
 };
 
 export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
-  const { isNarrow } = useFrame();
+  const { isSlim } = useFrame();
   const draft = useRuleDraft(task);
-  const { rule, script, isForm, writes } = draft;
+  const { rule, script, isForm, known } = draft;
   const name = task.name === '' ? nameFor(rule) : task.name;
-  const problem = useNameProblem(task, name);
+  const nameProblem = useNameProblem(task, name);
+  const { outcome, events } = useTrial(draft, name);
+  const topic = useMemo(
+    () => (isForm ? rule.topic : (factsOf({ id: '', script, vars: {} }).topics[0] ?? '')),
+    [isForm, rule.topic, script],
+  );
+  const destination = useDestination(task, name, topic);
+  const content = { id: name, script, templateId: '', dbrps: [{ db: rule.db, rp: rule.rp }], vars: {} };
+  const { save, error, dialogs } = useSaveRule(task, content, topic, destination);
+  const firing = useFiring(name);
+  const [isScriptShown, setScriptShown] = useState(!isForm);
+  const hasMember = useMemberNames().some((member) => !task.leftOut.includes(member));
+  const lack = isForm && missingIn(rule).length > 0 ? askFor(rule) : destination.problem;
+  const whyOff = nameProblem ?? lack ?? (hasMember ? null : 'Choose a member under Message and more.');
+  const part = { rule, known, set: (changed: Partial<Rule>) => draft.setRule({ ...rule, ...changed }) };
+  const step = stepFor(events);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 'e') return;
+    event.preventDefault();
+    setScriptShown(!isScriptShown);
+  };
+  return (
+    <div className="flex min-h-0 flex-1 flex-col" onKeyDown={onKeyDown}>
+      <RuleHead
+        {...{ task, name, nameProblem, whyOff, save, firing, isScriptShown }}
+        onScript={() => setScriptShown(!isScriptShown)}
+        onDiscard={destination.service.discard}
+      />
+      {error !== null && (
+        <ErrorPanel
+          title={`${name} is not fully saved.`}
+          original={error}
+          onRetry={() => save()}
+          className="shrink-0 border-b border-line-1"
+        />
+      )}
+      <ScriptNotice draft={draft} />
+      <div data-region="canvas" className="flex min-h-0 flex-1">
+        <div hidden={isSlim && isScriptShown} className="@container relative min-w-0 flex-1 overflow-y-auto">
+          <RuleStep number={1} title="Data">
+            <WatchFields {...part} />
+          </RuleStep>
+          <RuleStep number={2} title="Condition">
+            <ConditionFields {...part} step={step} />
+            <RuleFiring draft={draft} events={events} outcome={outcome} step={step} />
+          </RuleStep>
+          <RuleStep number={3} title="Destination">
+            <DestinationFields of={destination} topic={topic} />
+            {destination.chosen.kind !== 'inbox' && <RedirectionNote />}
+            <FiringNote of={firing} className="col-span-full -mt-0.5" />
+            <MoreFields {...part} example={events.message} leftOut={task.leftOut} />
+          </RuleStep>
+        </div>
+        {isScriptShown && <RuleScript draft={draft} name={name} />}
+      </div>
+      {dialogs}
+    </div>
+  );
+}
+
+/** Runs the rule on the last minutes' data. The outcome is null while the rule lacks something. */
+function useTrial({ rule, script, isForm, writes }: RuleDraft, name: string) {
   const isMissing = isForm && missingIn(rule).length > 0;
   const { db, rp } = rule;
   // Until there is a threshold, the rule runs with a stand-in, so that the chart can show the data.
@@ -59,46 +129,7 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
         : ruleEvents(outcome, rule),
     [lacksOnlyAmount, tried, outcome, rule],
   );
-  const step = stepFor(events);
-  const editor = useRef<EditorView>(null);
-  return (
-    <div
-      className="flex min-h-0 flex-1 flex-col"
-      onKeyDown={(event) => {
-        if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 'e') return;
-        event.preventDefault();
-        editor.current?.focus();
-      }}
-    >
-      <TaskHead
-        task={task}
-        content={{ id: name, script, templateId: '', dbrps: [{ db, rp }], vars: {} }}
-        isOff={isMissing || problem !== null}
-        whyOff={
-          lacksOnlyAmount
-            ? 'Enter a warning or critical threshold first.'
-            : isMissing
-              ? `Enter ${listed(missingIn(rule))} first.`
-              : undefined
-        }
-      />
-      <RuleStory draft={draft} />
-      <div data-region="canvas" className={classes('flex min-h-0 flex-1', isNarrow && 'flex-col overflow-y-auto')}>
-        <div
-          className={classes(
-            'shrink-0 border-line-1',
-            isNarrow ? 'border-b' : 'flex w-[404px] flex-col overflow-y-auto border-r',
-          )}
-        >
-          <RuleForm rule={rule} onChange={draft.setRule} known={draft.known} step={step} example={events.message} />
-        </div>
-        <div className="flex min-w-0 flex-1 flex-col">
-          <RuleScript draft={draft} name={name} problem={problem} isFixed={task.changes !== null} editor={editor} />
-          <RuleFiring draft={draft} events={events} outcome={outcome} step={step} />
-        </div>
-      </div>
-    </div>
-  );
+  return { outcome, events };
 }
 
 /** A name for the task, such as `cpu_usage_idle_low`. It is used until the user types another one. */
@@ -112,76 +143,35 @@ function nameFor({ kind, measurement, field, limits }: Rule): string {
     .replaceAll(/[^\w.-]+/g, '_');
 }
 
-/**
- * Describes the rule in a sentence, or says that the form can't show the script. Both messages have the same height, so
- * the layout doesn't shift while the user types.
- */
-function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
-  const { rule, isForm, returnToForm, restore } = draft;
-  const isHandled = useHost(({ topics }) => topics.some(({ topic, handlers }) => topic === rule.topic && handlers > 0));
+/** Shown while the form and a script that the user has edited disagree. */
+function ScriptNotice({
+  draft: { isForm, returnToForm, restore },
+}: {
+  readonly draft: RuleDraft;
+}): ReactElement | null {
+  if (isForm && restore === null) return null;
   return (
-    <div className="flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 py-1.5 pr-3.5 pl-5">
-      <Icon of={isForm ? Bell : TriangleAlert} size={16} className={isForm ? 'text-ink-2' : 'text-suspect'} />
-      <span role="status" aria-label="The rule in words" className="min-w-0 text-md tracking-[-.006em]">
-        {isForm ? (
-          <Sentence parts={ruleSentence(rule)} />
-        ) : (
-          'The form can’t show this script. Editing the form will overwrite your script.'
-        )}
-      </span>
-      {!isForm && (
-        <Button className="ml-auto" onClick={returnToForm}>
-          Back to form
-        </Button>
-      )}
-      {restore !== null && (
-        <Button look="ghost" icon={Undo2} className="ml-auto" onClick={restore}>
-          Restore my script
-        </Button>
-      )}
-      {/* The handler must come before the task, or it misses an alert that fires at once. */}
-      {isForm && rule.topic !== '' && !isHandled && (
-        <span className="ml-auto flex shrink-0 items-center gap-2 text-xs text-suspect">
-          No handler yet <SendToInbox topic={rule.topic} />
-        </span>
-      )}
+    <div role="status" className="flex min-h-10 shrink-0 items-center gap-3 bg-suspect-soft py-1.5 pr-4 pl-5">
+      <Icon of={TriangleAlert} size={16} className="text-suspect" />
+      {isForm
+        ? 'The form has overwritten your script.'
+        : 'The form can’t show this script. Editing the form will overwrite your script.'}
+      <Button icon={isForm ? Undo2 : undefined} className="ml-auto" onClick={restore ?? returnToForm}>
+        {isForm ? 'Restore my script' : 'Back to form'}
+      </Button>
     </div>
   );
 }
 
-interface RuleScriptProps {
-  readonly draft: RuleDraft;
-  readonly name: string;
-  readonly problem: string | null;
-  /** True for an existing task, whose name can't be changed here. */
-  readonly isFixed: boolean;
-  readonly editor: RefObject<EditorView | null>;
-}
-
-function RuleScript({ draft, name, problem, isFixed, editor }: RuleScriptProps): ReactElement {
-  const { isNarrow } = useFrame();
+function RuleScript({ draft, name }: { readonly draft: RuleDraft; readonly name: string }): ReactElement {
+  const { isSlim } = useFrame();
   return (
-    <>
-      <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
-        <TaskName name={name} problem={problem} isFixed={isFixed} />
-        {problem === null && !isNarrow && (
-          <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-            {draft.isForm ? 'plain TICKscript, generated from the form' : 'TICKscript, edited by hand'}
-          </span>
-        )}
-        <Button
-          look="ghost"
-          icon={SquarePen}
-          className="ml-auto"
-          title={keyText('Ctrl E')}
-          onClick={() => editor.current?.focus()}
-        >
-          Edit as script
-        </Button>
-      </div>
-      <section aria-label="TICKscript of the rule" className="flex min-h-[180px] flex-1 flex-col">
+    <div className={classes('flex min-w-0 flex-col', isSlim ? 'flex-1' : 'w-1/2 border-l border-line-1')}>
+      <p role="status" aria-label="The rule in words" className="border-b border-line-1 px-5 py-2 empty:hidden">
+        {draft.isForm && <Sentence parts={ruleSentence(draft.rule)} />}
+      </p>
+      <section aria-label="TICKscript of the rule" className="flex min-h-0 flex-1 flex-col">
         <TickEditor
-          ref={editor}
           label={`TICKscript of ${name}`}
           value={draft.script}
           onChange={draft.setScript}
@@ -189,6 +179,6 @@ function RuleScript({ draft, name, problem, isFixed, editor }: RuleScriptProps):
           className="flex-1 bg-sunken"
         />
       </section>
-    </>
+    </div>
   );
 }

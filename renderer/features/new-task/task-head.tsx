@@ -35,10 +35,12 @@ interface TaskNameProps {
   /** True for an existing task, whose name can't be changed here. */
   readonly isFixed: boolean;
   readonly what?: 'Task' | 'Template';
+  /** True if the name is the page's title. */
+  readonly isTitle?: boolean;
 }
 
 /** The input field for the task's name, shown above the script, with any validation error next to it. */
-export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProps): ReactElement {
+export function TaskName({ name, problem, isFixed, what = 'Task', isTitle = false }: TaskNameProps): ReactElement {
   const input = useRef<HTMLInputElement>(null);
   const rename = (): void => {
     input.current?.focus();
@@ -46,7 +48,7 @@ export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProp
   };
   return (
     <>
-      <span aria-hidden="true" className="text-xs whitespace-nowrap text-ink-2">
+      <span aria-hidden="true" hidden={isTitle} className="text-xs whitespace-nowrap text-ink-2">
         {what} name
       </span>
       <input
@@ -60,10 +62,11 @@ export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProp
         autoComplete="off"
         onChange={(event) => changeNewTask({ name: event.target.value })}
         className={classes(
-          'h-7 max-w-[45%] min-w-24 rounded-sm bg-transparent px-2 text-md font-semibold outline-none',
+          'h-7 max-w-[45%] min-w-24 rounded-sm bg-transparent px-2 font-semibold outline-none',
+          isTitle ? '-mx-2 text-lg tracking-[-.016em] text-ellipsis' : 'text-md',
           '[field-sizing:content] focus:shadow-[inset_0_0_0_1px_var(--kl-focus)]',
           'aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
-          !isFixed && 'shadow-line-ctl',
+          !isFixed && (isTitle ? 'hover:shadow-line-ctl' : 'shadow-line-ctl'),
         )}
       />
       {!isFixed && (
@@ -85,6 +88,19 @@ export function TaskName({ name, problem, isFixed, what = 'Task' }: TaskNameProp
       )}
     </>
   );
+}
+
+/** Ctrl S saves, wherever the focus is. `save` is null while that is not possible. */
+export function useSaveKey(save: (() => Promise<void>) | null): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 's') return;
+      event.preventDefault();
+      void save?.();
+    };
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  });
 }
 
 interface TaskHeadProps {
@@ -117,19 +133,11 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
     onDefined: (names: readonly string[]) => finish(names, members),
   };
   const run = (): Promise<void> => define.run(order, members);
-  const latest = useRef({ run, script: content.script, isOff: isOff || !canChange });
+  const latest = useRef(content);
   useEffect(() => {
-    latest.current = { run, script: content.script, isOff: isOff || !canChange };
+    latest.current = content;
   });
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      if (!hasMod(event) || event.shiftKey || event.key.toLowerCase() !== 's') return;
-      event.preventDefault();
-      if (!latest.current.isOff) void latest.current.run();
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  }, []);
+  useSaveKey(isOff || !canChange ? null : run);
   const where = members.length === 1 ? (members[0] ?? '') : counted(members.length, 'member');
   return (
     <>
@@ -162,7 +170,7 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
         }
         actions={
           <>
-            <Button look="ghost" onClick={discardNewTask}>
+            <Button look="ghost" onClick={() => discardNewTask()}>
               Discard
             </Button>
             {canChange && (

@@ -1,8 +1,9 @@
 /** A field for a number, a duration or names. While the text is invalid, the last valid value stays in use. */
-import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement } from 'react';
+import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import { formatDuration, parseDuration } from '../../../member/tick/text/duration.ts';
 import { classes } from '../../ui/class-names.ts';
-import { TextField } from '../../ui/fields.tsx';
+import { Field, SelectField, TextField } from '../../ui/fields.tsx';
+import { secondsOf } from '../../shared/rules/rule.ts';
 import { numberText, spaced } from '../../shared/rules/rule-words.ts';
 
 interface Typed<T> {
@@ -47,20 +48,45 @@ interface FieldProps<T> {
   readonly className?: string;
 }
 
-export function DurationField({ label, value, onChange, className }: FieldProps<string>): ReactElement {
+export function DurationField({
+  value,
+  onChange,
+  ...field
+}: FieldProps<string> & { readonly autoFocus?: boolean }): ReactElement {
   const { text, error, type } = useTyped(value, spaced, readDuration, onChange);
-  return <TextField label={label} value={text} error={error} onChange={type} {...(className && { className })} />;
+  return <TextField {...field} value={text} error={error} onChange={type} />;
+}
+
+const usualDurations = ['10s', '30s', '1m', '5m', '15m', '1h'];
+
+/** Offers the usual durations, and lets the user type any other. */
+export function DurationChoice(field: FieldProps<string>): ReactElement {
+  const [isTyping, setTyping] = useState(false);
+  if (isTyping) return <DurationField {...field} autoFocus />;
+  const durations = [...new Set([...usualDurations, field.value])].toSorted((a, b) => secondsOf(a) - secondsOf(b));
+  return (
+    <SelectField
+      {...field}
+      options={[...durations.map((value) => ({ value, name: spaced(value) })), { value: '', name: 'Other…' }]}
+      onChange={(value) => (value === '' ? setTyping(true) : field.onChange(value))}
+    />
+  );
 }
 
 /** Names that are separated by commas. */
-export function NamesField({ label, value, onChange }: FieldProps<readonly string[]>): ReactElement {
+export function NamesField({
+  label,
+  value,
+  onChange,
+  placeholder,
+}: FieldProps<readonly string[]> & { readonly placeholder: string }): ReactElement {
   const { text, type } = useTyped(
     value.join(', '),
     (names) => names,
     (typed) => ({ value: namesIn(typed).join(', ') }),
     (names) => onChange(namesIn(names)),
   );
-  return <TextField label={label} value={text} placeholder="tags, such as host" onChange={type} />;
+  return <TextField label={label} value={text} placeholder={placeholder} onChange={type} />;
 }
 
 function namesIn(text: string): readonly string[] {
@@ -93,8 +119,12 @@ export function NumberInput({
   onChange,
   step,
   unit,
-  className,
-}: FieldProps<number | null> & { readonly step: number; readonly unit: string }): ReactElement {
+  glyph,
+}: FieldProps<number | null> & {
+  readonly step: number;
+  readonly unit: string;
+  readonly glyph: ReactNode;
+}): ReactElement {
   const { text, error, type } = useTyped(
     value,
     (number) => (number === null ? '' : numberText(number)),
@@ -112,30 +142,32 @@ export function NumberInput({
     inputMode: 'decimal',
     'aria-valuenow': value ?? undefined,
     'aria-valuetext': value === null ? 'none' : `${numberText(value)}${unit}`,
-    'aria-invalid': error !== null || undefined,
-    title: error ?? undefined,
     placeholder: 'none',
   };
   return (
-    <label
-      className={classes(
-        'flex h-7 min-w-0 items-center gap-1 rounded-sm bg-sunken px-[9px] shadow-line-ctl',
-        'focus-within:shadow-[inset_0_0_0_1px_var(--kl-focus),0_0_0_3px_var(--kl-focus-soft)]',
-        'has-aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
-        className,
+    <Field label={label} error={error}>
+      {(field) => (
+        <span
+          className={classes(
+            'flex h-7 min-w-0 items-center gap-2 rounded-sm bg-sunken px-[9px] shadow-line-ctl',
+            'focus-within:shadow-[inset_0_0_0_1px_var(--kl-focus),0_0_0_3px_var(--kl-focus-soft)]',
+            'has-aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
+          )}
+        >
+          {glyph}
+          <input
+            {...parts}
+            {...field}
+            autoComplete="off"
+            value={text}
+            onChange={(event) => type(event.target.value)}
+            onKeyDown={onKeyDown}
+            className="num min-w-0 flex-1 bg-transparent outline-none placeholder:text-ink-3"
+          />
+          {unit !== '' && <span className="text-ink-3">{unit.trim()}</span>}
+        </span>
       )}
-    >
-      <input
-        {...parts}
-        aria-label={label}
-        autoComplete="off"
-        value={text}
-        onChange={(event) => type(event.target.value)}
-        onKeyDown={onKeyDown}
-        className="num min-w-0 flex-1 bg-transparent outline-none placeholder:text-ink-3"
-      />
-      {unit !== '' && <span className="text-ink-3">{unit.trim()}</span>}
-    </label>
+    </Field>
   );
 }
 

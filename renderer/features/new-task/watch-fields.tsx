@@ -1,13 +1,12 @@
-/** The part of the rule form that says which value to watch. */
-import type { ReactElement } from 'react';
-import { calculations, isFromSums, topicFor, withField, type Rule } from '../../shared/rules/rule.ts';
+/** The first step of a rule: which data it watches. */
+import { useState, type ReactElement } from 'react';
+import { topicFor, withField, type Rule } from '../../shared/rules/rule.ts';
 import { listed } from '../../state/selectors/words.ts';
-import { NameField, SelectField } from '../../ui/fields.tsx';
+import { NameField, SelectField, TextField } from '../../ui/fields.tsx';
 import { takeFor, groupingsOf, measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
-import { takeName } from '../../shared/rules/rule-words.ts';
-import { DurationField, halfOf, NamesField } from './typed-field.tsx';
+import { NamesField } from './typed-field.tsx';
 
-interface WatchProps {
+export interface RulePartProps {
   readonly rule: Rule;
   readonly set: (part: Partial<Rule>) => void;
   readonly known: readonly KnownMeasurement[];
@@ -15,55 +14,54 @@ interface WatchProps {
 
 const everything = '';
 
-const longNames: Partial<Record<Rule['take'], string>> = { rate: 'rate per second', ratio: 'ratio of two fields' };
-
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].toSorted();
+const keyOf = ({ db, rp, name }: KnownMeasurement): string => `${db}.${rp}.${name}`;
 
-export function WatchFields(props: WatchProps): ReactElement {
-  return (
-    <>
-      <h2 className="text-xs font-medium text-ink-3">Watch</h2>
-      <div className="grid grid-cols-2 gap-3">
-        <SourceFields {...props} />
-        <TagFields {...props} />
-        {props.rule.kind !== 'deadman' && <ValueFields {...props} />}
-      </div>
-    </>
-  );
-}
-
-function SourceFields({ rule, set, known }: WatchProps): ReactElement {
+export function WatchFields(props: RulePartProps): ReactElement {
+  const { rule, set, known } = props;
   const at = measurementOf(rule, known);
+  // While the user types, the text must stay a text, even if it is a known name for a moment.
+  const [isTyping, setTyping] = useState(false);
   const move = (next: Rule): void =>
     // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
     set({ ...next, topic: rule.topic === topicFor(rule.measurement) ? topicFor(next.measurement) : rule.topic });
-  const setMeasurement = (name: string): void => {
-    const next = measurementOf({ ...rule, measurement: name }, known) ?? known.find((one) => one.name === name);
+  const name = (measurement: string): void => {
+    const next = measurementOf({ ...rule, measurement }, known) ?? known.find((one) => one.name === measurement);
     // What was chosen for a known measurement says nothing about one that has not arrived yet.
     const reset = at === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
-    move(next === undefined ? { ...rule, measurement: name, ...reset } : withMeasurement(rule, next));
+    move(next === undefined ? { ...rule, measurement, ...reset } : withMeasurement(rule, next));
   };
-  const setDatabase = (db: string): void => {
-    const there = known.filter((one) => one.db === db);
-    const same = there.find(({ name }) => name === rule.measurement);
-    if (same === undefined && there[0] !== undefined) move(withMeasurement(rule, there[0]));
-    else set({ db, rp: same?.rp ?? rule.rp });
+  const choose = (key: string): void => {
+    const next = known.find((one) => keyOf(one) === key);
+    setTyping(next === undefined);
+    if (next === undefined) name('');
+    else move(withMeasurement(rule, next));
   };
+  const isNew = isTyping || at === undefined;
   return (
     <>
-      <NameField label="Database" value={rule.db} known={sorted(known.map(({ db }) => db))} onChange={setDatabase} />
-      <NameField
-        label="Retention policy"
-        value={rule.rp}
-        known={sorted(known.filter(({ db }) => db === rule.db).map(({ rp }) => rp))}
-        onChange={(rp) => set({ rp })}
-      />
-      <NameField
-        label="Measurement"
-        value={rule.measurement}
-        known={sorted(known.map(({ name }) => name))}
-        onChange={setMeasurement}
-      />
+      {isNew ? (
+        <TextField
+          label="Measurement"
+          value={rule.measurement}
+          ref={(input) => void (isTyping && input?.focus())}
+          onFocus={() => setTyping(true)}
+          onBlur={() => setTyping(false)}
+          onChange={name}
+        />
+      ) : (
+        <SelectField
+          label="Measurement"
+          value={keyOf(at)}
+          options={[
+            ...known
+              .map((one) => ({ value: keyOf(one), name: `${one.name} · ${one.db}.${one.rp}` }))
+              .toSorted((a, b) => a.name.localeCompare(b.name)),
+            { value: '', name: 'Another name…' },
+          ]}
+          onChange={choose}
+        />
+      )}
       <NameField
         label="Field"
         value={rule.field}
@@ -76,50 +74,40 @@ function SourceFields({ rule, set, known }: WatchProps): ReactElement {
           })
         }
       />
+      <TagFields {...props} />
+      <PlaceFields {...props} isNeeded={isNew && (isTyping || rule.measurement !== '')} />
     </>
   );
 }
 
-function ValueFields({ rule, set, known }: WatchProps): ReactElement {
-  const at = measurementOf(rule, known);
-  const others = (at?.fields ?? []).filter((field) => field !== rule.field);
-  const choose = (take: Rule['take'], whole: string): void => {
-    const fields = take === 'ratio' ? [rule.field, whole] : [rule.field];
-    set({ take, whole, isCounter: at?.counters.some((name) => fields.includes(name)) ?? rule.isCounter });
-  };
+/** A known measurement brings its place. Once these fields have the focus, they stay, whatever is typed in them. */
+function PlaceFields({
+  rule,
+  set,
+  known,
+  isNeeded,
+}: RulePartProps & { readonly isNeeded: boolean }): ReactElement | null {
+  const [isUsed, setUsed] = useState(false);
+  if (!isNeeded && !isUsed) return null;
   return (
-    <>
-      <SelectField
-        label="Take the"
-        value={rule.take}
-        options={calculations.map((value) => ({ value, name: longNames[value] ?? takeName(value) }))}
-        onChange={(take) => choose(take, others.length === 1 ? others.join() : rule.whole)}
+    <div className="contents" onFocus={() => setUsed(true)}>
+      <NameField
+        label="Database"
+        value={rule.db}
+        known={sorted(known.map(({ db }) => db))}
+        onChange={(db) => set({ db })}
       />
-      <DurationField label="Over the last" value={rule.over} onChange={(over) => set({ over, every: halfOf(over) })} />
-      {rule.take === 'ratio' && (
-        <NameField
-          label={`Divide ${rule.field || 'it'} by`}
-          value={rule.whole}
-          known={others}
-          onChange={(whole) => choose('ratio', whole)}
-        />
-      )}
-      {isFromSums(rule.take) && (
-        <SelectField
-          label="Each point has"
-          value={rule.isCounter ? 'total' : 'amount'}
-          options={[
-            { value: 'amount', name: 'only what is new' },
-            { value: 'total', name: 'a running total' },
-          ]}
-          onChange={(has) => set({ isCounter: has === 'total' })}
-        />
-      )}
-    </>
+      <NameField
+        label="Retention policy"
+        value={rule.rp}
+        known={sorted(known.filter(({ db }) => db === rule.db).map(({ rp }) => rp))}
+        onChange={(rp) => set({ rp })}
+      />
+    </div>
   );
 }
 
-function TagFields({ rule, set, known }: WatchProps): ReactElement {
+function TagFields({ rule, set, known }: RulePartProps): ReactElement {
   const at = measurementOf(rule, known);
   const tags = [...(at?.tags ?? [])];
   const filters = tags.flatMap(([tag, values]) =>
@@ -141,7 +129,12 @@ function TagFields({ rule, set, known }: WatchProps): ReactElement {
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
       {at === undefined || tags.length === 0 ? (
-        <NamesField label="One alert for each" value={rule.each} onChange={(each) => set({ each })} />
+        <NamesField
+          label="One alert for each"
+          placeholder="tags, such as host"
+          value={rule.each}
+          onChange={(each) => set({ each })}
+        />
       ) : (
         <SelectField
           label="One alert for each"

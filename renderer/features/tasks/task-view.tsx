@@ -1,6 +1,7 @@
 import { PanelRightOpen } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
+import { FireButton, FiringNote, useFiring } from '../../shared/rules/make-it-fire.tsx';
 import { InfluxOutNotice } from '../../shared/tasks/influx-out-notice.tsx';
 import { followedDbrps } from '../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
@@ -25,6 +26,7 @@ import { useStable } from '../../ui/use-stable.ts';
 export function TaskView({ row, notice }: { readonly row: TaskRow; readonly notice?: ReactNode }): ReactElement {
   const { id, model, holders } = row;
   const { isNarrow, isLow } = useFrame();
+  const firing = useFiring(id);
   const isPipelineOpen = useInspectorOpen();
   // A low window has no room for a chart below the script, but has some beside it.
   const isBeside = isLow && !isNarrow && !isPipelineOpen;
@@ -64,12 +66,22 @@ export function TaskView({ row, notice }: { readonly row: TaskRow; readonly noti
             {templateId !== '' && <Chip>from {templateId}</Chip>}
           </>
         }
-        menu={<TaskMenu row={row} templateId={templateId} />}
+        menu={
+          <>
+            <FireButton
+              of={firing}
+              whyOff={script === model.script ? null : 'Save the script first.'}
+              textClass="@max-[700px]:hidden"
+            />
+            <TaskMenu row={row} templateId={templateId} />
+          </>
+        }
         notice={
           <>
             {notice}
             {templateId === '' && <InfluxOutNotice script={script} vars={vars} onChange={draft.edit} />}
             <RuleIncident id={id} script={model.script} />
+            <FiringNote of={firing} className="shrink-0 border-b border-line-1 px-5 py-1.5" />
           </>
         }
         isBeside={isBeside}

@@ -1,13 +1,12 @@
 /** Raises an alert on the topic that the map shows, and ends it. */
 import { BellOff, BellRing } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { readCatalog } from '../../shared/api/catalog.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useIsPast } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { useTaskIncidents } from '../../shared/rules/use-task-incidents.ts';
+import { readTasks, useTaskIncidents } from '../../shared/rules/use-task-incidents.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { Button } from '../../ui/button.tsx';
 import { sampleIncident, tasksOf } from './topic-trigger.ts';
@@ -30,20 +29,11 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
     // An exercise is about a busy host, even if no task would notice it.
     if (topic === undefined || member === undefined || host.exercise !== undefined)
       return actions.incident(usualHost, 'hot');
-    const catalogs = await Promise.all(
-      members.map((name) =>
-        readCatalog(
-          { get: (path, schema) => api.read(name, path, schema), now: Date.now(), onProgress: () => undefined },
-          null,
-        ),
-      ),
-    );
-    const tasks = catalogs.flatMap((catalog) => (catalog.ok ? catalog.value.tasks : []));
-    const distinct = [...new Map(tasks.map((task) => [task.id + task.status, task])).values()];
-    const own = tasksOf(topic, distinct);
+    const tasks = await readTasks(api, members);
+    const own = tasksOf(topic, tasks);
     const incident = tasks.length === 0 ? 'hot' : sampleIncident(own);
     // A copied rule is meant for production's hosts, even if it reads what the sample hosts report too.
-    if ((incident === undefined || incidents.isFollowing) && (await incidents.raise(own, distinct))) return null;
+    if ((incident === undefined || incidents.isFollowing) && (await incidents.raise(own, tasks))) return null;
     return incident === undefined || incidents.isFollowing
       ? actions.testAlert(topic, member)
       : actions.incident(usualHost, incident);

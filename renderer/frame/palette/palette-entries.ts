@@ -361,7 +361,7 @@ function screenEntries(isLab: boolean): readonly PaletteEntry[] {
           group: 'Screens',
           icon: screen.icon,
           title: view.name,
-          detail: view.isPartOfTry === true ? 'Try' : screen.name,
+          detail: view.partOf ?? screen.name,
           run: () => goTo(screen.id, view.id),
         })),
     ),

@@ -53,7 +53,7 @@ test('opens screens, members and alerts', async () => {
   await user.keyboard('{Control>}k{/Control}');
   await user.keyboard('write points{Enter}');
   await pass(100);
-  expect(screen.getByRole('tab', { name: 'Write points', selected: true })).toBeTruthy();
+  expect(session.getState()).toMatchObject({ screen: 'data', views: { data: 'lines' } });
 });
 
 test('actions on the selected item come first', async () => {

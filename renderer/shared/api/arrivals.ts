@@ -8,11 +8,26 @@ import { pauseAfter } from './rates.ts';
 import { useAnswering } from './use-live.ts';
 import { SharedSource, useValues } from './use-source.ts';
 
-const source = new SharedSource<{ readonly arrivals: readonly Arrival[]; readonly bytes: number }>({
-  async read({ get }) {
+interface Count {
+  readonly at: number;
+  readonly arrivals: readonly Arrival[];
+}
+
+/** A writer may send only once a minute. */
+const rateMs = 65_000;
+
+/** `earlier` has the counts of the last minute, oldest first. */
+const source = new SharedSource<Count & { readonly bytes: number; readonly earlier: readonly Count[] }>({
+  async read({ get, now }, before) {
     const answer = await get('/debug/vars', z.unknown());
     if (!answer.ok) return answer;
-    return ok({ arrivals: countsIn(answer.value)?.arrivals ?? [], bytes: JSON.stringify(answer.value).length });
+    const earlier = before === null ? [] : [...before.earlier, { at: before.at, arrivals: before.arrivals }];
+    return ok({
+      at: now,
+      arrivals: countsIn(answer.value)?.arrivals ?? [],
+      bytes: JSON.stringify(answer.value).length,
+      earlier: earlier.filter(({ at }) => at < now && at > now - rateMs),
+    });
   },
   everyMs: (value) => pauseAfter(value?.bytes ?? 0),
 });
@@ -30,5 +45,31 @@ export function useArrivals(): readonly Arrival[] {
       .filter(({ measurement }) => measurement !== 'lab_test')
       .toSorted((a, b) => arrivalKey(a).localeCompare(arrivalKey(b)) || a.points - b.points);
     return [...new Map(all.map((one) => [arrivalKey(one), one])).values()];
+  }, [counted]);
+}
+
+/** Points per second, by member and `arrivalKey`. A member is missing until it has been read twice. */
+export function useArrivalRates(): ReadonlyMap<string, ReadonlyMap<string, number>> {
+  const counted = useValues(source, useAnswering());
+  return useMemo(() => {
+    const rates = new Map<string, ReadonlyMap<string, number>>();
+    for (const [
+      member,
+      {
+        at,
+        arrivals,
+        earlier: [first],
+      },
+    ] of counted) {
+      if (first === undefined) continue;
+      const had = new Map(first.arrivals.map((one) => [arrivalKey(one), one.points]));
+      const rateOf = (one: Arrival): number => {
+        const before = had.get(arrivalKey(one)) ?? 0;
+        // A restart resets the counts.
+        return ((one.points < before ? one.points : one.points - before) * 1_000) / (at - first.at);
+      };
+      rates.set(member, new Map(arrivals.map((one) => [arrivalKey(one), rateOf(one)])));
+    }
+    return rates;
   }, [counted]);
 }

@@ -4,6 +4,9 @@ import { z } from 'zod';
 import { segmentOf, topicPath } from '../../../member/api/paths.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
+import type { HostError } from '../../../electron/contract/requests.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
+import type { MemberApi } from './member-api.ts';
 import { useLivePaths, type Live } from './use-live.ts';
 
 const json: z.ZodType<JsonValue> = z.lazy(() =>
@@ -30,6 +33,17 @@ export interface TopicHandlers {
 export function handlersPath(topic: string, handler?: string): string {
   const path = `${topicPath(topic)}/handlers`;
   return handler === undefined ? path : `${path}/${segmentOf(handler)}`;
+}
+
+/** Reads a topic's handlers once. A topic that doesn't exist yet has none. */
+export async function readHandlers(
+  api: MemberApi,
+  member: string,
+  topic: string,
+): Promise<Result<readonly HandlerSpec[], HostError>> {
+  const read = await api.read(member, handlersPath(topic), handlerList);
+  if (read.ok) return ok(read.value.handlers.map((handler) => ({ ...handler, topic })));
+  return read.error.code === 'not-found' ? ok([]) : read;
 }
 
 /** Each topic's handlers. They are the same on all members of a cluster, so only one member is queried. */

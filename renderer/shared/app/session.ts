@@ -177,8 +177,8 @@ export function isScreen(id: string): id is Screen {
   return Object.hasOwn(freshSession.panes, id);
 }
 
-/** Opens a screen. If no view is given, the last open view is shown. */
-export function goTo(screen: Screen, view?: string): void {
+/** Opens a screen. If no view is given, the last open view is shown. Data has no tabs, so it opens on its page. */
+export function goTo(screen: Screen, view = screen === 'data' ? 'overview' : undefined): void {
   const { screen: before, views } = session.getState();
   if (before !== screen) session.setState({ screen, isDockMaximised: false, isDrawerOpen: false });
   if (view !== undefined) session.setState({ views: { ...views, [screen]: view } });

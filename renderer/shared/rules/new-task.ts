@@ -5,6 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { ruleId, type RuleId } from '../../../electron/contract/shipped-rules.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ListedTask } from '../api/tasks.ts';
 import { openScripts, session, useSession } from '../app/session.ts';
@@ -13,6 +14,13 @@ import { ruleOf } from './rule-script.ts';
 import { textOf } from './template-vars.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import type { DraftStore } from '../app/persist-drafts.ts';
+
+/** Where a rule sends its alerts, beside the other handlers of its topic. */
+export interface Destination {
+  /** A kind of handler, `inbox` for a lab's inbox, or empty if the rule has no handler of its own. */
+  readonly kind: string;
+  readonly options: NonNullable<HandlerSpec['options']>;
+}
 
 export interface NewTask {
   /** Whether the draft is on screen. *Back to Tasks* sets this to false but keeps the draft. */
@@ -23,6 +31,14 @@ export interface NewTask {
   readonly name: string;
   /** The existing task that is being changed. Null for a new one. */
   readonly changes: string | null;
+  /** True while the members have all that the draft holds, so that nothing is lost with it. */
+  readonly isSaved: boolean;
+  /** The topic of the rule as it was last saved. Its own handler is there. */
+  readonly savedTopic: string | null;
+  /** Null until the user has chosen one. */
+  readonly destination: Destination | null;
+  /** The members that should not get the rule. */
+  readonly leftOut: readonly string[];
   readonly shipped: RuleId;
   /** The values that the user has typed for the shipped rule's vars. */
   readonly shippedValues: Readonly<Record<string, string>>;
@@ -55,6 +71,10 @@ const freshTask: NewTask = {
   from: 'shipped',
   name: '',
   changes: null,
+  isSaved: false,
+  savedTopic: null,
+  destination: null,
+  leftOut: [],
   shipped: 'disk_full',
   shippedValues: {},
   rule: freshRule,
@@ -79,7 +99,7 @@ export const newTaskDrafts: DraftStore<NewTask> = {
           rule: { ...freshRule, ...stored['rule'] },
         }
       : undefined,
-  isKept: () => true,
+  isKept: ({ isSaved }) => !isSaved,
 };
 
 /** Null if the user is not creating a task. */
@@ -90,6 +110,7 @@ export function useNewTask(): NewTask | null {
 
 /** Opens this cluster's draft, or starts a new one. */
 export function openNewTask(part: Partial<NewTask> = {}): void {
+  if (drafts.getState()[session.getState().cluster]?.isSaved === true) discardNewTask();
   changeNewTask({ isShown: true, ...part });
   openScripts();
 }
@@ -103,7 +124,7 @@ export function isRule(script: string): boolean {
 export function openAsForm({ id, script }: { readonly id: string; readonly script: string }): void {
   const rule = ruleOf(script, freshRule);
   if (rule === null) return;
-  replaceDraft({ from: 'rule', name: id, changes: id, rule, script });
+  replaceDraft({ from: 'rule', name: id, changes: id, rule, script, isSaved: true, savedTopic: rule.topic });
 }
 
 /** Opens the form for a new rule about this measurement. */
@@ -122,17 +143,22 @@ function replaceDraft(part: Partial<NewTask>): void {
   const { cluster } = session.getState();
   const before = drafts.getState()[cluster];
   openNewTask({ ...freshTask, ...part });
-  if (before === undefined) return;
+  if (before === undefined || before.isSaved) return;
   const undo = (): void => drafts.setState({ [cluster]: { ...before, isShown: true } });
   showNote({ title: 'This task replaced your unfinished draft.', actions: [{ label: 'Undo', run: undo }] });
 }
 
-export function changeNewTask(part: Partial<NewTask>): void {
-  const { cluster } = session.getState();
-  drafts.setState((all) => ({ ...all, [cluster]: { ...(all[cluster] ?? freshTask), ...part } }));
+export function changeNewTask(part: Partial<NewTask>, cluster = session.getState().cluster): void {
+  drafts.setState((all) => ({ ...all, [cluster]: { ...(all[cluster] ?? freshTask), isSaved: false, ...part } }));
 }
 
-export function discardNewTask(): void {
-  const { [session.getState().cluster]: _, ...others } = drafts.getState();
+/** A rule's page stays open after it is saved. It must not hide the task list from a user who has gone elsewhere. */
+session.subscribe((now, before) => {
+  const hasLeft = now.cluster === before.cluster && (now.screen !== before.screen || now.task !== before.task);
+  if (hasLeft && before.screen === 'tasks' && drafts.getState()[now.cluster]?.isSaved === true) discardNewTask();
+});
+
+export function discardNewTask(cluster = session.getState().cluster): void {
+  const { [cluster]: _, ...others } = drafts.getState();
   drafts.setState(others, true);
 }

@@ -18,7 +18,7 @@ const whole = (depth: number): string =>
 
 test('makes up whole points in a group of their own, until every rule that reads them has recovered', () => {
   const slow = taskOf(`${jobs}|window().period(1m).every(10s)|max('depth')${alert('"max" > 99')}`);
-  expect(incidentFor(deep, { tasks: [slow], series, isFollowing: false })).toMatchObject({
+  expect(incidentFor(deep, { tasks: [slow], series, isFollowing: false }).value).toMatchObject({
     place,
     raise: whole(900),
     end: { text: whole(10), seconds: 85 },
@@ -27,12 +27,15 @@ test('makes up whole points in a group of their own, until every rule that reads
 
 test('does not stop a series that a deadman would miss', () => {
   const tasks = [taskOf(`${jobs}|deadman(0.0, 1m)`)];
-  expect(incidentFor(deep, { tasks, series, isFollowing: false }).end).toEqual({ text: whole(10), seconds: undefined });
+  expect(incidentFor(deep, { tasks, series, isFollowing: false }).value.end).toEqual({
+    text: whole(10),
+    seconds: undefined,
+  });
 });
 
 test("does not mix made-up points into an application's own group", () => {
   const ungrouped = taskOf(`stream|from()${alert('"depth" > 600')}`);
-  expect(incidentFor(ungrouped, { tasks: [], series, isFollowing: false })).toBeNull();
+  expect(incidentFor(ungrouped, { tasks: [], series, isFollowing: false }).error).toContain('would share one alert');
 });
 
 test.for([
@@ -45,7 +48,7 @@ test.for([
     'depth: 95i',
   ],
 ])("replaces one of production's series for %s", ([script, part]) => {
-  expect(incidentFor(taskOf(script), { tasks: [], series, isFollowing: true })).toMatchObject({
+  expect(incidentFor(taskOf(script), { tasks: [], series, isFollowing: true }).value).toMatchObject({
     raise: expect.stringContaining(part),
     end: null,
   });
@@ -57,8 +60,31 @@ test('knows the points of a rule from the form before any has come', () => {
     'crit',
     500,
   );
-  expect(incidentFor(taskOf(scriptOf(rule)), { tasks: [], series, isFollowing: false })).toMatchObject({
+  expect(incidentFor(taskOf(scriptOf(rule)), { tasks: [], series, isFollowing: false }).value).toMatchObject({
     raise: 'every 1s\nhttp,path=made-up\n  ms: 750\n',
     end: { text: 'every 1s\nhttp,path=made-up\n  ms: 250\n' },
   });
+});
+
+test.for([
+  [jobs + alert('"depth" > 600'), 'jobs,dc=east,queue=made-up\n  depth: 900\n'],
+  [`${jobs}|window().period(10s).every(5s)|min('free')${alert('"min" < 10')}`, '\n  free: 5\n'],
+  [jobs + alert(`"state" == 'down'`), '\n  state: "down"\n'],
+  [`${jobs}|deadman(0.0, 10s).slack()`, '\n  value: 1 for 23s, gap\n'],
+  [
+    `batch|query('''SELECT mean(depth) FROM shop.autogen.jobs WHERE dc = 'east' ''').period(10s).every(5s).groupBy('queue')${alert('"mean" > 600')}`,
+    'jobs,dc=east,queue=made-up\n  depth: 900\n',
+  ],
+])('learns from a pasted script what its points look like: %s', ([script, part]) => {
+  expect(incidentFor(taskOf(script), { tasks: [], series: [], isFollowing: false })).toMatchObject({
+    value: { raise: expect.stringContaining(part) },
+  });
+});
+
+test.for([
+  [jobs, 'has no alert node'],
+  [`stream|from()${alert('"depth" > 600')}`, 'names no measurement'],
+  [jobs + alert('"depth" > 600 AND "depth" < 500'), 'none of the values'],
+])('says why it cannot make this fire: %s', ([script, part]) => {
+  expect(incidentFor(taskOf(script), { tasks: [], series: [], isFollowing: false }).error).toContain(part);
 });

@@ -4,18 +4,21 @@
  */
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import { hosts } from '../../../electron/contract/sample-data.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
 import { definePipeline } from '../../../member/pipeline/define.ts';
 import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
 import { ScheduledQueryNode } from '../../../member/pipeline/nodes/query/scheduled-query.ts';
+import { ShiftNode } from '../../../member/pipeline/nodes/shift.ts';
 import { StatsNode } from '../../../member/pipeline/nodes/stats.ts';
 import { WindowNode } from '../../../member/pipeline/nodes/window.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import { preview } from '../../../member/pipeline/preview/preview.ts';
-import { isRead, readBy, type PlacedTask } from '../../../member/pipeline/task-data.ts';
+import { isRead, readBy, type PlacedTask, type ReadData } from '../../../member/pipeline/task-data.ts';
 import { namesField } from '../../../member/tasks/backtest/stream-query.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
+import { assumedSeries, madeUp } from './assumed-series.ts';
 import { madeUpIncident } from './made-up-series.ts';
 import { seriesText, stepOf, type RealField, type RealSeries } from './real-series.ts';
 import { ruleOf } from './rule-script.ts';
@@ -41,7 +44,6 @@ interface Surroundings {
 type Compiled = ListedTask & PlacedTask;
 type Steps = (field: RealField) => string;
 
-const madeUp = 'made-up';
 /** These keep a search short, because it runs on the page. */
 const [mostSeries, mostChanges, mostPoints] = [12, 60, 150];
 
@@ -62,28 +64,36 @@ export function measurementsOf(task: ListedTask): readonly string[] | undefined 
   return names.length === 0 || names.includes('') ? undefined : names;
 }
 
-/** Null if no such data is found. */
-export function incidentFor(listed: ListedTask, { tasks, series, isFollowing }: Surroundings): TaskIncident | null {
+/** The error says why the lab can't make the task fire. */
+export function incidentFor(
+  listed: ListedTask,
+  { tasks, series, isFollowing }: Surroundings,
+): Result<TaskIncident, string> {
   const [task] = compiled(listed);
-  if (task === undefined) return null;
+  if (task === undefined) return err('its script does not compile here');
+  if (!task.definition.nodes.some(({ kind }) => kind === 'alert')) return err('its script has no alert node');
   const [reads, named] = [
     readBy(task),
     { task: task.id, name: `raise-${task.id}`.replaceAll(/[^\w.-]+/g, '_').slice(0, 100) },
   ];
   const own = series.filter((one) => reads.some((read) => isRead(read, one)));
-  if (own.length === 0) {
-    // Before the first real point, only a rule from the form says what its points look like.
-    const rule = ruleOf(task.script, freshRule);
-    const made = rule && madeUpIncident(rule);
-    const end = { text: made?.end.text ?? '', seconds: calmSeconds([task], 1) };
-    return rule && made && { ...named, place: { db: rule.db, rp: rule.rp }, raise: made.raise.text, end };
+  const rule = own.length === 0 ? ruleOf(task.script, freshRule) : null;
+  const made = rule && madeUpIncident(rule);
+  if (rule && made) {
+    const end = { text: made.end.text, seconds: calmSeconds([task], 1) };
+    return ok({ ...named, place: { db: rule.db, rp: rule.rp }, raise: made.raise.text, end });
   }
-  const models = modelsOf(task, own, isFollowing);
-  const model = models.slice(0, mostSeries).find((one) => run(task, one, stepOf) === 'OK');
-  if (model === undefined) return null;
+  const models = own.length === 0 ? assumedModels(task, reads) : ok(modelsOf(task, own, isFollowing));
+  if (!models.ok) return models;
+  if (models.value.length === 0) return err(sharedGroup);
+  const model = models.value.slice(0, mostSeries).find((one) => run(task, one, stepOf) === 'OK');
+  if (model === undefined) return err('no made-up point gets through to its alert at the level OK');
   const replaces = own.includes(model);
-  const bad = worstOf(task, model, [...(replaces ? [() => 'gap'] : []), ...changesOf(task, model)]);
-  if (bad === undefined) return null;
+  const bad = worstOf(task, model, [...(replaces || hasDeadman(task) ? [() => 'gap'] : []), ...changesOf(task, model)]);
+  if (bad === undefined) {
+    const isShared = !replaces && own.length > 0 && !isGrouped(task);
+    return err(isShared ? sharedGroup : 'none of the values that the lab has tried reaches its condition');
+  }
   const readers = (): readonly Compiled[] =>
     tasks
       .filter(({ status }) => status === 'enabled')
@@ -92,7 +102,37 @@ export function incidentFor(listed: ListedTask, { tasks, series, isFollowing }: 
   const end = replaces
     ? null
     : { text: seriesText(model), seconds: calmSeconds([task, ...readers()], model.everySeconds) };
-  return { ...named, place: { db: model.db, rp: model.rp }, raise: seriesText(model, bad), end };
+  // A deadman, or a rule on a change, must first see the new series as it normally is.
+  const needsLead = !replaces && (hasDeadman(task) || [undefined, 'OK'].includes(run(task, model, bad, 0)));
+  const lead = delaySeconds(task) + 3 * model.everySeconds;
+  const raise = seriesText(model, needsLead ? (field) => `${stepOf(field)} for ${lead}s, ${bad(field)}` : bad);
+  return ok({ ...named, place: { db: model.db, rp: model.rp }, raise, end });
+}
+
+const sharedGroup =
+  'made-up points would share one alert with your real ones, which would end it at once. Give it one alert for each value of a tag';
+
+const hasDeadman = ({ definition }: Compiled): boolean => definition.nodes.some((node) => node instanceof StatsNode);
+const isGrouped = ({ definition }: Compiled): boolean =>
+  definition.nodes.some((node) => 'dimensions' in node && Array.isArray(node.dimensions) && node.dimensions.length > 0);
+
+/** Before the first real point, only the script says what its points look like. */
+function assumedModels(task: Compiled, reads: readonly ReadData[]): Result<readonly RealSeries[], string> {
+  const [first] = reads;
+  if (first === undefined) return err('it reads none of its databases, or only with Flux');
+  if (first.name === '') return err('it names no measurement, and none of its data has arrived');
+  if (reads.some((read) => !isRead(read, first))) return err('it reads several measurements, and none has arrived');
+  const { low, high, above } = limitsOf(task);
+  return ok(assumedSeries(task.definition.nodes, first, [...new Set([low / 2 || 1, above, (low + high) / 2, 0])]));
+}
+
+/** The numbers in a script's lambdas. */
+function limitsOf({ definition: { nodes } }: Compiled) {
+  const parts = nodes.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
+  const limits = parts.flatMap((part) => (part.kind === 'int' || part.kind === 'float' ? [Number(part.value)] : []));
+  const [low, high] = limits.length === 0 ? [0, 0] : [Math.min(...limits), Math.max(...limits)];
+  const above = high >= 50 && high < 100 ? (high + 100) / 2 : high + Math.max(1, high / 2);
+  return { parts, limits, low, high, above };
 }
 
 const isSample = ({ db, tags }: RealSeries): boolean => db === samplePlace.db && hosts.includes(tags['host'] ?? '');
@@ -118,11 +158,9 @@ function modelsOf({ script, vars }: Compiled, own: readonly RealSeries[], isFoll
 }
 
 /** The likeliest come first: one field just beyond the highest limit. */
-function changesOf({ definition: { nodes } }: Compiled, { fields }: RealSeries): readonly Steps[] {
-  const parts = nodes.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
-  const limits = parts.flatMap((part) => (part.kind === 'int' || part.kind === 'float' ? [Number(part.value)] : []));
-  const [low, high] = limits.length === 0 ? [0, 0] : [Math.min(...limits), Math.max(...limits)];
-  const above = high >= 50 && high < 100 ? (high + 100) / 2 : high + Math.max(1, high / 2);
+function changesOf(task: Compiled, { fields }: RealSeries): readonly Steps[] {
+  const { nodes } = task.definition;
+  const { parts, limits, low, above } = limitsOf(task);
   const numbers = [...new Set([above, low / 2, 0, ...limits.slice(0, 4), -above, above * 1e3, 1e13])];
   const texts = [...parts.flatMap((part) => (part.kind === 'string' ? [part.value] : [])).reverse(), madeUp];
   const variantsOf = (field: RealField): readonly RealField[] => {
@@ -158,6 +196,7 @@ function worstOf(task: Compiled, model: RealSeries, changes: readonly Steps[]): 
 function delaySeconds({ definition }: Compiled): number {
   const spans = definition.nodes.map((node) => {
     if (node instanceof ScheduledQueryNode) return node.periodNs + node.everyNs + node.offsetNs;
+    if (node instanceof ShiftNode) return node.shiftNs > 0n ? node.shiftNs : -node.shiftNs;
     return node instanceof WindowNode
       ? node.periodNs + node.everyNs
       : node instanceof StatsNode
@@ -169,21 +208,25 @@ function delaySeconds({ definition }: Compiled): number {
 
 /** Long enough for every reader's OK. Undefined if a deadman would page for a series that stops. */
 function calmSeconds(readers: readonly Compiled[], everySeconds: number): number | undefined {
-  if (readers.some(({ definition }) => definition.nodes.some((node) => node instanceof StatsNode))) return undefined;
+  if (readers.some(hasDeadman)) return undefined;
   return Math.max(...readers.map(delaySeconds)) + 3 * everySeconds;
 }
 
 /**
- * Plays the series as it is, and then with the change. Returns the level at the end. A rule on a change recovers by
+ * Plays the series as it is, unless `lead` is 0, and then with the change.
+ * Returns the level at the end. A rule on a change recovers by
  * itself, so a level that has passed counts as a milder one. Undefined if no point reaches an alert of its own.
  */
-function run(task: Compiled, model: RealSeries, change: Steps): string | undefined {
+function run(task: Compiled, model: RealSeries, change: Steps, lead?: 0): string | undefined {
   const calm = delaySeconds(task) + Math.max(120, 5 * model.everySeconds);
   const waits = task.definition.nodes.some(({ kind }) => kind.startsWith('state_'));
   const bad = calm + (waits ? 3_600 : 0);
   const everySeconds = Math.max(model.everySeconds, Math.floor(calm / mostPoints));
   const lines = seriesToLines(
-    seriesText({ ...model, everySeconds }, (field) => `${stepOf(field)} for ${calm}s, ${change(field)} for ${bad}s`),
+    seriesText(
+      { ...model, everySeconds },
+      (field) => `${lead === 0 ? '' : `${stepOf(field)} for ${calm}s, `}${change(field)} for ${bad}s`,
+    ),
   );
   if (!lines.ok) return undefined;
   const isSilent = model.fields.every((field) => change(field) === 'gap');

@@ -1,6 +1,10 @@
 /** Raises and ends the alerts of the user's own tasks, with data that the lab makes up. */
+import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
+import { readCatalog } from '../api/catalog.ts';
+import { useMemberApi, type MemberApi } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
+import { useAnswering } from '../api/use-live.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
 import { realSeries } from './real-series.ts';
@@ -11,33 +15,70 @@ const started = new Map<string, TaskIncident>();
 const recentSeconds = 120;
 const mostTriedTasks = 5;
 
+interface Refusal {
+  readonly why: string;
+  /** True if the lab has found no data for this task, so that another task is worth a try. */
+  readonly isOfTask: boolean;
+}
+
+/** The tasks of the members that can be read. A task is listed twice if it is enabled on some of them only. */
+export async function readTasks(api: MemberApi, members: readonly string[]): Promise<readonly ListedTask[]> {
+  const catalogs = await Promise.all(
+    members.map((name) =>
+      readCatalog(
+        { get: (path, schema) => api.read(name, path, schema), now: wallNow(), onProgress: () => undefined },
+        null,
+      ),
+    ),
+  );
+  const tasks = catalogs.flatMap((catalog) => (catalog.ok ? catalog.value.tasks : []));
+  return [...new Map(tasks.map((task) => [task.id + task.status, task])).values()];
+}
+
 export function useTaskIncidents() {
-  const [{ bridge }, actions] = [useLab(), useActions()];
+  const [{ bridge }, actions, api, members] = [useLab(), useActions(), useMemberApi(), useAnswering()];
+  const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
   const written = useHost((host) => host.series);
   const isFollowing = useHost(({ data }) => data.following?.ended === null);
   const open = (written ?? []).flatMap(({ name, text }) => started.get(name + text) ?? []);
+  /** Returns why it can't, or null. */
+  const start = async (task: ListedTask, tasks: readonly ListedTask[]): Promise<Refusal | null> => {
+    const recent = await bridge.request('data.recent', { seconds: recentSeconds, measurements: measurementsOf(task) });
+    if (!recent.ok) return { why: `the lab’s data could not be read: ${recent.error.message}`, isOfTask: false };
+    const found = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
+    if (!found.ok) return { why: found.error, isOfTask: true };
+    const { name, raise: text, place } = found.value;
+    started.set(name + text, found.value);
+    const answer = await bridge.request('data.series', { name, text, db: place.db, rp: place.rp });
+    return answer.ok ? null : { why: answer.error.message, isOfTask: false };
+  };
   /** Makes the first of `wanted` fire for which data is found. Returns false if there is none, and nothing has been said. */
   const raise = async (wanted: readonly ListedTask[], tasks: readonly ListedTask[]): Promise<boolean> => {
     for (const task of wanted.slice(0, mostTriedTasks)) {
-      const recent = await bridge.request('data.recent', {
-        seconds: recentSeconds,
-        measurements: measurementsOf(task),
-      });
-      if (!recent.ok) {
-        showNote({ title: 'Could not read the lab’s data.', text: recent.error.message });
-        return true;
-      }
-      const incident = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
-      if (incident === null) continue;
-      started.set(incident.name + incident.raise, incident);
-      if (await actions.writeSeries(incident.name, incident.raise, incident.place))
-        showNote({
-          title: 'The lab makes up data for this alert.',
-          text: 'It fires as soon as the rule’s own times allow. Data, Write points shows the data.',
-        });
+      const refusal = await start(task, tasks);
+      if (refusal?.isOfTask === true) continue;
+      showNote(
+        refusal === null
+          ? {
+              title: 'The lab makes up data for this alert.',
+              text: 'It fires as soon as the rule’s own times allow. Data lists the made-up series.',
+            }
+          : { title: 'Could not make up data for this alert.', original: refusal.why, tone: 'bad' },
+      );
       return true;
     }
     return false;
+  };
+  /** Makes a task fire as the members have it now. Returns a sentence that says why it can't, or null. */
+  const raiseTask = async (id: string): Promise<string | null> => {
+    const cannot = (why: string): string => `The lab can’t make ${id} fire: ${why}.`;
+    if (isPaused) return cannot('its data is paused. Resume it in Data');
+    const tasks = await readTasks(api, members);
+    const own = tasks.filter((task) => task.id === id);
+    const task = own.find(({ status }) => status === 'enabled');
+    if (task === undefined) return cannot(own.length > 0 ? 'it is disabled' : 'no member that responds has it');
+    const refusal = await start(task, tasks);
+    return refusal && cannot(refusal.why);
   };
   const end = async ({ name, place, end: calm }: TaskIncident): Promise<void> => {
     const settings = { ...place, seconds: calm?.seconds };
@@ -45,8 +86,8 @@ export function useTaskIncidents() {
     if (isEnded && calm !== null && calm.seconds === undefined)
       showNote({
         title: 'The made-up series goes on with normal values.',
-        text: 'A deadman would miss it. Data, Write points can stop it.',
+        text: 'A deadman would miss it. You can stop it in Data.',
       });
   };
-  return { open, isFollowing, raise, end };
+  return { open, isFollowing, raise, raiseTask, end };
 }

@@ -14,6 +14,7 @@ export const ViewsContext = createContext<readonly { readonly id: string; readon
 
 export function ScreenHeader({
   title,
+  isTitleHidden = false,
   lead,
   choice,
   counts,
@@ -21,6 +22,8 @@ export function ScreenHeader({
   actions,
 }: {
   readonly title: string;
+  /** True if `choice` shows the title, for example as a field. */
+  readonly isTitleHidden?: boolean;
   /** Shown before the title, for example a back button. */
   readonly lead?: ReactNode;
   /** A control shown instead of the screen's view tabs. */
@@ -48,7 +51,9 @@ export function ScreenHeader({
       <h1
         ref={heading}
         tabIndex={-1}
-        className="text-lg font-semibold tracking-[-.016em] whitespace-nowrap outline-none"
+        className={
+          isTitleHidden ? 'sr-only' : 'text-lg font-semibold tracking-[-.016em] whitespace-nowrap outline-none'
+        }
       >
         {title}
       </h1>
@@ -75,7 +80,7 @@ function Views({ counts }: { readonly counts: Readonly<Record<string, number | n
   const { isNarrow } = useFrame();
   const screen = useSession((state) => state.screen);
   const chosen = useSession((state) => state.views[state.screen]);
-  if (views.length === 0) return null;
+  if (views.length < 2) return null;
   const shown = views.find(({ id }) => id === chosen) ?? views[0];
   return (
     <Segmented

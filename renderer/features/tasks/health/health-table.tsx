@@ -26,7 +26,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Spoken } from '../../../ui/spoken.tsx';
 import { isProblem, isSevere, isWorthNotice, needsAttention, problems, rankOf, type Diagnosis } from './diagnosis.ts';
-import { SendToInbox } from '../../../shared/tasks/send-to-inbox.tsx';
+import { SendToInbox } from './send-to-inbox.tsx';
 import { IntendedButton } from '../../../shared/verdict/intended-button.tsx';
 import type { HealthRow } from './use-health.ts';
 

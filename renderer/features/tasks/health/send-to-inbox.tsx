@@ -1,12 +1,12 @@
 import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { kapacitorCommand } from '../../state/selectors/commands.ts';
-import { Button } from '../../ui/button.tsx';
-import { showNote } from '../../ui/toasts.tsx';
-import { useMemberApi } from '../api/member-api.ts';
-import { handlersPath } from '../api/topics.ts';
-import { useAnswering } from '../api/use-live.ts';
-import { useAddress, useCanBreak, useHost } from '../app/lab-context.tsx';
+import { kapacitorCommand } from '../../../state/selectors/commands.ts';
+import { Button } from '../../../ui/button.tsx';
+import { showNote } from '../../../ui/toasts.tsx';
+import { useMemberApi } from '../../../shared/api/member-api.ts';
+import { handlersPath } from '../../../shared/api/topics.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useAddress, useCanBreak, useHost } from '../../../shared/app/lab-context.tsx';
 
 /** In a lab, offers to give a topic without handlers one that sends to the inbox. */
 export function SendToInbox({ topic }: { readonly topic: string }): ReactElement | null {

@@ -3,8 +3,8 @@ import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { isSectionName } from '../../../member/config/schema.ts';
 import { chosenEntry, usedEntry } from '../../../member/handlers/assumed-services.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
-import { fieldsOf, textOf, type Entry } from '../../shared/services/entries.ts';
-import type { ServiceChange } from '../../shared/services/service-change.ts';
+import { fieldsOf, textOf, type Entry } from './entries.ts';
+import type { ServiceChange } from './service-change.ts';
 
 export interface ServiceNeed {
   /** Switches the service on. The user's values are added to it. */
@@ -13,6 +13,7 @@ export interface ServiceNeed {
   readonly keys: readonly string[];
   /** The member's present values, or the defaults for a new entry. */
   readonly held: Entry['options'];
+  readonly isOn: boolean;
 }
 
 /** A `post` handler uses the configuration only if it names an endpoint. */
@@ -21,6 +22,12 @@ export const usesService = (handler: HandlerSpec): boolean =>
 
 /** Null if the handler needs no service, or its service is on. */
 export function serviceNeed(handler: HandlerSpec, entries: readonly Entry[]): ServiceNeed | null {
+  const need = serviceOf(handler, entries);
+  return need?.isOn === false ? need : null;
+}
+
+/** Null if the handler needs no service. */
+export function serviceOf(handler: HandlerSpec, entries: readonly Entry[]): ServiceNeed | null {
   const [service, chosen] = [handlerKind(handler.kind)?.service, chosenEntry(handler)];
   if (service === undefined || !usesService(handler)) return null;
   const section = service.name;
@@ -29,12 +36,13 @@ export function serviceNeed(handler: HandlerSpec, entries: readonly Entry[]): Se
   const own = entries.filter((entry) => entry.section === section).map(({ options }) => options);
   const held = usedEntry(own, elementKey, chosen);
   // Without a name, there is no entry that could be added.
-  if (held === undefined ? chosen === '' : held['enabled'] !== false) return null;
+  if (held === undefined && chosen === '') return null;
   const fields = fieldsOf(section);
   const login = Object.keys(fields).filter((key) =>
     key === 'username' ? 'password' in fields : fields[key]?.secret === true && !key.startsWith('sasl'),
   );
   return {
+    isOn: held !== undefined && held['enabled'] !== false,
     change: {
       kind: held === undefined ? 'add' : 'edit',
       section,

@@ -1,0 +1,91 @@
+/**
+ * A rule's destination is a handler on its topic that matches only this rule, so choosing one changes no other rule.
+ * This module has no side effects.
+ */
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import type { Destination } from '../../shared/rules/new-task.ts';
+
+export interface DestinationField {
+  /** A `service` field is part of the members' configuration, which all handlers of that kind share. */
+  readonly of: 'service' | 'handler';
+  readonly key: string;
+  readonly label: string;
+  readonly placeholder: string;
+  readonly isWide?: boolean;
+  readonly isList?: boolean;
+}
+
+const shared = (key: string, label: string, placeholder = '', isWide = false): DestinationField => ({
+  of: 'service',
+  key,
+  label,
+  placeholder,
+  isWide,
+});
+const webhook = (key: string, start: string): DestinationField => shared(key, 'Webhook address', `${start}…`, true);
+
+/** The kinds that the page offers, with the least that each needs. Topics and handlers has all kinds and options. */
+export const destinationFields: Readonly<Record<string, readonly DestinationField[]>> = {
+  slack: [
+    webhook('url', 'https://hooks.slack.com/services/'),
+    { of: 'handler', key: 'channel', label: 'Channel', placeholder: 'the webhook’s own' },
+  ],
+  teams: [webhook('channel-url', 'https://')],
+  discord: [webhook('url', 'https://discord.com/api/webhooks/')],
+  pagerduty2: [shared('routing-key', 'Routing key', '', true)],
+  opsgenie2: [shared('api-key', 'API key', '', true)],
+  telegram: [
+    shared('token', 'Bot token', '', true),
+    { of: 'handler', key: 'chat-id', label: 'Chat ID', placeholder: '' },
+  ],
+  smtp: [
+    { of: 'handler', key: 'to', label: 'To', placeholder: 'ops@example.com', isList: true },
+    shared('from', 'From', 'kapacitor@example.com'),
+    shared('host', 'Mail server'),
+    shared('port', 'Port'),
+    shared('username', 'User'),
+    shared('password', 'Password'),
+  ],
+  post: [{ of: 'handler', key: 'url', label: 'Address', placeholder: 'https://…', isWide: true }],
+};
+
+const prefix = 'rule-';
+const matchFor = (task: string): string => `taskName() == '${task}'`;
+export const handlerIdOf = (task: string): string => prefix + task;
+
+const inboxUrl = (port: number, topic: string): string => `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
+
+/** The handlers that may get this task's alerts too. The destinations of other rules don't. */
+export function otherHandlers(handlers: readonly HandlerSpec[], task: string): readonly HandlerSpec[] {
+  return handlers.filter(({ id, match }) => id !== handlerIdOf(task) && match !== matchFor(id.slice(prefix.length)));
+}
+
+export function destinationOf({ kind, options, topic }: HandlerSpec, inboxPort: number): Destination {
+  const isInbox = kind === 'post' && options?.['url'] === inboxUrl(inboxPort, topic);
+  return isInbox ? { kind: 'inbox', options: {} } : { kind, options: options ?? {} };
+}
+
+interface Place {
+  readonly task: string;
+  readonly topic: string;
+  readonly inboxPort: number;
+}
+
+/** Null if the rule needs no handler. A match that the user has given the `saved` handler stays. */
+export function handlerFor(
+  { kind, options }: Destination,
+  { task, topic, inboxPort }: Place,
+  saved: HandlerSpec | undefined,
+): HandlerSpec | null {
+  if (kind === '') return null;
+  const named = { id: handlerIdOf(task), topic, match: saved?.match ?? matchFor(task) };
+  return kind === 'inbox'
+    ? { ...named, kind: 'post', options: { url: inboxUrl(inboxPort, topic) } }
+    : { ...named, kind, options };
+}
+
+/** Whether this URL or host name is plainly on this computer. */
+export function isLocal(address: string): boolean {
+  const host = URL.canParse(address) ? new URL(address).hostname : address;
+  return /^(.+\.)?localhost$|^127(\.\d+){3}$|^\[?::1\]?$/i.test(host);
+}

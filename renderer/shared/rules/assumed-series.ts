@@ -1,0 +1,98 @@
+/** Guesses from a compiled script what its points look like, before any has arrived. This module has no side effects. */
+import { parseSelect } from '../../../member/influx/influxql/parse.ts';
+import { isSubquery, type Expression, type SelectStatement } from '../../../member/influx/influxql/tree.ts';
+import { inputShapes } from '../../../member/pipeline/check/shapes.ts';
+import { noNames } from '../../../member/pipeline/editing/data-names.ts';
+import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
+import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
+import { FromNode } from '../../../member/pipeline/nodes/from.ts';
+import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
+import { QueryNode } from '../../../member/pipeline/nodes/query/query.ts';
+import type { RealField, RealSeries } from './real-series.ts';
+
+/** The value of the tags that tell a made-up series from the real ones. */
+export const madeUp = 'made-up';
+
+interface Names {
+  readonly tags: Map<string, string>;
+  readonly fields: Map<string, RealField['type']>;
+}
+
+/** One series for each of these values. Its numeric fields all have that value. */
+export function assumedSeries(
+  nodes: readonly PipelineNode[],
+  { db, rp, name }: Pick<RealSeries, 'db' | 'rp' | 'name'>,
+  values: readonly number[],
+): readonly RealSeries[] {
+  const names: Names = { tags: new Map(), fields: new Map() };
+  const inputOf = inputShapes(nodes, noNames);
+  const isBatch = nodes.some((node) => node instanceof QueryNode);
+  for (const node of nodes) {
+    if (node instanceof FromNode || node instanceof GroupByNode || node instanceof QueryNode)
+      for (const one of node.dimensions.flatMap((each) => (each.type === 'list' ? each.value : each)))
+        if (one.type === 'string' || one.type === 'star') addGroup(names, one.type === 'star' ? 'host' : one.value);
+    const select = node instanceof QueryNode ? parseSelect(node.query) : null;
+    if (select?.ok === true) addQuery(names, select.value);
+    // A name that an earlier node has made is not in the data.
+    const { isClosed, fields } = inputOf(node);
+    if (!isBatch && !isClosed) addNode(names, node, (field) => !fields.has(field));
+  }
+  const typed = [...names.fields].filter(([field]) => !names.tags.has(field));
+  return values.map((number) => ({
+    db,
+    rp,
+    name,
+    tags: Object.fromEntries([...names.tags].toSorted(([a], [b]) => a.localeCompare(b))),
+    everySeconds: 1,
+    fields: (typed.length > 0 ? typed : [['value', 'float'] as const]).map(([field, type]) => ({
+      name: field,
+      type,
+      value: type === 'string' ? 'normal' : type === 'bool' ? number > 0 : number,
+      perSecond: 0,
+    })),
+  }));
+}
+
+function addGroup({ tags }: Names, tag: string): void {
+  if (!tags.has(tag)) tags.set(tag, madeUp);
+}
+
+function addField({ fields }: Names, name: string, type: RealField['type'] = 'float'): void {
+  if (type !== 'float' || !fields.has(name)) fields.set(name, type);
+}
+
+/** A text that a filter asks for is taken for a tag. Elsewhere it is a field's state. */
+function addNode(names: Names, node: PipelineNode, isRaw: (field: string) => boolean): void {
+  if ('field' in node && typeof node.field === 'string' && isRaw(node.field)) addField(names, node.field);
+  const isFilter = node.kind === 'from' || node.kind === 'where';
+  for (const part of lambdasOf(node).flatMap((lambda) => partsOf(lambda))) {
+    if (part.kind === 'reference' && part.name !== 'time' && isRaw(part.name)) addField(names, part.name);
+    if (part.kind !== 'binary' || part.left.kind !== 'reference' || !isRaw(part.left.name)) continue;
+    const { left, operator, right } = part;
+    if (right.kind === 'bool') addField(names, left.name, 'bool');
+    if (right.kind !== 'string' && right.kind !== 'regex') continue;
+    if (!isFilter) addField(names, left.name, 'string');
+    else if (operator === '==' && right.kind === 'string') names.tags.set(left.name, right.value);
+    else addGroup(names, left.name);
+  }
+}
+
+function partsIn(expression: Expression | undefined): readonly Expression[] {
+  if (expression === undefined) return [];
+  if (expression.kind === 'paren' || expression.kind === 'negated') return partsIn(expression.inner);
+  if (expression.kind === 'binary') return [expression, ...partsIn(expression.left), ...partsIn(expression.right)];
+  return expression.kind === 'call' ? expression.args.flatMap(partsIn) : [expression];
+}
+
+function addQuery(names: Names, { fields, condition, dimensions, sources }: SelectStatement): void {
+  const inner = sources.filter(isSubquery);
+  for (const one of inner) addQuery(names, one);
+  for (const one of dimensions) if (one.kind === 'reference') addGroup(names, one.name);
+  if (inner.length > 0) return;
+  for (const part of [...fields.map(({ expression }) => expression), condition].flatMap(partsIn)) {
+    if (part.kind === 'reference' && part.name !== 'time') addField(names, part.name);
+    if (part.kind !== 'binary' || part.left.kind !== 'reference' || part.left.name === 'time') continue;
+    if (part.right.kind === 'string' && part.operator === '=') names.tags.set(part.left.name, part.right.value);
+    else if (part.right.kind === 'string' || part.right.kind === 'regex') addGroup(names, part.left.name);
+  }
+}
