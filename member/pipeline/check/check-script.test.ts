@@ -149,7 +149,7 @@ describe('a check', () => {
         .filter(({ rule }) => rule !== 'udf')
         .map(({ severity }) => severity);
     expect([severities(5), severities(4)]).toEqual([latest, older]);
-    expect(rules(`${cpu}@score()${rest}`)).toContain('udf');
+    expect(rules(`${cpu}@score()${rest}`, { version: 5 })).toContain('udf');
   });
 
   it('offers a barrier that lets a count recover', () => {

@@ -49,7 +49,9 @@ export function findProblems(script: string, options: CheckOptions = {}): readon
     !isBehindUdf || found.includes(finding)
       ? finding
       : later(finding.severity === 'error' ? laterError(finding, options) : finding);
-  const all = [...compiled.map(dated), ...standIns.flatMap((name) => uncheckedFunction(name, text))];
+  // In the app's editor, which has no version, a member compiles the whole script when it is saved.
+  const unchecked = options.version === undefined ? [] : standIns.flatMap((name) => uncheckedFunction(name, text));
+  const all = [...compiled.map(dated), ...unchecked];
   const distinct = new Map(all.map((finding) => [`${finding.from} ${finding.message}`, finding]));
   return [...distinct.values()]
     .filter((finding) => finding.severity === 'error' || !ignoredRules(script).includes(finding.rule))

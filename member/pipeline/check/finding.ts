@@ -48,7 +48,7 @@ export interface CheckOptions {
   readonly handledTopics?: readonly string[];
   /** The release of the original Kapacitor that will run the script. */
   readonly original?: Original;
-  /** The version of the script's project. Default: the latest. */
+  /** The version of the project that the script's file is in. Without one, the latest rules apply. */
   readonly version?: number;
 }
 
