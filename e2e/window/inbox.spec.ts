@@ -4,12 +4,26 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
 import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
 import { withHugeText } from '../fixtures/huge-text.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 
 const topic = 'sandbox';
+
+/** The map shows the real receivers, and the inbox's switches work only while alerts go there. */
+async function expectOnMap(page: Page, leaveOnlyLocal: () => Promise<unknown>): Promise<void> {
+  const [card, down] = [page.locator('[data-receivers]'), page.getByRole('switch', { name: 'Down' })];
+  await page.getByRole('button', { name: /^Topic shown/ }).click();
+  await page.getByRole('menu').getByText(topic).click();
+  await expect(card).toContainText('partly in the inbox');
+  await expect(down).toBeEnabled();
+  await leaveOnlyLocal();
+  await expect(card).toHaveText(/^HTTP POSTlocalINFOonce, from \dbypasses the inbox$/);
+  await expect(down).toBeDisabled();
+  await expect(page.getByText('These alerts bypass the inbox.')).toBeVisible();
+}
 
 test('the inbox shows what each handler would send, while programs and files on this computer get theirs', async ({
   lab,
@@ -68,7 +82,16 @@ test('the inbox shows what each handler would send, while programs and files on 
   await expect.poll(() => receiver.asked.map((one) => one.path)).toEqual(['/alerts']);
   expect(readFileSync(log, 'utf8')).toContain('Test alert from the lab');
 
-  for (const id of Object.keys(handlers)) await fetch(`${path}/${id}`, { method: 'DELETE' });
+  const remove = (id: string) => fetch(`${path}/${id}`, { method: 'DELETE' });
+  await expectOnMap(page, () =>
+    Promise.all(
+      Object.keys(handlers)
+        .filter((id) => id !== 'local')
+        .map(remove),
+    ),
+  );
+
+  await remove('local');
   await receiver.close();
   rmSync(folder, { recursive: true });
 });

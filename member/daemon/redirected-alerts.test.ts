@@ -69,6 +69,31 @@ test('with redirect-to, alerts and posted points reach only the inbox', async ()
   );
   expect([asked(inbox), real.asked]).toEqual([everything, []]);
   expect(['exec-ran', 'alerts.log'].filter((name) => existsSync(join(folder.dir, name)))).toEqual([]);
+  expect((await api.get('/cluster/receivers?topic=cpu')).places).toEqual({ inbox: 5 });
+});
+
+test('receivers include those behind a publish and in scripts, and say where they are', async () => {
+  const { api } = await members.startNew();
+  const rule = (id: string, end: string) =>
+    api.define({ id, script: `stream|from()|alert().crit(lambda: TRUE)${end}` });
+  await api.post('/alerts/topics/cpu/handlers', { id: 'on', kind: 'publish', options: { topics: ['ops'] } });
+  await api.post('/alerts/topics/ops/handlers', {
+    id: 'pager',
+    kind: 'post',
+    options: { url: 'http://pager.example.com/s3cr3t' },
+  });
+  await rule('both', ".topic('cpu').slack()");
+  await rule('alone', ".post('http://localhost:19080/t/a').tcp('127.0.0.1:19081')");
+  const listed = (topic: string) => api.get(`/cluster/receivers?topic=${topic}&inbox=http://127.0.0.1:19080`);
+  expect(await listed('cpu')).toEqual({
+    receivers: [
+      { topic: 'ops', handler: 'pager', kind: 'post', entry: '', place: 'outside', usable: true },
+      { topic: 'main:both:alert2', handler: 'slack-0', kind: 'slack', entry: '', place: 'unknown', usable: false },
+    ],
+    places: { outside: 1, unknown: 1 },
+    scripts: ['main:alone:alert2'],
+  });
+  expect((await listed('main:alone:alert2')).places).toEqual({ inbox: 1, here: 1 });
 });
 
 test('the lab can redirect the alerts of a running member', async () => {

@@ -111,6 +111,8 @@ function ownClusterRoutes(parts: Parts, changes: ReturnType<typeof savedChanges>
   return clusterRoutes({
     view: () => member.clusterView(),
     topics: () => member.topics.owners(),
+    receivers: (topic, inbox) =>
+      member.handlers.receivers(topic, { obstacle: handlers.obstacle, place: (spec) => handlers.placeOf(spec, inbox) }),
     add: changes.addMember,
     remove: changes.removeMember,
     rotateKeys: changes.rotateKeys,

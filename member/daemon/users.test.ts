@@ -48,6 +48,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/tasks/': 'api',
   '/kapacitor/v1/cluster/topics': 'api',
   '/kapacitor/v1/cluster/duties': 'api',
+  '/kapacitor/v1/cluster/receivers': 'api',
   '/kapacitor/v1/cluster/events': 'api',
   '/kapacitor/v1/cluster/traffic': 'api',
   '/kapacitor/v1/config': 'config',

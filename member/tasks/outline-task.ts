@@ -45,12 +45,12 @@ export function examineTask({ id, script, vars: json }: TaskToOutline): Examined
   };
 }
 
-/** Equal for scripts that differ only in comments, layout and `dbrp` statements. Empty if a script has nothing else. */
+/** Equal for scripts that differ only in comments, layout and `dbrp` statements. */
 export function codeOf(script: string): string {
   const program = parseScript(script);
   if (!program.ok) return script;
   const statements = program.value.statements.filter(({ kind }) => kind !== 'dbrp' && kind !== 'comment');
-  return statements.length === 0 ? '' : readParameters(statements).hash;
+  return readParameters(statements).hash;
 }
 
 /** Whether the script declares a var without a value, as a template does. */

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
-import { hiddenText } from '../../../member/api/hidden.ts';
+import { digests, hiddenText } from '../../../member/api/hidden.ts';
 import { topicPath } from '../../../member/api/paths.ts';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
@@ -90,8 +90,10 @@ export class Definitions {
     const own = { isStream: type === 'stream', places: dbrps ?? [], version: hashOf([script, values]), mark };
     const known = this.get(id);
     if (known?.version === own.version) return void this.#tasks.set(id, { ...known, ...own });
-    const [{ outline = null, fatalText } = {}, code] = [examineTask(task), codeOf(script)];
-    const digest = code === '' || script === hiddenText ? '' : hashOf([code, values]);
+    // A hidden line is sent as a comment, so the rest may compile, and mean something else.
+    const isHidden = script === '' || script.includes(hiddenText) || script.search(digests) >= 0;
+    const { outline = null, fatalText } = (isHidden ? undefined : examineTask(task)) ?? {};
+    const digest = isHidden ? '' : hashOf([codeOf(script), values]);
     this.#tasks.set(id, { ...own, name: ruleNameOf(id, script), outline, fatalText, digest });
     this.#changed.tasks.add(id);
   }

@@ -8,6 +8,7 @@ import { isScriptTopic } from '../../base/script-topic.ts';
 import type { ClusterError, HandlerChange } from '../../cluster/cluster-io.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { ClusterLink } from './cluster-link.ts';
+import { listReceivers } from './listed-receivers.ts';
 import type { HandlersApi, OperationError } from './member.ts';
 import { scriptHandlers, topicsBehind } from './shown-topics.ts';
 
@@ -37,6 +38,7 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
   return {
     all: () => cluster.core.handlers(),
     inScripts: () => scriptHandlers(alerts.state),
+    receivers: (topic, services) => listReceivers(alerts.state, topic, services),
     list: (topic) => cluster.core.handlers().filter((handler) => handler.topic === topic),
     get: (topic, id) => cluster.core.handlers().find((handler) => handler.topic === topic && handler.id === id),
     create: async (spec) => withSpec(spec, await change(spec.topic, { kind: 'create', definition: spec })),

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
+import type { Destination } from '../../base/routes/route.ts';
 import { pageUrlOf, type MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
@@ -15,6 +16,7 @@ import { createHandlerPorts } from '../outgoing/handler-ports.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
 import { endpointOf, inboxOf, texts } from '../outgoing/outgoing-ports.ts';
 import { systemClock } from '../time/system-clock.ts';
+import { placeFinder } from './places.ts';
 
 export interface AlertHandlersOptions {
   readonly sender: HttpSender;
@@ -39,6 +41,8 @@ export interface AlertHandlers {
   readonly obstacle: (spec: HandlerSpec) => string | null;
   /** Like `obstacle`, for a handler of which only the kind and the chosen entry are known. */
   readonly kindObstacle: (spec: HandlerSpec) => string | null;
+  /** Where the handler sends. A lab's inbox is the address of `redirect-to`, or else `inbox`. */
+  readonly placeOf: (spec: HandlerSpec, inbox: string) => Destination['place'];
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
   /** Waits up to `limitMs` for delivery attempts in progress, then closes all connections. */
@@ -108,6 +112,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
         obstacles.set(spec, obstacleOf(spec, environment()) ?? (prepare(spec).ok ? null : unprepared));
       return obstacles.get(spec) ?? null;
     },
+    placeOf: placeFinder(runner, options.config),
     reload() {
       obstacles = new WeakMap();
       runner.setEnvironment(environment());

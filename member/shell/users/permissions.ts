@@ -101,6 +101,7 @@ const readablePaths = [
   '/cluster/events',
   '/cluster/loaded',
   '/cluster/observations',
+  '/cluster/receivers',
   '/cluster/topics',
   '/cluster/traffic',
   '/debug/vars',

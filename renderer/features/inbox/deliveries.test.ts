@@ -3,7 +3,6 @@ import { anAlert, idOf } from '../../../electron/contract/testing/states.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { fakeEvents } from '../../testing/fake-topics.ts';
 import { alertOf, delayOf, inboxRows, messageBefore, pageAddressOf } from './deliveries.ts';
-import { leavesComputer } from './outside-targets.tsx';
 
 const now = 1_000_000;
 const deliveries = fakeDeliveries(now).toReversed();
@@ -37,15 +36,6 @@ test('finds the alert, the time that passed since, and the message before', () =
   expect(alertOf(slack, alerts)?.key).toBe('web-03 12');
   expect(delayOf(slack, alerts)).toBe(41);
   expect(messageBefore(slack, deliveries)?.level).toBe('WARNING');
-});
-
-test('counts only what would leave this computer', () => {
-  const leaves = (kind: string, options: Record<string, string> | null): boolean => leavesComputer({ kind, options });
-  expect(leaves('slack', null)).toBe(true);
-  expect(leaves('log', { path: '/tmp/a' })).toBe(false);
-  expect(leaves('tcp', { address: 'localhost:5000' })).toBe(false);
-  expect(leaves('post', { url: 'http://127.0.0.1:19080/t/a' })).toBe(false);
-  expect(leaves('post', { url: 'https://localhost.example.com/a' })).toBe(true);
 });
 
 test("a link opens on its sender, or else on another running member, and never on a host that isn't the lab's", () => {

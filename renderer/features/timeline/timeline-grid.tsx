@@ -1,5 +1,7 @@
 /** The parts shared by the timelines of the present and the past: the time axis and the lane names. */
 import type { ReactElement } from 'react';
+import { mentionsRule } from '../../../member/base/rule-name.ts';
+import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';
 
@@ -38,6 +40,12 @@ export function Grid({ frame, height, start, end }: GridProps): ReactElement {
   );
 }
 
+const clipped = (title: string): string => (title.length > 16 ? `${title.slice(0, 15)}…` : title);
+
+function RuleTitle({ topic }: { readonly topic: string }): string {
+  return clipped(useRuleNames(true)(topic));
+}
+
 export function LaneLines({ scene, width }: { readonly scene: TimelineScene; readonly width: number }): ReactElement {
   return (
     <g>
@@ -45,7 +53,7 @@ export function LaneLines({ scene, width }: { readonly scene: TimelineScene; rea
         <g key={lane.key}>
           {index > 0 && <path d={`M20 ${lane.top + 0.5}H${width}`} stroke="var(--kl-line-1)" />}
           <text x="20" y={lane.top + lane.height / 2 + 4} fontSize="12" fill="var(--kl-ink-2)">
-            {lane.title.length > 16 ? `${lane.title.slice(0, 15)}…` : lane.title}
+            {mentionsRule(lane.title) ? <RuleTitle topic={lane.title} /> : clipped(lane.title)}
           </text>
         </g>
       ))}

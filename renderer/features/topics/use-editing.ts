@@ -3,7 +3,7 @@ import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { topicRoutes, wiringOf } from '../../../member/handlers/routes/routes.ts';
+import { topicsFrom, wiringOf } from '../../../member/handlers/routes/routes.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { handlersPath } from '../../shared/api/topics.ts';
@@ -186,9 +186,7 @@ function useChosen(data: TopicData, topic: string | null, wanted: Choice | null)
 }
 
 function isFedBy({ handlers }: TopicData, topic: string | null, fed: string): boolean {
-  return topicRoutes(topic ?? '', wiringOf([...handlers.values()].flat())).some(
-    ({ via, end }) => via.some((step) => step.topic === fed) || ('topic' in end && end.topic === fed),
-  );
+  return topicsFrom(topic ?? '', wiringOf([...handlers.values()].flat())).includes(fed);
 }
 
 /** Keeps the last valid definition while the text is incomplete. */

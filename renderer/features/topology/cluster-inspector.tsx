@@ -167,6 +167,12 @@ export function TopicSection(): ReactElement | null {
   const { owners } = useTopicScene();
   const topic = host === null ? null : shownTopic(host, wanted);
   if (host === null || topic === null) return null;
+  if (topic.topic.startsWith('main:'))
+    return (
+      <Section title="Handlers in the script">
+        <p className="text-xs text-ink-2">This rule has no owners. Each member that runs it sends its alerts.</p>
+      </Section>
+    );
   const others = host.members.map(({ name }) => name).filter((name) => !owners.some((owner) => owner.name === name));
   return (
     <Section title={`Topic ${topic.topic}`}>

@@ -12,7 +12,7 @@ import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 
-const line = 'num block overflow-hidden text-xs text-ellipsis whitespace-nowrap';
+export const line = 'num block overflow-hidden text-xs text-ellipsis whitespace-nowrap';
 
 /** The card's border says whether the inbox has a fault, may get duplicates, or has just got an alert after a takeover. */
 export function inboxOutline({ mayDouble, owners }: TopicScene, hasFault: boolean): string {
@@ -46,18 +46,26 @@ export function LabInbox({ at, scene }: { readonly at: Point; readonly scene: To
           Inbox
         </span>
         <span className={classes(line, 'mt-[3px]', hasFault ? 'font-semibold text-fault' : 'text-ink-2')}>{state}</span>
-        {lines.map((text, index) => (
-          <span key={index} className={classes(line, isBacklog ? 'text-suspect' : 'text-ink-3')}>
-            {index === 0 && level !== null && (
-              <span className="mr-1 inline-block align-[-1px]">
-                <SeverityGlyph of={level} size={10} />
-                <span className="sr-only">{level}</span>
-              </span>
-            )}
-            {text}
-          </span>
-        ))}
+        <CardLines level={level} lines={lines} isBacklog={isBacklog} />
       </button>
     </div>
+  );
+}
+
+export function CardLines({ level, lines, isBacklog }: Omit<ReturnType<typeof inboxLines>, 'state'>): ReactElement {
+  return (
+    <>
+      {lines.map((text, index) => (
+        <span key={index} className={classes(line, isBacklog ? 'text-suspect' : 'text-ink-3')}>
+          {index === 0 && level !== null && (
+            <span className="mr-1 inline-block align-[-1px]">
+              <SeverityGlyph of={level} size={10} />
+              <span className="sr-only">{level}</span>
+            </span>
+          )}
+          {text}
+        </span>
+      ))}
+    </>
   );
 }

@@ -11,6 +11,7 @@ import { counted, figure, inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { LabInbox } from './inbox-card.tsx';
+import { ReceiversCard } from './receivers-card.tsx';
 import type { MapModel } from './use-map-model.ts';
 
 const card = 'absolute rounded-md bg-raised px-3 py-2.5 -translate-y-1/2';
@@ -101,7 +102,9 @@ function useDataLine({ members, places }: MapModel): string {
 }
 
 export function InboxCard(props: CardProps): ReactElement {
-  return useIsLab() ? (
+  const [{ receivers, scene }, isLab] = [props.model, useIsLab()];
+  if (receivers !== null) return <ReceiversCard at={props.at} scene={scene} all={receivers} />;
+  return isLab ? (
     <LabInbox at={props.at} scene={props.model.scene} />
   ) : (
     <PlainCard at={props.at} icon={Send} title="Handlers" text="to their targets" />

@@ -3,8 +3,9 @@
  * there are many members.
  */
 import { ChevronDown, Split } from 'lucide-react';
-import { useEffect, type ReactElement } from 'react';
+import { use, useEffect, type ReactElement } from 'react';
 import { mentionsRule } from '../../../member/base/rule-name.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { useWorld } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { Named, useRuleNames } from '../../shared/tasks/rule-names.tsx';
@@ -14,6 +15,7 @@ import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
+import { ShownReceivers } from './shown-receivers.ts';
 
 export function TopicChoice(): ReactElement | null {
   const name = useTopic();
@@ -32,7 +34,7 @@ export function TopicChoice(): ReactElement | null {
         >
           <Spoken name="Topic shown">
             <Icon of={Split} size={13} />
-            <Named text={name} />
+            <Named text={labelOf(name)} />
             <Icon of={ChevronDown} size={13} />
           </Spoken>
         </button>
@@ -57,7 +59,7 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
           >
             <Spoken name={spoken}>
               <Icon of={Split} size={14} className="text-ink-2" />
-              <Named text={name} />
+              <Named text={labelOf(name)} />
             </Spoken>
           </button>
         }
@@ -66,7 +68,7 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
   );
 }
 
-function useTopic(): string | null {
+export function useTopic(): string | null {
   const wanted = useSession((state) => state.topic);
   return useWorld(({ host }) => (host === null ? null : (shownTopic(host, wanted)?.topic ?? null)));
 }
@@ -77,7 +79,9 @@ function useTopic(): string | null {
  */
 function useSteadyTopic(): void {
   const wanted = useSession((state) => state.topic);
+  const [script = null] = use(ShownReceivers)?.scripts ?? [];
   const steady = useWorld(({ host }) => {
+    if (wanted === null && host?.topics.length === 0) return script;
     const first = host === null || wanted !== null ? null : shownTopic(host, null);
     return first !== null && first.handlers > 0 ? first.topic : null;
   });
@@ -86,11 +90,24 @@ function useSteadyTopic(): void {
   }, [steady]);
 }
 
+/** A script's own topic is called after its rule, unless that rule has several among `all`. */
+function labelOf(topic: string, all: readonly string[] = []): string {
+  const task = taskOfTopic(topic);
+  if (task === undefined) return topic;
+  const hasSeveral = all.some((other) => other !== topic && taskOfTopic(other) === task);
+  return `rule ${task}${hasSeveral ? `, ${topic.slice(topic.lastIndexOf(':') + 1)}` : ''}`;
+}
+
 function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger: ReactElement }): ReactElement {
-  const topics = useWorld((world) => world.host?.topics ?? []);
-  const named = useRuleNames(topics.some(({ topic }) => mentionsRule(topic)));
+  const shared = useWorld((world) => world.host?.topics ?? []);
+  const topics = [...shared.map(({ topic }) => topic), ...(use(ShownReceivers)?.scripts ?? [])];
+  const named = useRuleNames(topics.some(mentionsRule));
   const items = topics
-    .map(({ topic }) => ({ name: named(topic), isChecked: topic === name, run: () => session.setState({ topic }) }))
+    .map((topic) => ({
+      name: named(labelOf(topic, topics)),
+      isChecked: topic === name,
+      run: () => session.setState({ topic }),
+    }))
     .sort((a, b) => a.name.localeCompare(b.name));
   return <ButtonMenu label="Topic shown" groups={[items]} trigger={trigger} />;
 }

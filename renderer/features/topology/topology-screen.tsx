@@ -1,5 +1,6 @@
 import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
-import { useMemo, useRef, type ReactElement } from 'react';
+import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
+import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
@@ -15,8 +16,9 @@ import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
 import { RaiseButton } from './raise-button.tsx';
 import { ServersScreen } from './servers/servers-screen.tsx';
+import { ShownReceivers } from './shown-receivers.ts';
 import { StirCard } from './stir-card.tsx';
-import { TopicChoice } from './topic-choice.tsx';
+import { TopicChoice, useTopic } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
 
 /** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
@@ -25,7 +27,17 @@ const lowBelow = 220;
 const slimLowBelow = 300;
 
 export function TopologyScreen(): ReactElement {
-  return useAreOriginals() ? <ServersScreen /> : <ClusterScreen />;
+  return useAreOriginals() ? (
+    <ServersScreen />
+  ) : (
+    <WithReceivers>
+      <ClusterScreen />
+    </WithReceivers>
+  );
+}
+
+function WithReceivers({ children }: { readonly children: ReactNode }): ReactElement {
+  return <ShownReceivers value={useReceivers(useTopic() ?? '')}>{children}</ShownReceivers>;
 }
 
 function ClusterScreen(): ReactElement {

@@ -1,5 +1,6 @@
-import { useMemo } from 'react';
-import { useWorld } from '../../shared/app/lab-context.tsx';
+import { use, useMemo } from 'react';
+import type { ListedReceivers } from '../../../member/api/receivers.ts';
+import { useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../state/layout/delivery-routes.ts';
 import type { Owner, TopicScene } from '../../state/selectors/deliveries.ts';
@@ -14,12 +15,15 @@ import type { Size } from '../../ui/use-size.ts';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { sceneWithout, useShownOutlook } from './failover/shown-outlook.ts';
+import { bypassesInbox, drawnReceivers, placeText, ShownReceivers } from './shown-receivers.ts';
 
 /** Everything the map draws, recomputed once each time the lab's state changes. */
 export interface MapModel {
   readonly members: readonly MemberFacts[];
   readonly links: readonly LinkFacts[];
   readonly topic: string | null;
+  /** Null if the last card is the inbox's, or if they are unknown. */
+  readonly receivers: ListedReceivers | null;
   readonly ranks: Ranks;
   readonly scene: TopicScene;
   readonly places: MapPlaces;
@@ -51,7 +55,9 @@ export function useMapModel({ width, height }: Size): MapModel {
   }, [host, facts, isPast]);
   const topic = host === null ? null : shownTopic(host, wanted);
   const ranks = useMemo(() => (host === null ? {} : ranksOf(host, topic)), [host, topic]);
-  const now = useTopicScene();
+  const isLab = useIsLab();
+  const receivers = drawnReceivers(use(ShownReceivers), topic?.topic ?? null, isLab);
+  const now = useTopicScene(bypassesInbox(receivers));
   const [outlook, shown] = [useShownOutlook(), topic?.topic ?? null];
   const scene = useMemo(
     () => (isPast ? silenced(now) : outlook === null ? now : sceneWithout(now, shown, outlook)),
@@ -60,6 +66,7 @@ export function useMapModel({ width, height }: Size): MapModel {
   const places = usePlaces(
     useMemo(() => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks)), [host, members, ranks]),
     { width, height },
+    receivers !== null && placeText(receivers, isLab) !== null,
   );
   const routes = useMemo(() => deliveryRoutes(places, scene.owners, scene.inlineSenders), [places, scene]);
   return useMemo(() => {
@@ -71,6 +78,7 @@ export function useMapModel({ width, height }: Size): MapModel {
       members,
       links,
       topic: topic?.topic ?? null,
+      receivers,
       ranks,
       scene,
       places,
@@ -87,7 +95,7 @@ export function useMapModel({ width, height }: Size): MapModel {
         return avoid.length === 0 ? midpoint(from, to) : signPlace(from, to, avoid);
       },
     };
-  }, [members, links, topic, ranks, scene, places, routes, isPast]);
+  }, [members, links, topic, receivers, ranks, scene, places, routes, isPast]);
 }
 
 function stilled(link: LinkFacts): LinkFacts {
@@ -104,8 +112,14 @@ function silenced(scene: TopicScene): TopicScene {
   return { ...scene, owners, arrival: null, inlineSenders: [] };
 }
 
+/** The receivers' card is so much higher with its last line. */
+const footPx = 28;
+
 /** Returns the same object until a member joins, leaves or changes sides, to avoid unnecessary re-renders. */
-function usePlaces(groups: readonly Group[], { width, height }: Size): MapPlaces {
+function usePlaces(groups: readonly Group[], { width, height }: Size, hasFoot: boolean): MapPlaces {
   const same = useStable(groups);
-  return useMemo(() => placeMap(same, { width, height }), [same, width, height]);
+  return useMemo(() => {
+    const places = placeMap(same, { width, height });
+    return hasFoot ? { ...places, card: { ...places.card, height: places.card.height + footPx } } : places;
+  }, [same, width, height, hasFoot]);
 }

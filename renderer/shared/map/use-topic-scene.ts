@@ -1,4 +1,6 @@
 import { useMemo } from 'react';
+import { isInboxFault } from '../../../electron/contract/inbox-faults.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
 import { topicScene, type TopicScene } from '../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { useNow } from '../../ui/use-now.ts';
@@ -8,9 +10,19 @@ import { useStable } from '../../ui/use-stable.ts';
 
 const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null, inlineSenders: [] };
 
+/** Neither the inbox's faults nor what it has got say anything about alerts that go elsewhere. */
+function withoutInbox(host: HostState): HostState {
+  return {
+    ...host,
+    faults: host.faults.filter(({ kind }) => !isInboxFault(kind)),
+    lab: { ...host.lab, deliveries: 0 },
+  };
+}
+
 /** Determines what each of the selected topic's owners is doing: delivering, waiting or standing by. */
-export function useTopicScene(): TopicScene {
-  const host = useWorld((world) => world.host);
+export function useTopicScene(bypassesInbox = false): TopicScene {
+  const whole = useWorld((world) => world.host);
+  const host = useMemo(() => (bypassesInbox && whole !== null ? withoutInbox(whole) : whole), [bypassesInbox, whole]);
   const wanted = useSession((state) => state.topic);
   const isPending = host !== null && host.alerts.some((alert) => alert.outcome === 'pending');
   const now = useNow(isPending ? 250 : 1000);

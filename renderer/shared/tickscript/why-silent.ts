@@ -4,8 +4,6 @@
  */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { errorParts } from '../../../member/base/error-words.ts';
-import type { OutlinedNode } from '../../../member/base/routes/outline.ts';
-import { outlineOf } from '../../../member/pipeline/outline/outline.ts';
 import type { PreviewNode, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import type { Var } from '../../../member/tick/evaluate/vars.ts';
 import type { LambdaNode, Node } from '../../../member/tick/syntax/node.ts';
@@ -43,23 +41,20 @@ const quiet = (cause: string): Reason => ({ text: `has not fired: ${cause}`, isF
 /** Explains why a task produces nothing. Null if it does produce output, or if it is a batch task. */
 export function whySilent(task: SilentTask): Silence | null {
   const { outcome } = task;
-  if (outcome.type === 'batch') return null;
-  const outline = outlineOf('', task.script, { vars: task.vars });
-  const graph = outline.known === 'nothing' ? [] : outline.nodes;
-  if (isProductive(outcome, graph)) return null;
+  if (outcome.type === 'batch' || isProductive(outcome)) return null;
   const node = outcome.nodes.find((each, index) => isSilent(each, index === 0));
   // A run that ended early says nothing about the data that it has not seen.
   const isUnfinished = outcome.notes.some(({ kind }) => kind !== 'input' || node?.kind === 'stream');
   if (node === undefined || (isUnfinished && node.errors === 0)) return null;
   const title = node.kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
-  const reason = new Reasons(task, node, graph.find(({ name }) => name === node.name)?.parents ?? []).find();
+  const reason = new Reasons(task, node).find();
   return { node: node.name, title, ...(typeof reason === 'string' ? { text: reason, isFine: false } : reason) };
 }
 
-function isProductive({ nodes, alerts }: PreviewShown, graph: readonly OutlinedNode[]): boolean {
+function isProductive({ nodes, alerts }: PreviewShown): boolean {
   if (nodes.some(({ kind }) => kind === 'alert')) return alerts.length > 0;
   return nodes.some(
-    ({ name, stats }) => !graph.some(({ parents }) => parents.includes(name)) && (stats['collected'] ?? 0) > 0,
+    ({ name, stats }) => !nodes.some(({ parents }) => parents.includes(name)) && (stats['collected'] ?? 0) > 0,
   );
 }
 
@@ -79,12 +74,12 @@ class Reasons {
   /** Whether more points reach the node than `points` holds. */
   private readonly hasMore: boolean;
 
-  constructor(task: SilentTask, node: PreviewNode, parentNames: readonly string[]) {
+  constructor(task: SilentTask, node: PreviewNode) {
     this.task = task;
     this.node = node;
     this.script = new ScriptNodes(task.script, task.vars);
     this.names = namesIn(task.writes);
-    const parents = task.outcome.nodes.filter(({ name }) => parentNames.includes(name));
+    const parents = task.outcome.nodes.filter(({ name }) => node.parents.includes(name));
     this.points = parents.flatMap(({ points, batches }) => [...points, ...batches.flatMap((batch) => batch.points)]);
     this.hasMore = parents.some(({ cutPoints }) => cutPoints > 0);
   }

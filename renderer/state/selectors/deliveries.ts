@@ -129,7 +129,10 @@ function sceneOf(host: HostState, topic: string | null, now: number): TopicScene
     return { ...place, role, wait, tookOver: role === 'delivers' ? tookOver : null };
   });
   const splitAt = (splitSince(host) ?? now) - beforeSplitMs;
-  const inlineSenders = latestArrivals(host).flatMap(({ isInline, senders: names }) => (isInline ? names : []));
+  const inlineSenders =
+    topic?.startsWith('main:') === true
+      ? (eventAccounts(host).find(({ alert, sentAt }) => alert.topic === topic && sentAt !== null)?.senders ?? [])
+      : latestArrivals(host).flatMap(({ isInline, senders: names }) => (isInline ? names : []));
   return {
     owners,
     arrival,

@@ -23,6 +23,8 @@ export interface FaultState extends Pick<HostState, 'faults' | 'links'> {
   /** The owners of the topic on the map, by rank. */
   readonly owners: readonly string[];
   readonly isBundled: boolean;
+  /** True if the alerts on the map don't go through the inbox. */
+  readonly bypassesInbox?: boolean;
 }
 
 export function faultState(host: HostState, topic: string | null): FaultState {
@@ -241,6 +243,8 @@ export function receiverFault({ faults }: FaultState, sender: string | null): Ac
   return faults.find(({ kind, members }) => isInboxFault(kind) && (members[0] ?? null) === sender);
 }
 
+export const bypassText = 'These alerts bypass the inbox.';
+
 export function receiverSwitches(
   state: FaultState,
   sender: string | null,
@@ -255,6 +259,7 @@ export function receiverSwitches(
     ...(active?.kind === 'inbox-slow' && { answerMs: active.delayMs ?? 0 }),
   };
   const refusalForOne = forAll === undefined ? needsBundled(state) : 'Switch off the fault for all members first.';
+  const isOn = (modeOf: (values: FaultValues) => InboxMode): boolean => active?.kind === `inbox-${modeOf(values)}`;
   const row = (
     id: SwitchId,
     name: string,
@@ -263,8 +268,9 @@ export function receiverSwitches(
   ): FaultSwitch => ({
     id,
     name,
-    isOn: active?.kind === `inbox-${modeOf(values)}`,
-    refusal: sender === null ? null : refusalForOne,
+    isOn: isOn(modeOf),
+    // A fault that is on can still be healed.
+    refusal: state.bypassesInbox === true && !isOn(modeOf) ? bypassText : sender === null ? null : refusalForOne,
     values,
     valueText,
     on: (wanted) => [

@@ -65,7 +65,7 @@ export function latestArrivals(host: HostState): readonly Arrived[] {
 }
 
 /** For example, `once, from 2`, `twice: 1 and 3` or `3× by script`. */
-export function arrivedText({ count, senders, isInline }: Arrived): string {
+export function arrivedText({ count, senders, isInline }: Pick<Arrived, 'count' | 'senders' | 'isInline'>): string {
   const times = count > 2 ? `${count}×` : timesWord(count);
   if (isInline) return `${times} by script`;
   if (senders.length === 0 || senders.length > 2) return times;
@@ -83,8 +83,8 @@ export function overdueAlerts(host: HostState, now: number): readonly AlertAccou
 }
 
 /** For example, `2 waiting` and `5 failed attempts`. Empty if no alert is overdue. */
-export function backlogLines(host: HostState, now: number): readonly string[] {
-  const waiting = overdueAlerts(host, now);
+export function backlogLines(host: HostState, now: number, topics?: readonly string[]): readonly string[] {
+  const waiting = overdueAlerts(host, now).filter(({ alert }) => topics?.includes(alert.topic) !== false);
   const failures = waiting.reduce((sum, { wait }) => sum + (wait?.for === 'receiver' ? wait.failures : 0), 0);
   if (waiting.length === 0) return [];
   return [`${figure(waiting.length)} waiting`, ...(failures === 0 ? [] : [counted(failures, 'failed attempt')])];

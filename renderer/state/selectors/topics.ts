@@ -1,5 +1,6 @@
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
 import { stirTopic } from '../../../electron/contract/stir.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { nameOf } from './names.ts';
 
 /** Member name → rank, for one topic. */
@@ -18,12 +19,20 @@ export function topicsOf({ topics, stir = null, alerts }: HostState): readonly T
   return [...topics, { topic: stirTopic, level: last.level, owners: last.owners, pending: 0, handlers: 1 }];
 }
 
+/** A rule whose handlers are in its script has a topic of its own on each member, which has no owners. */
+function ownTopic({ tasks }: HostState, topic: string | null): TopicOwners | undefined {
+  const task = topic?.startsWith('main:') === true ? taskOfTopic(topic) : undefined;
+  const isGone = task === undefined || tasks?.every(({ id }) => id !== task) === true;
+  return topic === null || isGone ? undefined : { topic, level: 'OK', owners: [], pending: 0, handlers: 1 };
+}
+
 /** The requested topic. Falls back to that of a stir, then to the first with handlers, then to the first with owners. */
 export function shownTopic(host: HostState, wanted: string | null): TopicOwners | null {
   const byName = (name: string | null): TopicOwners | undefined => topicsOf(host).find((topic) => topic.topic === name);
   const owned = host.topics.filter((topic) => topic.owners.length > 0);
   return (
     byName(wanted) ??
+    ownTopic(host, wanted) ??
     byName(stirTopic) ??
     owned.find((topic) => topic.handlers > 0) ??
     owned[0] ??

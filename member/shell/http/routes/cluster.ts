@@ -10,9 +10,10 @@ import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, dutiesPath, loadedPath, sourcesPath } from '../../../api/paths.ts';
+import { basePath, dutiesPath, loadedPath, receiversPath, sourcesPath } from '../../../api/paths.ts';
 import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
+import type { ListedReceivers } from '../../../api/receivers.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
@@ -22,6 +23,7 @@ import type { Route } from '../router.ts';
 export interface ClusterApi {
   view(): ClusterView;
   topics(): ClusterTopics;
+  receivers(topic: string | undefined, inbox: string): ListedReceivers;
   add(
     rpcAddress: string,
   ): Promise<
@@ -69,6 +71,18 @@ export interface ClusterApi {
  */
 const backlogLimitBytes = 8 * 1024 * 1024;
 
+function receiversRoute(api: Pick<ClusterApi, 'receivers'>): Route {
+  return {
+    method: 'GET',
+    pattern: basePath + receiversPath,
+    // The answer for an `inbox` would confirm a guessed address.
+    handle: ({ query, hidesSecrets }) =>
+      quickJson(
+        api.receivers(query.get('topic') ?? undefined, hidesSecrets === true ? '' : (query.get('inbox') ?? '')),
+      ),
+  };
+}
+
 export function clusterRoutes(api: ClusterApi): readonly Route[] {
   const cluster = `${basePath}/cluster`;
   return [
@@ -110,6 +124,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
     { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
     { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
     { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickJson(api.duties()) },
+    receiversRoute(api),
     { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },

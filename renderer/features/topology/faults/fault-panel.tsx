@@ -1,10 +1,11 @@
 /** The fault switches, beside the map and in a presentation. */
-import { memo, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import { memo, use, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
-import { faultState, type FaultState } from '../../../state/selectors/fault-switches.ts';
+import { bypassText, faultState, type FaultState } from '../../../state/selectors/fault-switches.ts';
 import { useStable } from '../../../ui/use-stable.ts';
+import { bypassesInbox, receiversTitle, ShownReceivers } from '../shown-receivers.ts';
 import { FaultRow } from './fault-row.tsx';
 import { onPanelKey } from './panel-keys.ts';
 import { LinkChooser, MemberChooser, SenderChooser } from './target-choosers.tsx';
@@ -13,10 +14,20 @@ import { useSwitchboard, type SwitchGroup } from './use-switchboard.ts';
 export function FaultPanel(): ReactElement {
   const topic = useSession((state) => state.topic);
   const host = useHost((state) => state);
-  return <Switches state={useStable(faultState(host, topic))} />;
+  const all = use(ShownReceivers);
+  const state = useStable({ ...faultState(host, topic), bypassesInbox: bypassesInbox(all) });
+  return (
+    <Switches state={state} receiver={all === null || all.receivers.length === 0 ? 'Inbox' : receiversTitle(all)} />
+  );
 }
 
-const Switches = memo(function Switches({ state }: { readonly state: FaultState }): ReactElement {
+const Switches = memo(function Switches({
+  state,
+  receiver,
+}: {
+  readonly state: FaultState;
+  readonly receiver: string;
+}): ReactElement {
   const board = useSwitchboard(state);
   const actions = useActions();
   const panel = useRef<HTMLDivElement>(null);
@@ -40,9 +51,12 @@ const Switches = memo(function Switches({ state }: { readonly state: FaultState 
     >
       {title !== undefined && (
         <div className="flex h-[33px] items-center gap-2 px-2">
-          <h2 className="mr-auto font-semibold whitespace-nowrap">{title}</h2>
+          <h2 className="mr-auto min-w-0 truncate font-semibold">{title}</h2>
           {link !== null && chooser}
         </div>
+      )}
+      {id === 'receiver' && state.bypassesInbox === true && (
+        <p className="px-2 pb-0.5 text-xs text-ink-2">{bypassText}</p>
       )}
       {board.rows[id].map((row) => (
         <FaultRow key={row.id} row={row} board={board} />
@@ -64,7 +78,7 @@ const Switches = memo(function Switches({ state }: { readonly state: FaultState 
         'receiver',
         `Faults for the inbox${sender === null ? '' : `, when ${sender} sends`}`,
         <>
-          Receiver <span className="ml-1 text-xs font-normal text-ink-3">Inbox</span>
+          Receiver <span className="ml-1 text-xs font-normal text-ink-3">{receiver}</span>
         </>,
         <SenderChooser board={board} />,
       )}

@@ -1,0 +1,20 @@
+import { useState } from 'react';
+import { receiversPath } from '../../../member/api/paths.ts';
+import { listedReceivers, type ListedReceivers } from '../../../member/api/receivers.ts';
+import { useAreOriginals, useHost, useIsPast } from '../app/lab-context.tsx';
+import { useAnswering, useLive } from './use-live.ts';
+
+/**
+ * Where the alerts of a topic go, or those of all topics. Only a member knows that, because addresses are secret. Null
+ * until one has said, in the past, and for members before 0.8.0.
+ */
+export function useReceivers(topic?: string): ListedReceivers | null {
+  const inbox = useHost(({ lab }) => (lab.inbox === null ? '' : new URL(lab.inbox).origin));
+  const [[member = null], isPast, areOriginals] = [useAnswering(), useIsPast(), useAreOriginals()];
+  const path = `${receiversPath}?${new URLSearchParams({ ...(topic !== undefined && { topic }), inbox })}`;
+  const { value } = useLive(isPast || areOriginals ? null : member, path, listedReceivers, { everyMs: 4_000 });
+  // The answer stands while the member that gave it crashes, and another one is asked.
+  const [last, setLast] = useState({ path, value });
+  if (value !== null && (last.value !== value || last.path !== path)) setLast({ path, value });
+  return isPast ? null : (value ?? (last.path === path ? last.value : null));
+}
