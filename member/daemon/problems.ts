@@ -183,7 +183,7 @@ type Message = readonly [short: string, whole: string];
 function messageOf(warning: Warning, self: string): Message {
   const { code, subjects, summary, text, severity, remedy = warningKinds[code].remedy } = warning;
   if (code === 'task-stopped' || code === 'task-failing') {
-    const short = `${summary} on ${self}: ${fewNames(subjects)}`;
+    const short = `${summary} on ${self}: ${fewNames(warning.names ?? subjects)}`;
     return [short, `${short}; kapacitor show TASK has the error`];
   }
   const short = `on ${self}, ${namedSummary(warning)}`;

@@ -33,6 +33,8 @@ export const isTrouble = ({ weight }: Problem): boolean => weight === 'failing' 
 /** The IDs of the tasks that a problem is about, or in whose scripts its handlers are. */
 export function tasksOf({ code, subjects }: Pick<Problem, 'code' | 'subjects'>): readonly string[] {
   if (code !== 'topic-unheard' && (/^tasks?-/.test(code) || Object.hasOwn(taskWarningKinds, code))) return subjects;
+  // For the handlers in scripts, this warning has the tasks as its subjects.
+  if (code === 'handler-unusable' && !subjects.some((one) => one.includes(' '))) return subjects;
   return [...new Set(subjects.flatMap((subject) => taskOfTopic(subject.replace(/^.* of topic |\/[^/]*$/, '')) ?? []))];
 }
 

@@ -47,8 +47,8 @@ test('a rule that pages nobody is named beforehand', () => {
       "mean.script.renamed": "failing, task-failing",
       "plain.deleted.whole": "unheard, topic-unheard",
       "plain.excluded.whole": "unheard, topic-unheard",
-      "plain.link.whole": "unverified, task-stopped risks",
-      "plain.message.whole": "unverified, task-stopped risks",
+      "plain.link.whole": "unrenderable, task-stopped risks",
+      "plain.message.whole": "unrenderable, task-stopped risks",
       "plain.off.whole": "unusable, handler-unusable",
       "plain.offInTopic.whole": "unusable, handler-unusable",
       "plain.script.renamed": "failing, task-failing",
@@ -59,12 +59,12 @@ test('a rule that pages nobody is named beforehand', () => {
   expect(warnings.map(namedSummary)).toMatchInlineSnapshot(`
     [
       "the slack handler of the task plain.off.whole can't send, because [[slack]] is not enabled in the configuration",
+      "1 task will stop with an error at an alert, because .details() uses .Link, which does not exist: plain.link.whole",
+      "1 task will stop with an error at an alert, because .message() uses .Value, which does not exist: plain.message.whole",
       "5 tasks are failing on every point: batch.script.renamed, chronograf.script.renamed, mean.script.renamed and 2 more",
       "the topic plain.deleted.whole passes alerts to no receiver",
       "the topic plain.excluded.whole passes alerts to no receiver",
       "the handler chat of plain.offInTopic.whole can't send, because [[slack]] is not enabled in the configuration",
-      "1 task will stop with an error at an alert, because .details() uses .Link, which does not exist: plain.link.whole",
-      "1 task will stop with an error at an alert, because .message() uses .Value, which does not exist: plain.message.whole",
       "2 tasks have errors, and this server's counters don't show whether any point gets through: window.script.odd, window.script.renamed",
     ]
   `);
@@ -73,6 +73,6 @@ test('a rule that pages nobody is named beforehand', () => {
 test('handlers and services that may not be read are unknown, and not missing', async () => {
   const { tasks: all, warnings: left } = await surveyed(servers[0], /handlers|config/);
   const causes = all.filter(({ id }) => id.endsWith('.whole')).map(({ findings }) => findings[0].cause);
-  expect(new Set(causes)).toEqual(new Set(['unverified']));
+  expect(new Set(causes)).toEqual(new Set(['unverified', 'unrenderable']));
   expect(left.filter(({ code }) => /unusable|unheard/.test(code))).toEqual([]);
 });

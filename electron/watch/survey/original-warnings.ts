@@ -1,4 +1,4 @@
-/** What the scripts and the configuration of an original foretell, and what its counters leave open. Has no side effects. */
+/** The handlers of an original that can't send, and what its counters leave open. Has no side effects. */
 import { fewNames } from '../../../member/base/few-names.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { isSending, receiverName, type Route } from '../../../member/base/routes/route.ts';
@@ -10,40 +10,22 @@ interface RunningTask {
   readonly id: string;
   readonly name: string;
   readonly routes: readonly Route[];
-  readonly fatalText: string | undefined;
   /** See `CountedHistory`. */
   readonly isInDoubt: boolean;
 }
 
+const unsure = "errors, and this server's counters don't show whether any point gets through";
+const doubt = {
+  code: 'task-failing',
+  says: [`has ${unsure}`, `have ${unsure}`],
+  impact: 'none',
+  effect: 'Some or all of its alerts may be missing.',
+  remedy: "The server's log has the errors. Check the names and types of the fields.",
+} as const;
+
 export function originalWarnings(tasks: readonly RunningTask[]): readonly Warning[] {
-  const all = tasks.map((task) => ({ ...task, error: '' }));
-  const doomed = grouped(
-    all.filter(({ fatalText }) => fatalText !== undefined),
-    ({ fatalText }) => fatalText,
-  );
-  const doubtful = all.filter(({ isInDoubt }) => isInDoubt);
-  const unsure = "errors, and this server's counters don't show whether any point gets through";
-  return [
-    ...unusable(tasks),
-    ...Array.from(doomed, ([text, own]) => {
-      const says = `will stop with an error at an alert, because ${text}`;
-      const remedy = 'Correct the script, and reload it. kapacitor-lab check and the editor show the place.';
-      return aboutTasks({ code: 'task-stopped', says: [says, says], impact: 'risks', remedy }, own);
-    }),
-    ...(doubtful.length === 0
-      ? []
-      : [
-          aboutTasks(
-            {
-              code: 'task-failing',
-              says: [`has ${unsure}`, `have ${unsure}`],
-              impact: 'none',
-              remedy: "The server's log has the errors. Check the names and types of the fields.",
-            },
-            doubtful,
-          ),
-        ]),
-  ];
+  const doubtful = tasks.filter(({ isInDoubt }) => isInDoubt).map((task) => ({ ...task, error: '' }));
+  return [...unusable(tasks), ...(doubtful.length === 0 ? [] : [aboutTasks(doubt, doubtful)])];
 }
 
 /** The handlers of topics that can't send. The judge finds those in scripts. */

@@ -110,8 +110,8 @@ export class Surveyor {
     const judged = both.map((one) => one.judged);
     const growing = growthWarnings(judged, (id) => this.#tasks.get(id)?.counted.growth());
     const running = all.flatMap(({ task: { id, executing }, counted: { isInDoubt } }) => {
-      const { name = id, fatalText } = this.#definitions.get(id) ?? {};
-      return executing ? { id, name, fatalText, isInDoubt, routes: this.#definitions.routesOf(id) } : [];
+      const { name = id } = this.#definitions.get(id) ?? {};
+      return executing ? { id, name, isInDoubt, routes: this.#definitions.routesOf(id) } : [];
     });
     const warnings = [...taskWarnings(judged), ...growing, ...(report === null ? originalWarnings(running) : [])];
     return { tasks: both.map(({ shown }) => shown), warnings };
@@ -123,7 +123,7 @@ export class Surveyor {
     { report, fed, inline }: Pick<Known, 'report'> & Readonly<Record<'fed' | 'inline', ReadonlySet<string>>>,
   ): { readonly judged: JudgedTask; readonly shown: SurveyedTask } {
     const { id, status, executing, error, stats } = task;
-    const { name = id, places = [], outline = null, digest = '' } = this.#definitions.get(id) ?? {};
+    const { name = id, places = [], outline = null, digest = '', fatalText } = this.#definitions.get(id) ?? {};
     const routes = this.#definitions.routesOf(id);
     const wired = outline && this.#wiredOf(outline, routes, report === null);
     const senders = wired?.sending ?? [];
@@ -140,6 +140,7 @@ export class Surveyor {
           : outline.alerts.length > 0,
       isInternal: false,
       stop: !executing && error !== '' ? maskedText(error) : null,
+      fatalText: executing && report === null ? fatalText : undefined,
       source: null,
       isBehindPeers: false,
       ...ways,

@@ -55,6 +55,14 @@ const lately = (record: TaskRecord): string => `${lack(record)} for ${ageText(re
 const udfGone = 'its UDF has exited, hung or closed its socket';
 const hasLostUdf = ({ stop }: TaskRecord): boolean => isErrorOf('udf-gone', stop ?? '');
 
+const taskStopped = {
+  code: 'task-stopped',
+  meaning: 'A task has stopped with an error.',
+  id: (task: string) => `stopped with an error: ${task}`,
+  remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
+  ...missing,
+} as const;
+
 const cutOff = {
   code: 'task-cut-off',
   meaning:
@@ -112,13 +120,7 @@ export const causes = {
     state: 'broken',
     shown: ['stopped', 'Stopped by an error'],
     text: (record) => `it has stopped${hasLostUdf(record) ? `, because ${udfGone}` : ''}`,
-    warning: {
-      code: 'task-stopped',
-      meaning: 'A task has stopped with an error.',
-      id: (task) => `stopped with an error: ${task}`,
-      remedy: 'Correct the script, and reload it. kapacitor show TASK has the error.',
-      ...missing,
-    },
+    warning: taskStopped,
     wording: (record) =>
       hasLostUdf(record)
         ? {
@@ -171,6 +173,17 @@ export const causes = {
     ...refused,
     text: ({ unusable: [first] }) =>
       `the handler ${first && receiverName(first.route)} can't send, because ${first?.reason}`,
+  },
+  unrenderable: {
+    state: 'stuck',
+    shown: ['doomed', 'Will stop at an alert'],
+    text: ({ fatalText }) => `it will stop with an error at an alert, because ${fatalText}`,
+    warning: taskStopped,
+    wording({ fatalText }) {
+      const says = `will stop with an error at an alert, because ${fatalText}`;
+      const remedy = 'Correct the script, and reload it.';
+      return { says: [says, says], impact: 'risks', effect: 'That alert and all later ones will be missing.', remedy };
+    },
   },
   'query-unanswered': {
     state: 'stuck',

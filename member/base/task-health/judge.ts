@@ -41,7 +41,8 @@ function lasts({ count, spanMs, hasWorked }: Failures): boolean {
   return count >= 2 && (!hasWorked || spanMs >= minuteMs || (count >= 10 && spanMs >= 10_000));
 }
 
-function* ofNodes({ failures, lostWrites, lastError, query, misdatedMs }: TaskRecord): Iterable<Found> {
+function* ofNodes({ failures, lostWrites, lastError, query, misdatedMs, fatalText }: TaskRecord): Iterable<Found> {
+  if (fatalText !== undefined) yield ['unrenderable'];
   const isFailing = failures !== null && lasts(failures);
   if (isFailing) yield ['failing', failures.error];
   if (query !== null && query.waitedMs > Math.max(minuteMs, 3 * query.everyMs)) yield ['query-unanswered'];

@@ -15,6 +15,8 @@ export interface Circumstances {
   readonly isInternal: boolean;
   /** The error that has stopped it. */
   readonly stop: string | null;
+  /** Why a text of its alerts can't be rendered. Only for an original, where that stops the task. */
+  readonly fatalText?: string | undefined;
   /** Null while one of its databases is written, and for a batch task. */
   readonly source: SourceLack | null;
   /** Its copies on other members keep getting data. */
