@@ -116,7 +116,8 @@ export class Surveys {
       one.influxError = error && maskedText(error);
       if (mayLackSubscription(one)) one.surveyor.figures.hurry();
     }
-    one.dueAt = startedAt + one.surveyor.everyMs;
+    // A node must fail for ten seconds, so two readings must not be closer than that, however late the first was answered.
+    one.dueAt = Math.max(startedAt, one.surveyor.readAt) + one.surveyor.everyMs;
     this.#show(name, one);
   }
 

@@ -95,7 +95,9 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 
 const reading = [
   ...['firing', 'history', 'history/summary', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
-  ...['', '/duties', '/events', '/loaded', '/observations', '/topics', '/traffic'].map((path) => `cluster${path}`),
+  ...['', '/duties', '/events', '/loaded', '/observations', '/receivers', '/topics', '/traffic'].map(
+    (path) => `cluster${path}`,
+  ),
   'debug/vars',
   'tasks',
   'tasks/',

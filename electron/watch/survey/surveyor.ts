@@ -36,7 +36,8 @@ export class Surveyor {
   readonly #now: () => number;
   readonly #definitions = new Definitions();
   #tasks = new Map<string, { readonly task: CountedTask; readonly counted: CountedHistory }>();
-  #readAt = 0;
+  /** When the counters were last read. */
+  readAt = 0;
   /** How far the server's clock is ahead. */
   #aheadMs = 0;
 
@@ -74,9 +75,9 @@ export class Surveyor {
     if (!defined.ok) return defined;
     if (report === null) await this.figures.read(ask, this.#now);
     // While this computer slept, nobody has watched.
-    const elapsedMs = Math.min(at - this.#readAt, 3 * this.everyMs);
+    const elapsedMs = Math.min(at - this.readAt, 3 * this.everyMs);
     const startedAt = this.figures.shown?.startedAt ?? report?.startedAt ?? 0;
-    this.#readAt = at;
+    this.readAt = at;
     this.#aheadMs = serverAt - at;
     this.everyMs = Math.max(usualEveryMs, (1_000 * bytes) / bytesPerSecond);
     this.#tasks = new Map(

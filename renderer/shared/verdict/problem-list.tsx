@@ -84,7 +84,9 @@ function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
                 It concerns <Named text={subjects.join(', ')} />.
               </p>
             )}
-            <p className="font-mono text-2xs select-text">{detail}</p>
+            <p className="font-mono text-2xs select-text">
+              <Named text={detail} />
+            </p>
           </details>
         )}
       </div>

@@ -1,5 +1,6 @@
 /** The fault switches, beside the map and in a presentation. */
 import { memo, use, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import { isInboxFault } from '../../../../electron/contract/inbox-faults.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
@@ -55,9 +56,6 @@ const Switches = memo(function Switches({
           {link !== null && chooser}
         </div>
       )}
-      {id === 'receiver' && state.bypassesInbox === true && (
-        <p className="px-2 pb-0.5 text-xs text-ink-2">{bypassText}</p>
-      )}
       {board.rows[id].map((row) => (
         <FaultRow key={row.id} row={row} board={board} />
       ))}
@@ -78,9 +76,15 @@ const Switches = memo(function Switches({
         'receiver',
         `Faults for the inbox${sender === null ? '' : `, when ${sender} sends`}`,
         <>
-          Receiver <span className="ml-1 text-xs font-normal text-ink-3">{receiver}</span>
+          Receiver{' '}
+          <span className="ml-1 text-xs font-normal text-ink-3">
+            {state.bypassesInbox === true ? bypassText : receiver}
+          </span>
         </>,
-        <SenderChooser board={board} />,
+        // The chooser leads to a fault that is on for one member.
+        (state.bypassesInbox !== true || state.faults.some(({ kind }) => isInboxFault(kind))) && (
+          <SenderChooser board={board} />
+        ),
       )}
     </div>
   );
