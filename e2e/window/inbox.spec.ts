@@ -15,14 +15,19 @@ const topic = 'sandbox';
 /** The map shows the real receivers, and the inbox's switches work only while alerts go there. */
 async function expectOnMap(page: Page, leaveOnlyLocal: () => Promise<unknown>): Promise<void> {
   const [card, down] = [page.locator('[data-receivers]'), page.getByRole('switch', { name: 'Down' })];
-  await page.getByRole('button', { name: /^Topic shown/ }).click();
-  await page.getByRole('menu').getByText(topic).click();
+  const choose = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name: /^Topic shown/ }).click();
+    await page.getByRole('menu').getByText(name).click();
+  };
+  await choose(topic);
   await expect(card).toContainText('partly in the inbox');
   await expect(down).toBeEnabled();
   await leaveOnlyLocal();
   await expect(card).toHaveText(/^HTTP POSTlocalINFOonce, from \dbypasses the inbox$/);
   await expect(down).toBeDisabled();
   await expect(page.getByText('These alerts bypass the inbox.')).toBeVisible();
+  await choose('cpu-alerts');
+  await expect(page.locator('[data-inbox]')).toBeVisible();
 }
 
 test('the inbox shows what each handler would send, while programs and files on this computer get theirs', async ({

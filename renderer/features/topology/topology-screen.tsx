@@ -1,5 +1,6 @@
 import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
+import { stirTopic } from '../../../electron/contract/stir.ts';
 import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
@@ -37,7 +38,11 @@ export function TopologyScreen(): ReactElement {
 }
 
 function WithReceivers({ children }: { readonly children: ReactNode }): ReactElement {
-  return <ShownReceivers value={useReceivers(useTopic() ?? '')}>{children}</ShownReceivers>;
+  const topic = useTopic() ?? '';
+  const all = useReceivers(topic);
+  // A student must find out where the alerts go. A stir sends to the inbox, and has removed its handler when its verdict shows.
+  const isAboutInbox = useHost(({ exercise }) => exercise !== undefined) || topic === stirTopic;
+  return <ShownReceivers value={isAboutInbox ? null : all}>{children}</ShownReceivers>;
 }
 
 function ClusterScreen(): ReactElement {
