@@ -30,10 +30,12 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
     tap: recordings.take,
     settled,
   });
+  const isRead = (db: string, rp: string, measurement: string): boolean =>
+    runner.isRead(db, rp, measurement) || recordings.recordings.isRecordingStream;
   const writes = new WriteQueue({
     parser,
     intake,
-    isRead: (db, rp, measurement) => runner.isRead(db, rp, measurement) || recordings.recordings.isRecordingStream,
+    isRead,
     onGap: (db, rp) => member.tasks.dataRefused(db, rp),
     nowMs: systemClock.nowMs,
     nowNs: member.clock.wallNs,
@@ -42,7 +44,7 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
     waitingBytesLimit: 3 * tableBytesLimit(),
     resentBytesLimit: tableBytesLimit(),
   });
-  return { intake, writes, notices };
+  return { intake, writes, notices, isRead };
 }
 
 /** Tells the queue how busy the main thread is. Time in which it waits for a CPU counts as busy. */

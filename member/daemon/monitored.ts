@@ -10,6 +10,7 @@ import {
   memberStatistics,
   taskStateStatistics,
   warningStatistics,
+  type IsWanted,
   type MemberFigures,
   type Statistic,
 } from '../shell/statistics/statistics.ts';
@@ -79,11 +80,11 @@ function releases({ member }: Parts): readonly Statistic[] {
 }
 
 /** Returns a reader for what `[stats]` writes. It remembers which warnings it has seen. */
-export function writtenStatistics(parts: Parts): () => readonly Statistic[] {
+export function writtenStatistics(parts: Parts): (isWanted: IsWanted) => readonly Statistic[] {
   const later = new LaterWarnings();
   const open = new OpenProblems(raisedProblems(parts));
-  return () => [
-    ...allStatistics(parts),
+  return (isWanted) => [
+    ...allStatistics(parts, isWanted),
     ...later.statistics(lastingWarnings(parts).flatMap(warningKeys)),
     ...open.statistics(problemsOf(findingsOf(parts)), evidenceOf(parts)),
   ];
@@ -128,16 +129,16 @@ function findingsOf(parts: Parts): Findings {
   };
 }
 
-function allStatistics(parts: Parts): readonly Statistic[] {
-  return [...memberStatistics(figuresOf(parts)), ...runningStatistics(parts)];
+function allStatistics(parts: Parts, isWanted?: IsWanted): readonly Statistic[] {
+  return [...memberStatistics(figuresOf(parts)), ...runningStatistics(parts, isWanted)];
 }
 
-function runningStatistics(parts: Parts): readonly Statistic[] {
+function runningStatistics(parts: Parts, isWanted?: IsWanted): readonly Statistic[] {
   const expiresMs = parts.options.api.certificateExpiresMs();
   return [
     { name: 'health', tags: {}, values: { warnings: warningTexts(lastingWarnings(parts)).length } },
     ...(expiresMs === undefined ? [] : [{ name: 'https_certificate', tags: {}, values: { expires_ms: expiresMs } }]),
-    ...parts.statistics(),
+    ...parts.statistics(isWanted),
   ];
 }
 

@@ -2,6 +2,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import { isMeantToDiffer, matchesAny } from '../base/placement.ts';
+import { remembered } from '../base/remembered.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
 import { isObject } from '../base/shape.ts';
 import type { ServiceUse } from '../cluster/differences.ts';
@@ -37,7 +38,7 @@ export function setupSource(
     // A change of `members` needs no reload.
     return { ...version, members: tasks.catalog().tasks.get(run.id)?.members ?? [] };
   };
-  let last: { readonly inputs: readonly unknown[]; readonly setup: Setup } | undefined;
+  let last: { readonly inputs: readonly unknown[]; readonly text: string; readonly setup: Setup } | undefined;
   return {
     key: randomBytes(32).toString('hex'),
     graceMs: Number(config().cluster['difference-grace']) / 1e6,
@@ -56,7 +57,8 @@ export function setupSource(
         sideloads,
         stopped: stoppedOf(tasks),
       };
-      last = { inputs, setup: last !== undefined && textOf(last.setup) === textOf(setup) ? last.setup : setup };
+      const text = JSON.stringify(setup);
+      last = { inputs, text, setup: last?.text === text ? last.setup : setup };
       return last.setup;
     },
   };
@@ -84,11 +86,22 @@ function msOf(timeNs: bigint): number {
   return Math.max(0, Number(timeNs / 1_000_000n));
 }
 
-/** Ignores comments and layout, the descriptions of vars, and whether the script or the request names the databases. */
-function taskDigest({ script, vars, dbrps }: Task): string {
-  const valueOf = (one: TaskVar): unknown => [one.type, one.type === 'list' ? one.value.map(valueOf) : one.value];
-  const values = Object.fromEntries(Array.from(vars, ([name, one]) => [name, valueOf(one)]));
-  return digestOf([codeOf(script), values, dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort()]);
+const digests = new WeakMap<Task, string>();
+/** A template's tasks have the same script, and usually start one after the other. */
+let lastCode = { script: '', code: '' };
+
+/**
+ * Ignores comments and layout, the descriptions of vars, and whether the script or the request names the databases. It is slow,
+ * so call it for each task when that starts.
+ */
+export function taskDigest(task: Task): string {
+  return remembered(digests, task, () => {
+    const { script, vars, dbrps } = task;
+    if (lastCode.script !== script) lastCode = { script, code: codeOf(script) };
+    const valueOf = (one: TaskVar): unknown => [one.type, one.type === 'list' ? one.value.map(valueOf) : one.value];
+    const values = Object.fromEntries(Array.from(vars, ([name, one]) => [name, valueOf(one)]));
+    return digestOf([lastCode.code, values, dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort()]);
+  });
 }
 
 function optionsOf(config: MemberConfig): readonly SetupOption[] {

@@ -47,7 +47,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     ...taskRoutes(
       tasks,
       (id) => parts.recordings.replays.running(id),
-      (id) => member.status.task(id)?.findings,
+      () => new Map(member.status.tasks().map(({ id, findings }) => [id, findings])),
     ),
     intendedRoute((intended) => member.status.accept(intended)),
     ...carriedAlertRoutes(tasks),

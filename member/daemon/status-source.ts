@@ -1,5 +1,6 @@
 /** What the daemon adds to a member's report: its warnings, its tasks, and the load of its process. */
 import type { Outline } from '../base/routes/outline.ts';
+import { remembered } from '../base/remembered.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
 import { isInScript } from '../handlers/handlers.ts';
 import { outlineOfDefinition } from '../pipeline/outline/outline.ts';
@@ -17,26 +18,30 @@ const averageMs = 4_000;
 export function statusSource(parts: Parts): StatusSource {
   const { tasks } = parts;
   const { database } = parts.options.config.stats;
-  const compiled = new WeakMap<Task, Outline>();
-  const definedOf = (task: Task): DefinedTask => ({
-    id: task.id,
-    name: ruleNameOf(task.id, task.script),
-    isEnabled: task.status === 'enabled',
-    isInternal: task.dbrps.every(({ db }) => db === database),
-    error: task.error,
-    vitals: tasks.view.runner.vitals(task.id),
-    outline() {
-      const running = tasks.view.runner.outline(task.id);
-      if (running !== undefined) return running;
-      const known = compiled.get(task) ?? outlineOfStopped(task, tasks.view);
-      compiled.set(task, known);
-      return known;
-    },
-  });
+  const definedOf = (task: Task): DefinedTask => {
+    let stopped: Outline | undefined;
+    return {
+      id: task.id,
+      name: ruleNameOf(task.id, task.script),
+      isEnabled: task.status === 'enabled',
+      isInternal: task.dbrps.every(({ db }) => db === database),
+      error: task.error,
+      get vitals() {
+        return tasks.view.runner.vitals(task.id);
+      },
+      outline: () => tasks.view.runner.outline(task.id) ?? (stopped ??= outlineOfStopped(task, tasks.view)),
+    };
+  };
+  // They are asked for once a second, and neither a task nor a catalog ever changes.
+  const [ofTask, ofCatalog] = [new WeakMap<Task, DefinedTask>(), new WeakMap<object, readonly DefinedTask[]>()];
+  const allOf = (all: ReadonlyMap<string, Task>) =>
+    remembered(ofCatalog, all, () =>
+      Array.from(all.values(), (task) => remembered(ofTask, task, () => definedOf(task))),
+    );
   const cpu = cpuMeter();
   return {
     warnings: () => warningsOf(parts),
-    tasks: () => Array.from(tasks.catalog().tasks.values(), definedOf),
+    tasks: () => allOf(tasks.catalog().tasks),
     obstacles: obstaclesOf(parts),
     lacks: parts.lacks,
     load: () => ({ cpu: cpu(), 'memory-bytes': process.memoryUsage.rss() }),
@@ -60,11 +65,7 @@ function obstaclesOf({ live, handlers }: Parts): () => Obstacles {
       return known.get(key) ?? null;
     };
   };
-  return () => {
-    const obstacles = ofConfig.get(live.current()) ?? begin();
-    ofConfig.set(live.current(), obstacles);
-    return obstacles;
-  };
+  return () => remembered(ofConfig, live.current(), begin);
 }
 
 /** Returns the share of one core that this process has used since an earlier call. */

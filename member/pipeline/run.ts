@@ -12,6 +12,7 @@ import type { Bookmark } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import type { Growth } from './engine/group-growth.ts';
 import type { RunVitals } from './run-vitals.ts';
+import type { Selection, SkippedPoints } from './selections.ts';
 
 export interface PipelineRun {
   /**
@@ -20,6 +21,10 @@ export interface PipelineRun {
    * With a bookmark, the task may take only a slice. Call again while the bookmark has rows left.
    */
   write(body: WriteBody, bookmark?: Bookmark): void;
+  /** The points that may concern it. Undefined if it must see every write. */
+  readonly selections: readonly Selection[] | undefined;
+  /** Counts points as if `write` had been given them. None of them may pass its `selections`. */
+  countSkipped(skipped: SkippedPoints): void;
   /**
    * Feeds a query result into a batch task. `query` says which `query` node receives it, as an index into the result of
    * `planQueries`.

@@ -12,8 +12,13 @@ import {
   type TaskLanguage,
 } from './catalog.ts';
 import { createTask, deleteTask, patchTask, recordError, replaceTask } from './change-task.ts';
-import { createTemplate, deleteTemplate, patchTemplate } from './change-template.ts';
+import { createTemplate, deleteTemplate, patchTemplate as patchSteps } from './change-template.ts';
 import type { WireObject } from '../base/wire-value.ts';
+
+function patchTemplate(...request) {
+  const steps = patchSteps(...request);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
 
 /**
  * A fake language for these tests. A script is a list of words: `bad` is a parse error, `needs:x` requires a variable,

@@ -35,14 +35,14 @@ export function createTemplate(
  * Updates a template. Every task that uses it gets its new script, type and ID, and enabled tasks restart. If an
  * enabled task can't run the new script, the request fails and no task changes, but the template still keeps the new
  * script, as in 1.5.4. If the failed request also renames the template, nothing is saved, because the tasks would refer
- * to a missing template.
+ * to a missing template. It yields after each task, because there may be thousands.
  */
-export function patchTemplate(
+export function* patchTemplate(
   catalog: Catalog,
   id: string,
   body: WireValue,
   context: ChangeContext,
-): Result<CatalogChange, ApiError> {
+): Generator<void, Result<CatalogChange, ApiError>> {
   const read = readTemplateRequest(body);
   if (!read.ok) return read;
   const original = catalog.templates.get(id);
@@ -57,7 +57,7 @@ export function patchTemplate(
   }
 
   const template: Template = { ...original, id: newId, script, type: definition.value.type, modifiedNs: context.nowNs };
-  const moved = tasksOnTemplate(catalog, original, template, definition.value.dbrps, context);
+  const moved = yield* tasksOnTemplate(catalog, original, template, definition.value.dbrps, context);
   if (!moved.ok) {
     const failure = serverError(moved.error);
     if (newId !== id) return err(failure);
@@ -69,13 +69,13 @@ export function patchTemplate(
 /**
  * Returns the template's tasks, updated to the new script. If an enabled task can't run it, the error names that task.
  */
-function tasksOnTemplate(
+function* tasksOnTemplate(
   catalog: Catalog,
   original: Template,
   template: Template,
   dbrps: readonly Dbrp[],
   context: ChangeContext,
-): Result<Pick<CatalogChange, 'tasks' | 'runs'>, string> {
+): Generator<void, Result<Pick<CatalogChange, 'tasks' | 'runs'>, string>> {
   const before = defineTemplate(original.script, context);
   // If neither the old nor the new script declares dbrps, each task keeps those that were set through the API.
   const declaresDbrps = dbrps.length > 0 || (before.ok && before.value.dbrps.length > 0);
@@ -99,6 +99,7 @@ function tasksOnTemplate(
       runs.push({ kind: 'stop', task: task.id }, { kind: 'start', task: task.id });
     }
     tasks.set(task.id, next);
+    yield;
   }
   return ok({ tasks, runs });
 }

@@ -4,6 +4,7 @@
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { errorStack } from '../base/error-text.ts';
+import { remembered } from '../base/remembered.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { KnownOutline } from '../base/routes/outline.ts';
 import type { JsonValue } from '../base/store.ts';
@@ -19,6 +20,8 @@ import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
 import { contain, startContained, type ContainedRun } from './contained-run.ts';
 import { categoriesOf, inhibitorsFirst, type Categories } from './inhibition-order.ts';
 import { Ingress, type IngressCount } from './ingress.ts';
+import { Tally, TallyReader } from './skipped-points.ts';
+import { TaskIndex } from './task-index.ts';
 
 export interface StartedTask extends Pick<StartOptions, 'watch'> {
   readonly id: string;
@@ -39,12 +42,16 @@ interface Running extends ContainedRun {
   readonly health: Pick<Vitals, 'run' | 'expectedMs'>;
   readonly definition: PipelineDefinition;
   outline: KnownOutline | undefined;
+  /** Only for a task that writes may skip although they have its measurement. */
+  readonly skipped: TallyReader | undefined;
+  /** Kept until something happens to the run. */
+  vitals: Vitals | undefined;
   deadline: Millis;
 }
 
 /** Who reads one database and retention policy. */
 interface Route {
-  readonly targets: readonly string[];
+  readonly index: TaskIndex<Running>;
   /** An empty name means every measurement. */
   readonly measurements: Set<string>;
 }
@@ -59,8 +66,13 @@ export class TaskRunner {
   /** In the order in which the tasks get a write, and are woken. */
   private running = new Map<string, Running>();
   private readonly received = new Ingress();
-  private routes = new Map<string, Map<string, Route>>();
-  private deadline: Millis = never;
+  /** Both are worked out again when they are next needed, so that changing thousands of tasks takes linear time. */
+  private routes: Map<string, Map<string, Route>> | undefined;
+  private deadline: Millis | undefined = never;
+  /** By database and retention policy, and then by measurement. */
+  private readonly tallies = new Map<string, Map<string, Tally>>();
+  private blockCount = 0;
+  private readonly backlogged = new Set<Running>();
   private failures: TaskFailure[] = [];
   private starts = 0;
 
@@ -84,16 +96,15 @@ export class TaskRunner {
       health,
       definition,
       outline: undefined,
+      skipped: this.readerOf(task, started.value),
+      vitals: undefined,
       run: started.value,
       stack: undefined,
       deadline: never,
     };
     this.running.set(task.id, entry);
-    if (categories.inhibited.length === 0) this.addRoutes(entry);
-    else {
-      this.running = inhibitorsFirst(this.running);
-      this.reroute();
-    }
+    if (categories.inhibited.length > 0) this.running = inhibitorsFirst(this.running);
+    this.routes = undefined;
     this.settle(entry);
     return ok(undefined);
   }
@@ -106,10 +117,10 @@ export class TaskRunner {
   }
 
   stopAll(): void {
-    for (const entry of this.running.values()) contain(entry, (run) => run.close());
+    for (const entry of this.running.values()) this.close(entry);
     this.running.clear();
-    this.reroute();
-    this.reschedule();
+    this.backlogged.clear();
+    this.routes = this.deadline = undefined;
   }
 
   isExecuting(id: string): boolean {
@@ -122,17 +133,33 @@ export class TaskRunner {
 
   /** The tasks that read a database and retention policy: first those that inhibit, then the others as they were started. */
   targets(db: string, rp: string): readonly string[] {
-    return this.routes.get(db)?.get(rp)?.targets ?? [];
+    return this.routeOf(db, rp)?.index.tasks.map(({ task }) => task.id) ?? [];
+  }
+
+  hasTargets(db: string, rp: string): boolean {
+    return this.routeOf(db, rp) !== undefined;
+  }
+
+  /** The targets that must be given this write, in order. The others count its points without seeing them, so call this once. */
+  beginWrite(db: string, rp: string, body: WriteBody, nowMs: Millis): readonly string[] {
+    const concerned = this.routeOf(db, rp)?.index.concerned(body) ?? [];
+    const tallies = this.tallies.get(placeKey(db, rp));
+    if (tallies !== undefined) {
+      for (const entry of concerned) this.catchUp(entry);
+      for (const block of body.blocks) tallies.get(block.name)?.add(block, ++this.blockCount, nowMs);
+      for (const entry of concerned) entry.skipped?.skipToEnd();
+    }
+    return concerned.map(({ task }) => task.id);
   }
 
   isRead(db: string, rp: string, measurement: string): boolean {
-    const read = this.routes.get(db)?.get(rp)?.measurements;
+    const read = this.routeOf(db, rp)?.measurements;
     return read !== undefined && (read.has(measurement) || read.has(''));
   }
 
   /** The retention policies that running stream tasks read in this database. */
   policiesRead(db: string): readonly string[] {
-    return [...(this.routes.get(db)?.keys() ?? [])];
+    return [...(this.allRoutes().get(db)?.keys() ?? [])];
   }
 
   /** Passes the points from a write request to one task. Does nothing if the task is no longer running. */
@@ -173,18 +200,21 @@ export class TaskRunner {
     else this.actLate(id, work);
   }
 
-  /** Processes all deadlines that have passed. */
-  wake(now: Millis): void {
+  /** Processes the deadlines that have passed. If `isTimeUp` interrupts that, the next deadline is still in the past. */
+  wake(now: Millis, isTimeUp: () => boolean = () => false): void {
+    this.deadline = undefined;
     for (const entry of this.running.values()) {
       if (entry.deadline > now) continue;
-      contain(entry, (run) => run.wake(now));
-      this.settle(entry);
+      this.work(entry, (run) => run.wake(now));
+      if (isTimeUp()) return;
     }
-    this.reschedule();
   }
 
   nextDeadline(): Millis {
-    return this.deadline;
+    if (this.deadline !== undefined) return this.deadline;
+    let next = never;
+    for (const entry of this.running.values()) next = earliest(next, entry.deadline);
+    return (this.deadline = next);
   }
 
   /**
@@ -193,7 +223,7 @@ export class TaskRunner {
    */
   backlog(): number {
     let longest = 0;
-    for (const entry of this.running.values()) longest = Math.max(longest, entry.run.backlog());
+    for (const entry of this.backlogged) longest = Math.max(longest, entry.run.backlog());
     return longest;
   }
 
@@ -230,10 +260,14 @@ export class TaskRunner {
     return this.ask(id, (run) => run.stats());
   }
 
-  /** Null if the task doesn't run. */
+  /** Null if the task doesn't run. It is the same object until a count may have changed. */
   vitals(id: string): Vitals | null {
     const entry = this.running.get(id);
-    return entry === undefined ? null : Object.assign(entry.run.vitals(), entry.health);
+    if (entry === undefined) return null;
+    this.catchUp(entry);
+    // The wait for a query grows by itself.
+    if (entry.vitals?.query !== null) entry.vitals = Object.assign(entry.run.vitals(), entry.health);
+    return entry.vitals;
   }
 
   /** The same object while the task runs. Undefined if it doesn't. */
@@ -247,12 +281,12 @@ export class TaskRunner {
   }
 
   failingNode(id: string): ReturnType<PipelineRun['failingNode']> {
-    return this.running.get(id)?.run.failingNode();
+    return this.ask(id, (run) => run.failingNode());
   }
 
   /** Undefined if the task doesn't run. */
   working(id: string): ReturnType<PipelineRun['working']> | undefined {
-    return this.running.get(id)?.run.working();
+    return this.ask(id, (run) => run.working());
   }
 
   dot(id: string, view: DotView): string | undefined {
@@ -282,10 +316,32 @@ export class TaskRunner {
    */
   private ask<T>(id: string, question: (run: PipelineRun) => T, points = 0): T | undefined {
     const entry = this.running.get(id);
-    if (entry === undefined) return undefined;
-    const answer = contain(entry, question, points);
+    return entry && this.work(entry, question, points);
+  }
+
+  private work<T>(entry: Running, step: (run: PipelineRun) => T, points = 0): T | undefined {
+    this.catchUp(entry);
+    const answer = contain(entry, step, points);
     this.settle(entry);
     return answer;
+  }
+
+  private catchUp(entry: Running): void {
+    const skipped = entry.skipped?.take();
+    if (skipped === undefined) return;
+    entry.run.countSkipped(skipped);
+    // The judge reads the time of the last point only after a point has passed.
+    entry.vitals &&= { ...entry.vitals, arrived: entry.vitals.arrived + skipped.count };
+    this.noteDeadline(entry);
+  }
+
+  private readerOf({ dbrps }: StartedTask, { selections = [] }: PipelineRun): TallyReader | undefined {
+    if (selections.every(({ filter }) => filter === undefined)) return undefined;
+    const tallies = dbrps.flatMap(({ db, rp }) => {
+      const own = remembered(this.tallies, placeKey(db, rp), () => new Map<string, Tally>());
+      return selections.map(({ measurement }) => remembered(own, measurement, () => new Tally()));
+    });
+    return new TallyReader(tallies);
   }
 
   /**
@@ -300,38 +356,38 @@ export class TaskRunner {
     }
   }
 
-  private reroute(): void {
-    this.routes = new Map();
-    for (const entry of this.running.values()) this.addRoutes(entry);
+  private routeOf(db: string, rp: string): Route | undefined {
+    return this.allRoutes().get(db)?.get(rp);
   }
 
-  private addRoutes({ task, measurements: own }: Running): void {
-    for (const { db, rp } of task.dbrps) {
-      const targets = this.targets(db, rp);
-      if (targets.at(-1) === task.id) continue;
-      const policies = this.routes.get(db) ?? new Map<string, Route>();
-      const measurements = policies.get(rp)?.measurements ?? new Set();
-      for (const name of own) measurements.add(name);
-      // Create a new list, because the code that passes a write request's points to the tasks may still be using the
-      // old one.
-      this.routes.set(db, policies.set(rp, { targets: [...targets, task.id], measurements }));
-    }
+  private allRoutes(): ReadonlyMap<string, ReadonlyMap<string, Route>> {
+    if (this.routes !== undefined) return this.routes;
+    const routes = new Map<string, Map<string, Route>>();
+    for (const entry of this.running.values())
+      for (const { db, rp } of entry.task.dbrps) {
+        const policies = remembered(routes, db, () => new Map<string, Route>());
+        const route = remembered(policies, rp, (): Route => ({ index: new TaskIndex(), measurements: new Set() }));
+        if (route.index.tasks.at(-1) === entry) continue;
+        route.index.add(entry, entry.run.selections);
+        for (const name of entry.measurements) route.measurements.add(name);
+      }
+    return (this.routes = routes);
+  }
+
+  private close(entry: Running): void {
+    this.catchUp(entry);
+    contain(entry, (run) => run.close());
   }
 
   private remove(entry: Running): void {
     const { task, run } = entry;
     const before = run.error();
     this.running.delete(task.id);
-    contain(entry, () => run.close());
+    this.backlogged.delete(entry);
+    this.close(entry);
     const error = run.error();
     if (error !== before && error !== null) this.failures.push({ task: task.id, error, stack: entry.stack });
-    this.reroute();
-    this.reschedule();
-  }
-
-  private reschedule(): void {
-    this.deadline = never;
-    for (const entry of this.running.values()) this.deadline = earliest(this.deadline, entry.deadline);
+    this.routes = this.deadline = undefined;
   }
 
   /** Call this after every operation on a run. Records the run's failure or its next deadline. */
@@ -342,11 +398,19 @@ export class TaskRunner {
       this.remove(entry);
       return;
     }
-    const next = entry.run.nextDeadline();
-    if (next === entry.deadline) return;
-    const wasFirst = entry.deadline === this.deadline;
+    entry.vitals = undefined;
+    if (entry.run.backlog() > 0) this.backlogged.add(entry);
+    else this.backlogged.delete(entry);
+    this.noteDeadline(entry);
+  }
+
+  private noteDeadline(entry: Running): void {
+    const [before, next] = [entry.deadline, entry.run.nextDeadline()];
     entry.deadline = next;
+    if (next === before || this.deadline === undefined) return;
     if (next < this.deadline) this.deadline = next;
-    else if (wasFirst) this.reschedule();
+    else if (before === this.deadline) this.deadline = undefined;
   }
 }
+
+const placeKey = (db: string, rp: string): string => `${db}\n${rp}`;

@@ -12,6 +12,7 @@ import type { AttemptFailure, Outcome } from '../model/handler-port.ts';
 import { movesHeadUnchanged, type Level, type Publication } from '../model/publication.ts';
 import { noSends, type Sends } from '../model/sends.ts';
 import { Timers } from '../step/timers.ts';
+import type { Destination } from './destinations.ts';
 import { Pace } from './pace.ts';
 import type { DeliveryState } from './state.ts';
 
@@ -25,12 +26,16 @@ export interface HandlerQueue {
   readonly lines: Map<string, Line>;
   /** The number of deliveries in all lines. */
   size: number;
+  /** How many of them are CRITICAL. */
+  criticalCount: number;
   /** The lines whose first delivery waits for its first attempt, in the order of arrival. */
   readonly fresh: Timers<Line, Line>;
   /** The lines whose first delivery waits for a retry, by the time at which it is due. */
   readonly retries: Timers<Line, Line>;
   runningCount: number;
   readonly pace: Pace;
+  /** The destination at which it waits for its turn. */
+  waitsAt: Destination | undefined;
   /** When the interval of an `aggregate` handler ends. */
   summaryAtMs: Millis;
   lastFailure: { readonly message: string; readonly atWallMs: number } | null;
@@ -109,6 +114,8 @@ export interface Delivery extends OwnersNotes {
   /** How many attempts this member has started. */
   tries: number;
   startedMs: Millis;
+  /** The destination at which its attempt is running. */
+  runsAt: Destination | undefined;
   /** The earliest time for the next attempt. */
   dueMs: Millis;
   /** The failure of this member's last attempt, since it last took the turn. */
@@ -133,10 +140,12 @@ export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline:
     isDeleted: false,
     lines: new Map(),
     size: 0,
+    criticalCount: 0,
     fresh: new Timers(),
     retries: new Timers(),
     runningCount: 0,
     pace: new Pace(),
+    waitsAt: undefined,
     summaryAtMs: never,
     lastFailure: null,
     givenUp: { count: 0, atMs: 0, error: null },
@@ -168,6 +177,7 @@ export function addDelivery(
     tries: 0,
     timeouts: 0,
     startedMs: 0,
+    runsAt: undefined,
     dueMs: 0,
     failure: null,
     wasHurried: false,
@@ -192,6 +202,7 @@ export function addDelivery(
     deliveries.splice(before + 1, 0, delivery);
   }
   queue.size++;
+  if (publication.level === 'CRITICAL') queue.criticalCount++;
   return delivery;
 }
 

@@ -41,8 +41,9 @@ export function handlerBacklogs(
   state: DeliveryState,
   which: 'troubled' | 'all' = 'troubled',
 ): readonly HandlerBacklog[] {
-  return allQueues(state)
-    .filter((queue) => which === 'all' || waitingIn(queue) > 0 || queue.lastFailure !== null || queue.givenUp.count > 0)
+  const isTroubled = (queue: HandlerQueue): boolean =>
+    (queue.size > 0 && waitingIn(queue) > 0) || queue.lastFailure !== null || queue.givenUp.count > 0;
+  return allQueues(state, which === 'all' ? undefined : isTroubled)
     .map((queue) => backlogOf(state, queue))
     .sort((a, b) => (a.topic === b.topic ? (a.handler < b.handler ? -1 : 1) : a.topic < b.topic ? -1 : 1));
 }

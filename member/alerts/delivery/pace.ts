@@ -15,7 +15,7 @@ const retryGapMs = 1_000;
 const backlogWaitMs = 1_000;
 const backlogWorkMs = 5_000;
 /** After a failure, it takes eight accepted requests to allow one more at once. */
-const ceilingStep = 1 / 8;
+export const ceilingStep = 1 / 8;
 
 /** How long an event waits for its next attempt. `tries` and `timeouts` include the attempt that has just failed. */
 export function retryDelayMs({ kind, retryAfterMs }: AttemptFailure, tries: number, timeouts: number): Millis {

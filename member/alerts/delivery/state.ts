@@ -3,12 +3,15 @@ import type { JsonValue } from '../../base/store.ts';
 import type { StepState, TimerTask } from '../step/state.ts';
 import type { Timers } from '../step/timers.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery.ts';
+import type { Destination } from './destinations.ts';
 
 export interface DeliveryState extends StepState {
   /** The handlers that get new events, by topic. */
   readonly handlers: Map<string, readonly HandlerQueue[]>;
   /** The queues of handlers that have stopped and still have events, by `handlerName`. */
   readonly drainingQueues: Map<string, HandlerQueue>;
+  /** By their key. */
+  readonly destinations: Map<string, Destination>;
   /** What `runQueues` must look at before the step ends. */
   readonly changedLines: Set<Line>;
   readonly changedQueues: Set<HandlerQueue>;
@@ -30,6 +33,7 @@ export function noQueues(): Omit<DeliveryState, keyof StepState> {
   return {
     handlers: new Map(),
     drainingQueues: new Map(),
+    destinations: new Map(),
     changedLines: new Set(),
     changedQueues: new Set(),
     nextDelivery: 1,

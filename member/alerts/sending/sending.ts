@@ -93,7 +93,7 @@ export function attemptEnded(
   attempt: number,
   { failure, durationMs }: AttemptResult,
 ): void {
-  const delivery = endAttempt(context.state, attempt);
+  const delivery = endAttempt(context.state, attempt, failure);
   if (delivery === undefined) return;
   if (failure !== null) return attemptFailed(context, delivery, failure, durationMs);
   noteAccepted(context, delivery, durationMs);

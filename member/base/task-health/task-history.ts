@@ -39,6 +39,8 @@ export class TaskHistory {
   readonly memory: TaskMemory;
   #vitals: Vitals | null = null;
   #shortfalls: readonly Shortfall[] = [];
+  /** While the reach and its memory stay these objects, nothing can change before that time. */
+  #noted: { readonly reach: unknown; readonly memory: RouteMemory; readonly untilMs: Millis } | undefined;
   #startedMs = 0;
   #arrivedMs = -Infinity;
   /** Data from before a member's restart is no evidence that any comes now. */
@@ -71,6 +73,7 @@ export class TaskHistory {
     this.#vitals = vitals;
     if (vitals === null) return;
     const nowMs = (this.memory.ranMs += elapsedMs);
+    if (before === vitals) return;
     if (before === null) this.#begin(vitals);
     const earlier = flowsOf(before);
     for (const [index, { points, calm, periodMs }] of flowsOf(vitals).entries()) {
@@ -192,7 +195,11 @@ export class TaskHistory {
   }
 
   #noteRoutes(reach: NonNullable<Circumstances['reach']>): void {
-    const { memory, shortfalls } = noteRoutes(this.memory.routes, reach, this.memory.ranMs);
+    const [noted, { routes, ranMs }] = [this.#noted, this.memory];
+    if (noted?.reach === reach && noted.memory === routes && ranMs < noted.untilMs) return;
+    const { memory, shortfalls } = noteRoutes(routes, reach, ranMs);
+    const settling = memory.present.map(({ sinceMs }) => sinceMs + settledMs).filter((atMs) => atMs > ranMs);
+    this.#noted = { reach, memory, untilMs: Math.min(...settling) };
     this.memory.routes = memory;
     this.#shortfalls = shortfalls.toSorted((a, b) => Number(a.kind === 'doubt') - Number(b.kind === 'doubt'));
   }

@@ -31,7 +31,15 @@ export function taskWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
       const { cause, error = '' } = one;
       const wording = wordingOf(task, one);
       const node = cause === 'failing' && error !== '' ? `${task.record.failures?.node}: ` : '';
-      return wording === undefined ? [] : { ...task, wording, error: node + shortened(error) };
+      return wording === undefined
+        ? []
+        : {
+            id: task.id,
+            name: task.name ?? task.id,
+            isCritical: task.isCritical,
+            wording,
+            error: node + shortened(error),
+          };
     }),
   );
   all.sort((a, b) => warningCodes.indexOf(a.wording.code) - warningCodes.indexOf(b.wording.code));

@@ -19,6 +19,14 @@ export class Throughput {
     this.current += points;
   }
 
+  /** `since` says how many of the points have come at a time or later. */
+  countEarlier(since: (fromMs: Millis) => number, now: Millis): void {
+    this.advance(now);
+    const secondMs = this.startMs + 1000 * this.second;
+    this.current += since(secondMs);
+    this.previous += since(secondMs - 1000) - since(secondMs);
+  }
+
   perSecond(now: Millis): number {
     this.advance(now);
     return this.previous;

@@ -95,3 +95,19 @@ test('a token wins over a JWT, which lasts ten minutes and wins over a password'
     'Basic YW5uOnB3',
   ]);
 });
+
+test('writes wait for each other, but a query waits for none', async () => {
+  const open = [];
+  const sender = { exchange: ({ url }) => new Promise((answer) => open.push({ url, answer })) };
+  const tls = { ca: '', cert: '', key: '', isInsecure: false };
+  const client = createInfluxClient({ urls: ['http://i'], authorization: () => undefined, tls }, sender).value;
+  const written = Array.from({ length: 40 }, () => new Promise((done) => client.write({}, 'm v=1', done)));
+  void client.query('SHOW DATABASES');
+  expect(open.map(({ url }) => new URL(url).pathname)).toEqual([...Array(16).fill('/write'), '/query']);
+  open.pop();
+  for (const [index, one] of written.entries()) {
+    await expect.poll(() => open.length, { interval: 1 }).toBe(Math.min(index + 16, 40));
+    open[index].answer({ kind: 'answer', status: 204, headers: {}, body: '' });
+    expect(await one).toBeNull();
+  }
+});

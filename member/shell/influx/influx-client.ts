@@ -74,6 +74,7 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
     }
     return outcome;
   };
+  const inLine = limited(request);
 
   return ok({
     select(statement, lines) {
@@ -89,7 +90,7 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
       });
     },
     execute(statement, done) {
-      void request(queryRequest({ q: statement })).then((outcome) => {
+      void inLine(queryRequest({ q: statement })).then((outcome) => {
         if (outcome.kind === 'failed') return done({ message: outcome.reason, isTransient: true });
         const answer = readAnswer(outcome.status, outcome.body);
         done(answer.ok ? null : { message: answer.error, isTransient: isUnable(outcome.status) });
@@ -101,7 +102,7 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
     },
     write(parameters, lines, done) {
       const path = `/write?${new URLSearchParams(parameters).toString()}`;
-      void request({ method: 'POST', path, ...writeBody(lines, settings.compressesWrites) }).then((outcome) => {
+      void inLine({ method: 'POST', path, ...writeBody(lines, settings.compressesWrites) }).then((outcome) => {
         if (outcome.kind === 'failed') return done({ message: outcome.reason, isTransient: true });
         const { status, body } = outcome;
         const isDone = status === 204 || status === 200;
@@ -110,6 +111,36 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
     },
     ...pinging(request),
   });
+}
+
+/** Each of Chronograf's rules writes its alerts, so a storm would open a connection for each. Queries don't wait in this line. */
+const mostWrites = 16;
+
+/** A write that takes longer gives up its place, so that a few dead connections can't hold up all others. */
+const longestTurnMs = 10_000;
+
+function limited(request: (asked: Asked) => Promise<OutgoingOutcome>): typeof request {
+  const waiting: (() => void)[] = [];
+  let running = 0;
+  return async (asked) => {
+    if (running < mostWrites) running++;
+    else await new Promise<void>((resume) => waiting.push(resume));
+    let hasPlace = true;
+    const leave = (): void => {
+      if (!hasPlace) return;
+      hasPlace = false;
+      const next = waiting.shift();
+      if (next === undefined) running--;
+      else next();
+    };
+    const timer = setTimeout(leave, longestTurnMs).unref();
+    try {
+      return await request(asked);
+    } finally {
+      clearTimeout(timer);
+      leave();
+    }
+  };
 }
 
 function pinging(request: (asked: Asked) => Promise<OutgoingOutcome>): Pick<InfluxClient, 'ping' | 'reach'> {

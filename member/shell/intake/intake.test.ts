@@ -221,3 +221,15 @@ test("written-back points wait while a node's backlog is too large", async () =>
   await made.intake.drained(10_000);
   expect(made.deliveries).toEqual(['a:1', 'derived-1:3']);
 });
+
+test('points that come while the tasks start are kept until all run', async () => {
+  const made = scene(['a', 'b'], 0);
+  let answered;
+  await made.intake.holdDuring(async () => {
+    answered = made.intake.accept(body(1), 'd', 'r');
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(made.deliveries).toEqual([]);
+  });
+  await answered;
+  expect(made.deliveries).toEqual(['a:1', 'b:1']);
+});

@@ -51,7 +51,10 @@ const returningLimit = 4_000_000;
 
 interface Waiting {
   readonly body: WriteBody;
-  readonly targets: readonly string[];
+  readonly db: string;
+  readonly rp: string;
+  /** Chosen when its delivery begins, because the tasks may change while it waits. */
+  targets: readonly string[] | undefined;
   /**
    * The length of the chain of tasks that produced this body. For example, it is 2 if task A wrote points back, and
    * task B read those points and produced this body.
@@ -74,6 +77,7 @@ export class Intake {
   private returningRows = 0;
   private isScheduled = false;
   private isOutsideNext = true;
+  private isStarting = false;
   /** The `Waiting.hops` value of the write body that is currently being delivered to tasks. */
   private hops = 0;
 
@@ -103,17 +107,19 @@ export class Intake {
     if (way === 'write_points') this.options.written(db, rp, body);
     const entry: Waiting = {
       body,
-      targets: this.options.runner.targets(db, rp),
+      db,
+      rp,
+      targets: undefined,
       hops: 0,
       next: 0,
       bookmark: { rest: [] },
       done: () => undefined,
     };
     const now = this.options.now();
-    if (entry.targets.length === 0 && way === 'write_points') this.unread.count(body.rowCount, db, rp, now);
-    if (entry.targets.length > 0) this.future.check(body);
+    if (this.isStarting || this.options.runner.hasTargets(db, rp)) this.future.check(body);
+    else if (way === 'write_points') this.unread.count(body.rowCount, db, rp, now);
     const until = now + sliceMs;
-    if (this.outside.length === 0 && !this.isHeld() && this.deliver(entry, until)) {
+    if (this.outside.length === 0 && !this.isStarting && !this.isHeld() && this.deliver(entry, until)) {
       if (this.returning.length > 0) this.work(until);
       else this.options.settled();
       return this.isCalm() ? undefined : new Promise(this.whenCalm);
@@ -124,11 +130,32 @@ export class Intake {
     });
   };
 
+  /** Keeps all points until the member's tasks have started, so that the last task gets them too. */
+  async holdDuring(start: () => Promise<void>): Promise<void> {
+    this.isStarting = true;
+    try {
+      await start();
+    } finally {
+      this.isStarting = false;
+      this.schedule();
+    }
+  }
+
   /** Calls `done` once the tasks have all bodies that were accepted so far. Returns true if that was at once. */
   whenDelivered(done: () => void): boolean {
     const isDelivered = this.outside.length === 0;
     if (isDelivered) done();
-    else this.outside.push({ body: noPoints, targets: [], hops: 0, next: 0, bookmark: { rest: [] }, done });
+    else
+      this.outside.push({
+        body: noPoints,
+        db: '',
+        rp: '',
+        targets: [],
+        hops: 0,
+        next: 0,
+        bookmark: { rest: [] },
+        done,
+      });
     return isDelivered;
   }
 
@@ -141,9 +168,17 @@ export class Intake {
     if (refusal !== undefined) return err(refusal);
     const { database, retentionPolicy } = block;
     this.note(body, database, retentionPolicy, 'write_points');
-    const targets = this.options.runner.targets(database, retentionPolicy);
-    if (targets.length === 0) return ok(undefined);
-    this.returning.push({ body, targets, hops, next: 0, bookmark: { rest: [] }, done: () => undefined });
+    if (!this.isStarting && !this.options.runner.hasTargets(database, retentionPolicy)) return ok(undefined);
+    this.returning.push({
+      body,
+      db: database,
+      rp: retentionPolicy,
+      targets: undefined,
+      hops,
+      next: 0,
+      bookmark: { rest: [] },
+      done: () => undefined,
+    });
     this.returningRows += body.rowCount;
     this.schedule();
     return ok(undefined);
@@ -181,18 +216,20 @@ export class Intake {
   /** Returns true once the entry has been delivered to all its target tasks. */
   private deliver(entry: Waiting, until: number): boolean {
     const { runner, now } = this.options;
+    const targets = (entry.targets ??= runner.beginWrite(entry.db, entry.rp, entry.body, now()));
     this.hops = entry.hops;
-    while (entry.next < entry.targets.length) {
-      const target = entry.targets[entry.next];
+    while (entry.next < targets.length) {
+      const target = targets[entry.next];
       if (target !== undefined) runner.deliver(target, entry.body, entry.bookmark);
       if (entry.bookmark.rest.length === 0) entry.next++;
-      if (entry.next < entry.targets.length && now() >= until) break;
+      if (entry.next < targets.length && now() >= until) break;
     }
     this.hops = 0;
-    return entry.next >= entry.targets.length;
+    return entry.next >= targets.length;
   }
 
   private readonly work = (until: number): void => {
+    if (this.isStarting) return;
     const isBackedUp = this.returning.length > 0 && this.isBackedUp();
     for (;;) {
       const queue = this.nextQueue(isBackedUp);

@@ -6,7 +6,7 @@ test('warns about another policy only while the tasks have had no points, and fo
   let nowMs = 0;
   let ingress = [];
   const unread = new UnreadPoints(
-    { targets: () => [], policiesRead: () => ['autogen'], ingress: () => ingress },
+    { hasTargets: () => false, policiesRead: () => ['autogen'], ingress: () => ingress },
     () => nowMs,
   );
   unread.count(3, 'd', 'week', 0);

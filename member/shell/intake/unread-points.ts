@@ -15,7 +15,7 @@ interface Unread {
 }
 
 export class UnreadPoints {
-  private readonly runner: Pick<TaskRunner, 'targets' | 'policiesRead' | 'ingress'>;
+  private readonly runner: Pick<TaskRunner, 'hasTargets' | 'policiesRead' | 'ingress'>;
   private readonly now: () => number;
   private readonly counts = new Map<string, Unread>();
   /** Consecutive writes usually go to the same place. */
@@ -51,7 +51,7 @@ export class UnreadPoints {
   warnings(): readonly Warning[] {
     const { runner } = this;
     const recent = [...this.counts.values()].filter(
-      ({ db, rp, lastMs }) => this.now() - lastMs < recentMs && runner.targets(db, rp).length === 0,
+      ({ db, rp, lastMs }) => this.now() - lastMs < recentMs && !runner.hasTargets(db, rp),
     );
     const arrived = recent.length === 0 ? [] : runner.ingress();
     const warnings = recent.flatMap(({ db, rp }) => {

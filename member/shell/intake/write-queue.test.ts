@@ -13,7 +13,8 @@ function scene({ waitingBytesLimit = 1e9, costMs = 0 } = {}) {
   const seen: string[] = [];
   const nothing = (): void => undefined;
   const runner = {
-    targets: () => ['first', 'last'],
+    hasTargets: () => true,
+    beginWrite: () => ['first', 'last'],
     countIngress: nothing,
     backlog: () => state.backlog,
     deliver(task, { blocks }) {

@@ -12,9 +12,14 @@ import { parseLambda } from '../../tick/syntax/parser.ts';
 import { applyChange, type Catalog, type CatalogChange } from '../../tasks/catalog.ts';
 import type { ApiError } from '../../tasks/api-error.ts';
 import { deleteTask, patchTask, replaceTask } from '../../tasks/change-task.ts';
-import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
+import { createTemplate, deleteTemplate, patchTemplate as patchSteps } from '../../tasks/change-template.ts';
 import type { Logger } from '../log/log.ts';
 import { LoadService } from './load-service.ts';
+
+function patchTemplate(...request) {
+  const steps = patchSteps(...request);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
 
 const tick = (measurement: string): string =>
   `dbrp "telegraf"."autogen"\nstream|from().measurement('${measurement}')|log()\n`;

@@ -1,4 +1,5 @@
 /** The member's statistics in the text format of Prometheus, for `/metrics`. */
+import { grouped } from '../../base/grouped.ts';
 import type { Statistic } from './statistics.ts';
 
 interface Metric {
@@ -86,11 +87,12 @@ function counter(name: string, from: Metric['from'], help: string): Metric {
 }
 
 export function metricsText(statistics: readonly Statistic[]): string {
+  const byName = grouped(statistics, ({ name }) => name);
   let text = '';
   for (const { name, type, help, from } of metrics) {
     const [statistic, key, divisor = 1] = from;
-    const samples = statistics.flatMap((one) => {
-      const value = one.name === statistic ? one.values[key] : undefined;
+    const samples = (byName.get(statistic) ?? []).flatMap((one) => {
+      const value = one.values[key];
       return value === undefined ? [] : [`${name}${labelsText(one.tags)} ${value / divisor}\n`];
     });
     if (samples.length > 0) text += `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.join('')}`;
@@ -100,7 +102,7 @@ export function metricsText(statistics: readonly Statistic[]): string {
 
 function labelsText(tags: Statistic['tags']): string {
   const labels = Object.entries(tags).map(
-    ([key, value]) => `${key}="${value.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`,
+    ([key, value]) => `${key}="${value.replace(/["\\\n]/g, (one) => (one === '\n' ? '\\n' : `\\${one}`))}"`,
   );
   return labels.length === 0 ? '' : `{${labels.join()}}`;
 }

@@ -1,12 +1,16 @@
 /** The member's statistics. `debug/vars` shows them, and `[stats]` writes them as points that tasks can read. */
 import { grouped } from '../../base/grouped.ts';
+import { remembered } from '../../base/remembered.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
 import type { Warning } from '../../base/warning.ts';
+import type { WriteBody } from '../../influx/block.ts';
+import { noPoints } from '../../influx/line-protocol/bad-lines.ts';
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { EdgeStats, RunStats } from '../../pipeline/run.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { Task } from '../../tasks/task.ts';
 import type { Intake, IntakeWay } from '../intake/intake.ts';
+import { turnTaker } from '../time/in-turns.ts';
 
 /** One statistic. The `[stats]` service writes the same values as points. */
 export interface Statistic {
@@ -33,7 +37,7 @@ export interface MemberFigures {
 }
 
 export interface StatisticsSource {
-  readonly runner: Pick<TaskRunner, 'ingress' | 'executingIds' | 'stats'>;
+  readonly runner: Pick<TaskRunner, 'ingress' | 'executingIds' | 'stats' | 'outline'>;
   readonly taskOf: (id: string) => Task | undefined;
   readonly topics: () => readonly { readonly id: string; readonly collected: number }[];
   /** The number of points from each source. */
@@ -42,8 +46,16 @@ export interface StatisticsSource {
   readonly loadErrors: () => number;
 }
 
+/** Whether some task or recording reads the statistics with this name. The others need only be counted. */
+export type IsWanted = (name: string) => boolean;
+
+const [blankNode, blankEdge]: readonly [Statistic, Statistic] = [
+  { name: 'nodes', tags: {}, values: { collected: 0 } },
+  { name: 'edges', tags: {}, values: { collected: 0 } },
+];
+
 /** Names, tags and values are the same as in 1.5.4. */
-export function statisticsOf(source: StatisticsSource): readonly Statistic[] {
+export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () => true): readonly Statistic[] {
   const { runner } = source;
   const statistics: Statistic[] = runner.ingress().map(({ db, rp, measurement, points }) => ({
     name: 'ingress',
@@ -57,7 +69,15 @@ export function statisticsOf(source: StatisticsSource): readonly Statistic[] {
       values: { collected: points, emitted: points },
     });
   }
+  const areTasksWanted = isWanted(blankNode.name) || isWanted(blankEdge.name);
   for (const id of runner.executingIds()) {
+    if (!areTasksWanted) {
+      for (const { kind, parents } of runner.outline(id)?.nodes ?? []) {
+        statistics.push(blankNode);
+        for (let edges = kind === 'stream' ? 1 : parents.length; edges > 0; edges--) statistics.push(blankEdge);
+      }
+      continue;
+    }
     const stats = runner.stats(id);
     const type = source.taskOf(id)?.type ?? 'stream';
     if (stats === undefined) continue;
@@ -152,22 +172,39 @@ export interface StatsWriterOptions {
   readonly intervalMs: number;
   readonly database: string;
   readonly retentionPolicy: string;
-  readonly statistics: () => readonly Statistic[];
+  readonly statistics: (isWanted: IsWanted) => readonly Statistic[];
+  readonly isRead: IsWanted;
   readonly identity: () => Readonly<Record<string, string>>;
   readonly parser: LineProtocolParser;
   readonly intake: Intake;
   readonly nowNs: () => bigint;
 }
 
+/** Thousands of tasks have tens of thousands, which would hold the thread if they were one write. */
+const statisticsPerWrite = 2_000;
+
 /** Periodically writes the statistics as points, which the member sends to itself. */
 export function startStatsWriter(options: StatsWriterOptions): { dispose(): void } {
   const { database, retentionPolicy } = options;
-  const timer = setInterval(() => {
-    const nowNs = options.nowNs();
-    const lines = statsLines(options.statistics(), options.identity(), nowNs);
-    const body = options.parser.parse(Buffer.from(lines), { database, retentionPolicy, precision: 'n', nowNs });
-    if (body.ok) void options.intake.accept(body.value, database, retentionPolicy, 'stats');
-  }, options.intervalMs);
+  const write = async (): Promise<void> => {
+    const [nowNs, identity, giveWay] = [options.nowNs(), options.identity(), turnTaker()];
+    const [read, unread] = [new Array<Statistic>(), new Map<string, number>()];
+    const known = new Map<string, boolean>();
+    const isRead = (name: string): boolean => remembered(known, name, () => options.isRead(name));
+    for (const one of options.statistics(isRead))
+      if (isRead(one.name)) read.push(one);
+      else unread.set(one.name, (unread.get(one.name) ?? 0) + 1);
+    const accept = (body: WriteBody) => options.intake.accept(body, database, retentionPolicy, 'stats');
+    const skipped = Array.from(unread, ([name, length]) => ({ name, length }));
+    void accept({ ...noPoints, skipped, rowCount: skipped.reduce((sum, { length }) => sum + length, 0) });
+    for (let from = 0; from < read.length; from += statisticsPerWrite) {
+      const lines = statsLines(read.slice(from, from + statisticsPerWrite), identity, nowNs);
+      const body = options.parser.parse(Buffer.from(lines), { database, retentionPolicy, precision: 'n', nowNs });
+      if (body.ok) void accept(body.value);
+      await giveWay();
+    }
+  };
+  const timer = setInterval(() => void write(), options.intervalMs);
   return { dispose: () => clearInterval(timer) };
 }
 

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { utc } from '../../base/time-zone.ts';
@@ -85,4 +86,30 @@ test('a task that is deleted while disabled, or renamed, keeps the levels of its
   await service.patchTask('renamed', { id: 'another' });
   for (const id of ['disabled', 'enabled']) await service.deleteTask(id);
   expect(forgotten).toEqual(['enabled']);
+});
+
+test("a template's edit lets other work run, and none of that ever finds a task stopped", async () => {
+  const service = serviceOn(memoryStore());
+  const script = (limit) =>
+    `var host string\nstream|from().where(lambda: "host" == host)|alert().crit(lambda: "v" > ${limit})`;
+  await service.createTemplate({ id: 'p', script: script(1) });
+  const ids = Array.from({ length: 20 }, (_, index) => `t${index}`);
+  for (const id of ids)
+    await service.createTask({
+      ...stream(id),
+      script: '',
+      'template-id': 'p',
+      vars: { host: { type: 'string', value: id } },
+    });
+  // Each look at the clock uses up a whole turn.
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 100));
+  onTestFinished(() => clock.mockRestore());
+  const edit = { isOver: false };
+  const edited = service.patchTemplate('p', { script: script(2) }).finally(() => (edit.isOver = true));
+  const running = [];
+  for (; !edit.isOver; await setImmediate()) running.push(service.view.runner.executingIds().length);
+  expect(await edited).toEqual(ok('p'));
+  expect(running.length).toBeGreaterThan(30);
+  expect(new Set(running)).toEqual(new Set([20]));
 });

@@ -1,5 +1,6 @@
 /** A single timer shared by all running tasks. It wakes them at the earliest deadline. */
 import type { TaskRunner } from '../../tasks/task-runner.ts';
+import { turnMs } from '../time/in-turns.ts';
 
 export interface WakeTimer {
   /** Call this when deadlines may have changed. */
@@ -17,7 +18,8 @@ export function createWakeTimer(runner: TaskRunner, nowMs: () => number, settled
   const fire = (): void => {
     timer = undefined;
     due = Number.POSITIVE_INFINITY;
-    runner.wake(nowMs());
+    const startMs = nowMs();
+    runner.wake(startMs, () => nowMs() - startMs >= turnMs);
     settled();
   };
   return {

@@ -1,11 +1,13 @@
 /** Fills the record of each of a member's tasks, has it judged, and stores what must outlast a restart. */
 import type { Millis } from '../../../base/deadline.ts';
+import { remembered } from '../../../base/remembered.ts';
 import { alertsIn, type Outline } from '../../../base/routes/outline.ts';
 import type { Loss } from '../../../base/routes/reach.ts';
 import { roleRank } from '../../../base/routes/route.ts';
 import type { StoreWrite } from '../../../base/store.ts';
 import { judgeTask } from '../../../base/task-health/judge.ts';
 import type { Receiver } from '../../../base/task-health/record.ts';
+import type { RouteMemory } from '../../../base/task-health/route-memory.ts';
 import { TaskHistory } from '../../../base/task-health/task-history.ts';
 import { isTroubled, type JudgedTask } from '../../../base/task-health/task-report.ts';
 import type { Vitals } from '../../../base/task-health/vitals.ts';
@@ -31,16 +33,19 @@ export interface DefinedTask {
   outline(): Outline;
 }
 
-/** A running task with alerts. */
-export interface RunningRule {
-  /** Empty for a batch task. */
+/** The running tasks with alerts. */
+export interface RunningRules {
+  /** The topics that they feed, and the databases that they read. */
+  readonly topics: ReadonlySet<string>;
   readonly sources: readonly SourceState[];
-  readonly outlets: readonly Outlet[];
+  /** Empty for a batch task. */
+  sourcesOf(task: string): readonly SourceState[];
+  outletsOf(task: string): readonly Outlet[];
 }
 
 export interface TaskWatchOptions {
   readonly store: Pick<StoreLink, 'rows' | 'commit'>;
-  readonly running: () => ReadonlyMap<string, RunningRule>;
+  readonly running: () => RunningRules;
   /** The members that are meant to get the same points. */
   readonly peers: OpinionPeers;
 }
@@ -56,6 +61,14 @@ const outletOf = (outlets: readonly Outlet[], { node }: { readonly node: string 
   outlets.find(({ name }) => name === node);
 const isWorkingPager = ({ route: { end }, isRefusing }: Receiver): boolean =>
   end.destination.role === 'pager' && end.obstacle === null && isRefusing === false;
+
+const marks = new WeakMap<RouteMemory, string>();
+
+/** Changes when other receivers are expected. */
+function markOf(routes: RouteMemory): string {
+  const owed = () => routes.settled.flatMap(({ key, role, count }) => (count > 0 ? key + role + count : [])).join();
+  return remembered(marks, routes, owed);
+}
 
 export class TaskWatch {
   readonly #options: TaskWatchOptions;
@@ -82,17 +95,15 @@ export class TaskWatch {
     const elapsedMs = Math.round(Math.min(nowMs - this.#sampledMs, longestStepMs));
     this.#sampledMs = nowMs;
     for (const { id, vitals } of tasks) this.#historyOf(id).sample(vitals, elapsedMs);
-    const read = [...this.#options.running().values()].flatMap(({ sources }) => sources);
-    this.#sources.sample(read, nowMs, elapsedMs);
+    this.#sources.sample(this.#options.running().sources, nowMs, elapsedMs);
   }
 
   judge(tasks: readonly DefinedTask[], routes: TaskRoutes, moment: Moment, nowMs: Millis): readonly JudgedTask[] {
     const running = this.#options.running();
-    const fed = new Set([...running.values()].flatMap(({ outlets }) => outlets.map(({ topic }) => topic)));
-    const isUnfed = (topic: string): boolean => !fed.has(topic) && routes.hasHandlers(topic);
+    const isUnfed = (topic: string): boolean => !running.topics.has(topic) && routes.hasHandlers(topic);
     const judged = tasks.map((task): JudgedTask => {
       const { id, isEnabled, isInternal, error, vitals } = task;
-      const [history, { sources = [], outlets = [] } = {}] = [this.#historyOf(id), running.get(id)];
+      const [history, sources, outlets] = [this.#historyOf(id), running.sourcesOf(id), running.outletsOf(id)];
       history.sample(vitals, 0);
       const outline = task.outline();
       const alerts = alertsIn(outline);
@@ -137,9 +148,7 @@ export class TaskWatch {
         const isBesidePager =
           roleRank(route.end.destination.role) <= roleRank('chat') &&
           record.receivers?.some((other) => other.route.node === route.node && isWorkingPager(other)) === true;
-        (isBesidePager ? minor : major).add(
-          handlerKeyOf(route, outletOf(running.get(id)?.outlets ?? [], route), moment),
-        );
+        (isBesidePager ? minor : major).add(handlerKeyOf(route, outletOf(running.outletsOf(id), route), moment));
       }
     return new Set([...minor].filter((key) => !major.has(key)));
   }
@@ -204,15 +213,7 @@ export class TaskWatch {
       // Declared data is expected from its first point on, also after a crash.
       const isExpected = (record?.expectedMs ?? 0) > 0 && record?.supply !== 'waiting';
       const troubles = findings.filter(isTroubled).map(({ cause }) => cause);
-      const owed = memory.routes.settled
-        .filter(({ count }) => count > 0)
-        .map(({ key, role, count }) => key + role + count);
-      const mark = [
-        ...troubles,
-        ...owed,
-        ...(memory.reach.isOwed ? ['owed'] : []),
-        ...(isExpected ? ['expected'] : []),
-      ].join();
+      const mark = `${troubles.join()}${memory.reach.isOwed ? ' owed' : ''}${isExpected ? ' expected' : ''}${markOf(memory.routes)}`;
       if (!isAll && mark === (this.#saved.get(key) ?? '')) continue;
       this.#saved.set(key, mark);
       writes.push({ table, key, value: { ...memory, flows: memory.flows.map((flow) => ({ ...flow })) } });

@@ -56,7 +56,8 @@ export class VirtualTasks {
 
   write({ db, rp }: Dbrp, body: WriteBody): void {
     this.#host.member.tasks.dataArrived(db, rp, body);
-    for (const id of this.runner.targets(db, rp)) this.runner.deliver(id, body);
+    const nowMs = this.#host.process.clock().nowMs();
+    for (const id of this.runner.beginWrite(db, rp, body, nowMs)) this.runner.deliver(id, body);
     this.settle();
   }
 

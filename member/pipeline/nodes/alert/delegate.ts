@@ -30,6 +30,8 @@ export function delegated<Self extends ScriptObject>(
   // The cast is safe because only `Self` objects inherit from the definition returned below (through `embeds`). So the
   // evaluator never calls its methods on any other kind of object.
   const narrow = (self: ScriptObject): Self => self as Self;
+  let properties: ObjectDefinition['properties'] | undefined;
+  let chainMethods: ObjectDefinition['chainMethods'] | undefined;
   return {
     goType: definition.goType,
     get help() {
@@ -39,10 +41,10 @@ export function delegated<Self extends ScriptObject>(
     // Getters delay reading `properties` and `chainMethods` until a script is evaluated. Before that, the tables may be
     // incomplete, because each file that defines a node adds its entries when it loads.
     get properties() {
-      return mapped(definition.properties, property);
+      return (properties ??= mapped(definition.properties, property));
     },
     get chainMethods() {
-      return mapped(definition.chainMethods, method);
+      return (chainMethods ??= mapped(definition.chainMethods, method));
     },
   };
 }

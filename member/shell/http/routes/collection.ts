@@ -7,6 +7,7 @@ import { failure, json, noContent, replyOf, type Exchange, type PlainReply } fro
 import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
+import { mapInTurns } from '../../time/in-turns.ts';
 
 export type Work<T> = (body: WireValue) => Promise<Result<T, ApiError>>;
 
@@ -14,7 +15,7 @@ interface Collection {
   readonly path: string;
   /** The kind of object in the collection, such as `task`. */
   readonly kind: string;
-  readonly list: (exchange: Exchange) => PlainReply;
+  readonly list: (exchange: Exchange) => PlainReply | Promise<PlainReply>;
   readonly show: (id: string, exchange: Exchange) => PlainReply | Promise<PlainReply>;
   readonly remove: (id: string) => Promise<Result<void, ApiError>>;
   /** Handles PATCH requests. Undefined if the collection's objects can't be modified. */
@@ -53,21 +54,22 @@ export async function workOn<T>(
  * Returns one page of a paginated list, with the default fields unless the request specifies others. Each object's
  * properties are sorted by name. Requesting an unknown field is an error, unless the page is empty.
  */
-export function listPage<T extends { readonly id: string }>(
+export async function listPage<T extends { readonly id: string }>(
   exchange: Exchange,
   name: string,
   usualFields: readonly string[],
   all: readonly T[],
   valueOf: (item: T, field: string) => GoJson,
   knownFields = usualFields,
-): PlainReply {
+): Promise<PlainReply> {
   const query = readListQuery(exchange.query, usualFields);
   if (!query.ok) return failure(query.error.status, query.error.message);
   const fields = [...query.value.fields].sort();
   const page = selectPage(all, query.value, ({ id }) => id);
   const unknown = fields.find((field) => !knownFields.includes(field));
   if (page.length > 0 && unknown !== undefined) return failure(400, `unsupported field ${JSON.stringify(unknown)}`);
-  return json({
-    [name]: page.map((item) => Object.fromEntries(fields.map((field) => [field, valueOf(item, field)]))),
-  });
+  const items = await mapInTurns(page, (item) =>
+    Object.fromEntries(fields.map((field) => [field, valueOf(item, field)])),
+  );
+  return json({ [name]: items });
 }

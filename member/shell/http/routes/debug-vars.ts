@@ -4,6 +4,7 @@ import { basePath } from '../../../api/paths.ts';
 import { compactJson, type GoJson } from '../../json/go-json.ts';
 import type { Route } from '../router.ts';
 import type { MemberFigures, Statistic } from '../../statistics/statistics.ts';
+import { mapInTurns } from '../../time/in-turns.ts';
 
 export interface DebugVarsApi {
   readonly version: string;
@@ -22,7 +23,7 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
       pattern: `${basePath}/debug/vars`,
       isDebug: true,
       isForEverybody: true,
-      handle: () => ({ kind: 'text', status: 200, text: lines(view(api)) }),
+      handle: async () => ({ kind: 'text', status: 200, text: lines(view(api), await statisticsText(api)) }),
     },
   ];
 }
@@ -30,8 +31,10 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
 /**
  * Formats an object with one property per line, as in Kapacitor 1.5.4, because people search the output with `grep`.
  */
-function lines(members: Readonly<Record<string, GoJson>>): string {
-  const texts = Object.entries(members).map(([name, value]) => `${JSON.stringify(name)}: ${compactJson(value)}`);
+function lines(members: Readonly<Record<string, GoJson>>, statistics: string): string {
+  const texts = Object.entries(members).map(
+    ([name, value]) => `${JSON.stringify(name)}: ${name === 'kapacitor' ? statistics : compactJson(value)}`,
+  );
   return `{\n${texts.join(',\n')}\n}\n`;
 }
 
@@ -40,23 +43,28 @@ function durationText({ avg_exec_time_ns: average }: Statistic['values']): { rea
   return typeof average === 'number' ? { avg_exec_time_ns: formatGoDuration(BigInt(Math.round(average))) } : {};
 }
 
-function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
-  const identity = { cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() };
-  const kapacitor: Record<string, GoJson> = {};
-  api.statistics().forEach((statistic, index) => {
+const identityOf = (api: DebugVarsApi) => ({ cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() });
+
+/** Thousands of tasks give megabytes. */
+async function statisticsText(api: DebugVarsApi): Promise<string> {
+  const identity = identityOf(api);
+  const texts = await mapInTurns(api.statistics(), ({ name, tags, values }, index) => {
+    const shown = { name, tags: { ...tags, ...identity }, values: { ...values, ...durationText(values) } };
     // Any unique key will do. Kapacitor 1.5.4 uses random keys, so clients identify a statistic by its name and tags.
-    kapacitor[`${statistic.name}-${index}`] = {
-      name: statistic.name,
-      tags: { ...statistic.tags, ...identity },
-      values: { ...statistic.values, ...durationText(statistic.values) },
-    };
+    return `${compactJson(`${name}-${index}`)}:${compactJson(shown)}`;
   });
+  return `{${texts.join()}}`;
+}
+
+/** `lines` fills in `kapacitor`. */
+function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
+  const identity = identityOf(api);
   const { enabledTasks, subscriptions, tasks, memory } = api.figures();
   return {
     cluster_id: identity.cluster_id,
     cmdline: api.commandLine,
     host: api.host,
-    kapacitor,
+    kapacitor: null,
     memstats: {
       Alloc: memory.heapUsed,
       HeapAlloc: memory.heapUsed,

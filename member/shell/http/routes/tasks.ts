@@ -31,8 +31,8 @@ const defaults: ViewOptions = { scriptFormat: 'formatted', dotView: 'attributes'
 /** Finds a running replay by its ID. */
 export type RunningReplay = (id: string) => { readonly task: string; readonly runner: TaskRunner } | undefined;
 
-/** What the judge has found about a task. */
-type HealthOf = (id: string) => GoJson;
+/** What the judge has found about each task. */
+type HealthOf = () => ReadonlyMap<string, GoJson>;
 
 export function taskRoutes(api: TaskApi, runningReplay: RunningReplay, healthOf: HealthOf): readonly Route[] {
   const [tasks, templates] = [`${basePath}/tasks`, `${basePath}/templates`];
@@ -119,20 +119,21 @@ function getTemplate(exchange: Exchange, id: string, api: TaskApi): PlainReply {
   return format.ok ? showTemplate(id, api, { ...defaults, scriptFormat: format.value }) : failure(400, format.error);
 }
 
-function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainReply {
+function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainReply | Promise<PlainReply> {
   const options = viewOptions(exchange.query);
   if (!options.ok) return failure(400, options.error);
   // A client that asks for `template-id` gets it even if it is empty, so it can tell that this member knows the field.
   const noTemplate = exchange.query.all('fields').length === 0 ? undefined : '';
+  let health: ReturnType<HealthOf> | undefined;
   const valueOf = (task: Task, field: string): GoJson => {
-    if (field === 'health') return healthOf(task.id);
+    if (field === 'health') return (health ??= healthOf()).get(task.id);
     return field === 'template-id' ? task.templateId || noTemplate : taskField(task, field, options.value, api.view);
   };
   const known = [...taskFields, 'template-id', 'health'];
   return listPage(exchange, 'tasks', [...usualTaskFields, 'template-id'], inOrder(api.catalog().tasks), valueOf, known);
 }
 
-function listTemplates(exchange: Exchange, api: TaskApi): PlainReply {
+function listTemplates(exchange: Exchange, api: TaskApi): PlainReply | Promise<PlainReply> {
   const format = scriptFormat(exchange.query);
   if (!format.ok) return failure(400, format.error);
   const options = { ...defaults, scriptFormat: format.value };
