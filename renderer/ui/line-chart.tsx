@@ -79,7 +79,7 @@ export function LineChart(props: LineChartProps): ReactElement {
   const width = useSize(place)?.width ?? 0;
   return (
     <div ref={place} className={classes('min-w-0', className)} style={{ height }}>
-      {width > room.left + room.right && (
+      {width > room.left + room.right && height > room.top + room.bottom + (props.below ?? 0) && (
         <svg role={role} aria-label={label} width={width} height={height} className="block font-sans text-2xs">
           <Plot {...props} width={width} />
         </svg>

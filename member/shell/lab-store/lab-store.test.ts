@@ -44,12 +44,7 @@ test('describes the first series that still reports, and the ten newest points o
       { name: 'v', value: 1_000 },
     ],
   });
-  expect(first.fields[1].line.slice(-4).map((mean) => mean && Number(mean.toFixed(1)))).toEqual([
-    null,
-    984.5,
-    994.5,
-    1_000,
-  ]);
+  expect(first.fields[1].line.slice(-4)).toEqual([null, 984.5, 994.5, 1_000]);
   expect(newest.map(({ at }) => at / 1_000)).toEqual([1_000, 1_000, 999, 999, 998, 998, 997, 997, 996, 996]);
 });
 

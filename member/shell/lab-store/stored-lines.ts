@@ -130,6 +130,10 @@ function newestPoints(table: Table, all: readonly Series[]): LatestPoint['newest
     }));
 }
 
+/** Rounded, so that a steady value gives a flat line. The terms are divided first, because their sum could overflow. */
+const meanOf = (numbers: readonly number[]): number =>
+  Number(numbers.reduce((sum, one) => sum + one / numbers.length, 0).toPrecision(12));
+
 function fieldLines({ times, columns }: Series, nowNs: bigint): LatestPoint['first']['fields'] {
   // The steps keep their places, so that a line doesn't change its shape with each reading.
   const endNs = (nowNs / stepNs + 1n) * stepNs;
@@ -145,7 +149,7 @@ function fieldLines({ times, columns }: Series, nowNs: bigint): LatestPoint['fir
       if (value === undefined) return [];
       const line = starts.slice(1).map((end, step) => {
         const numbers = column.slice(starts[step], end).filter(isNumber).map(Number);
-        return numbers.length === 0 ? null : numbers.reduce((sum, one) => sum + one / numbers.length, 0);
+        return numbers.length === 0 ? null : meanOf(numbers);
       });
       return { name: short(name), value: isNumber(value) ? Number(value) : short(String(value)), line };
     });

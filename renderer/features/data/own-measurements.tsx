@@ -183,8 +183,9 @@ const valueText = (value: number): string =>
       : String(Number(value.toPrecision(4)));
 
 function ReaderLink({ task }: { readonly task: ListedTask }): ReactElement {
-  // A task from a template has vars, which the rule's page would drop.
-  const isPlain = (): boolean => Object.keys(task.vars ?? {}).length === 0 && isRule(task.script);
+  // The rule's page would drop a task's vars and its template.
+  const isPlain = (): boolean =>
+    !task['template-id'] && Object.keys(task.vars ?? {}).length === 0 && isRule(task.script);
   return (
     <button
       type="button"

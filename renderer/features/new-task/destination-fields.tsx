@@ -28,7 +28,7 @@ export function DestinationFields({
   readonly of: RuleDestination;
   readonly topic: string;
 }): ReactElement {
-  const { chosen, others, service } = of;
+  const { chosen, others, service, savedOptions } = of;
   const [isLab, hasService, members] = [useIsLab(), useHasService(), useMemberNames()];
   const kinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
   const options = [...new Set(['', ...(isLab ? ['inbox'] : []), ...kinds, chosen.kind])].map((value) => ({
@@ -61,7 +61,9 @@ export function DestinationFields({
         if (field.isList === true)
           return <NamesField key={id} {...{ label, placeholder, onChange }} value={listOf(value).map(textOf)} />;
         const className = classes(field.isWide === true && 'col-span-2');
-        return <TextField key={id} {...{ label, placeholder, onChange, className }} value={textOf(value)} />;
+        // A saved address may hold a key.
+        const text = textOf(value !== undefined && value === savedOptions?.[key] ? masked(value) : value);
+        return <TextField key={id} {...{ label, placeholder, onChange, className }} value={text} />;
       })}
       {service.lacking.length > 0 && service.lacking.length < members.length && (
         <p className="col-span-full text-xs text-suspect">

@@ -4,6 +4,8 @@ import { beforeEach, expect, test } from 'vitest';
 import './new-task-screen.tsx';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { changeNewTask, discardNewTask, openNewTask, openRuleFor, openVariables } from '../../shared/rules/new-task.ts';
+import { aHandledAlert } from '../../../electron/contract/testing/states.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { FakeApiError } from '../../testing/fake-api.ts';
 import { fakeTopicApi } from '../../testing/fake-topics.ts';
 import { offeredCommands, renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
@@ -320,6 +322,11 @@ test('a copy gets no offer to send for real, and Make it fire saves first', asyn
   expect(screen.queryByText('Send them for real')).toBeNull();
   expect(lab.host.cluster.state.series).toMatchObject([{ text: expect.stringContaining('host=made-up') }]);
   expect(screen.getByText('End the alert')).toBeTruthy();
+  // A query's event is dated before the click.
+  const late = aHandledAlert(wallNow(), { task: 'idle', event: 'idle:made-up' });
+  lab.host.cluster.set({ part: 'alerts', value: [{ ...late, at: late.at - 60_000 }] });
+  await lab.pass(300);
+  expect(screen.getByLabelText('The made-up alert').textContent).toMatch(/idle:made-up was delivered/);
 });
 
 test('names the other rules before it replaces a saved address', async () => {
@@ -328,4 +335,29 @@ test('names the other rules before it replaces a saved address', async () => {
   expect(screen.getByRole('alertdialog').textContent).toMatch(/also changes where the alerts of .*cpu_high/);
   await press('Cancel');
   expect(changes(lab)).toEqual([]);
+});
+
+test('masks the key in a saved address, and moves the handler with the rule to another topic', async () => {
+  const lab = await newTask();
+  const enter = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  const save = async (): Promise<void> => {
+    await lab.pass(300);
+    click('Save');
+    await lab.pass(300);
+  };
+  enter('Critical at', '10');
+  enter('Task name', 'idle');
+  enter('Send to', 'post');
+  enter('Address', 'http://localhost:9/in?token=t0p5ecret');
+  await save();
+  expect(screen.getByLabelText('Address').value).toBe('http://localhost:9/in?token=[REDACTED]');
+  click('Message and more');
+  enter('Topic', 'night');
+  await save();
+  const sent = lab.host.asked.filter(({ input }) => input?.method && input.path.startsWith('/alerts'));
+  expect(sent.map(({ input }) => [input.method, input.path, JSON.parse(input.body)?.options.url])).toEqual([
+    ['POST', '/alerts/topics/cpu-alerts/handlers', 'http://localhost:9/in?token=t0p5ecret'],
+    ['POST', '/alerts/topics/night/handlers', 'http://localhost:9/in?token=t0p5ecret'],
+    ['DELETE', '/alerts/topics/cpu-alerts/handlers/rule-idle', undefined],
+  ]);
 });

@@ -8,6 +8,7 @@ import { handlersPath, readHandlers, useHandlers } from '../../shared/api/topics
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import type { Destination, NewTask } from '../../shared/rules/new-task.ts';
+import { unmasked } from '../../shared/services/entries.ts';
 import { useServiceInput, type ServiceInput } from '../../shared/services/use-service-input.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { destinationFields, destinationOf, handlerFor, handlerIdOf, isLocal, otherHandlers } from './destination.ts';
@@ -18,6 +19,8 @@ type Saved = Result<void, string | null>;
 export interface RuleDestination {
   readonly chosen: Destination;
   readonly handler: HandlerSpec | null;
+  /** The options of the rule's handler on the members. */
+  readonly savedOptions: HandlerSpec['options'];
   /** The topic's other handlers. Null until they have been read. */
   readonly others: readonly HandlerSpec[] | null;
   readonly service: ServiceInput;
@@ -53,6 +56,7 @@ export function useDestination(task: NewTask, name: string, topic: string): Rule
     if (unread !== undefined) return unread.error ?? 'The topic’s handlers are still being read.';
     if (handler !== null && topic === '') return 'Enter a topic under Message and more.';
     if (url === '' && chosen.options['endpoint'] === undefined) return 'Enter the address to send to.';
+    if (url !== undefined && !unmasked(url, undefined).ok) return 'Enter the whole address, without the mask.';
     if (service.drafts !== undefined)
       return service.need === undefined ? 'The members’ configuration has not been read yet.' : null;
     // The inbox takes the alerts of a service that has no address yet.
@@ -65,6 +69,7 @@ export function useDestination(task: NewTask, name: string, topic: string): Rule
   return {
     chosen,
     handler,
+    savedOptions: saved?.options ?? null,
     others,
     service,
     problem: problem(),

@@ -2,6 +2,7 @@
 import { BellOff, BellRing, Check, CircleX, Hourglass, type LucideIcon } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { eventAccounts, obstacleOf } from '../../../electron/contract/alert-account.ts';
+import { publishedAt } from '../../../electron/contract/alert-times.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { clock, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -84,9 +85,10 @@ export function FiringNote({
 
 function newsOf(host: HostState, { task, tried, end }: Firing): readonly [LucideIcon, string, string] | null {
   if (typeof tried?.refusal === 'string') return [CircleX, 'text-dead', tried.refusal];
-  // An event has the time of its data, which is cut to the second.
-  const since = (tried?.at ?? 0) - 1_000;
-  const account = eventAccounts(host).find(({ alert }) => alert.task === task && alert.at >= since);
+  // An event has the time of its data, which for a query is the start of its period.
+  const account = eventAccounts(host).find(
+    ({ alert }) => alert.task === task && publishedAt(alert) >= (tried?.at ?? 0),
+  );
   if (account === undefined)
     return (
       end && [Hourglass, 'text-ink-2', 'The lab writes made-up data. The rule fires as soon as its own times allow.']
