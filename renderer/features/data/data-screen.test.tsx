@@ -127,3 +127,12 @@ test("a rule's incident is raised from a host's menu, says what the lab has chan
   await lab.user.click(screen.getByLabelText(/^Data of web-02:/));
   expect(screen.getByRole('menuitem', { name: 'Raise an alert' })).toBeTruthy();
 });
+
+test('the sample hosts’ earlier points are not listed as the user’s own while a copy follows production', async () => {
+  const lab = await data('overview');
+  const cost = { measurements: 0, pointsPerMinute: 0, bytesPerMinute: 0, historyPoints: 0, unfed: [] };
+  const following = { from: 'http://influx:8086', until: 0, ended: null, failure: null, cost };
+  lab.host.cluster.set({ part: 'data', value: { ...lab.host.cluster.state.data, hosts: [], following } });
+  await lab.pass(100);
+  expect(screen.getByLabelText('Your measurements').textContent).toContain('None has arrived yet.');
+});

@@ -32,8 +32,9 @@ const closedFields = 3;
 
 export function useOwnMeasurements(): OwnData {
   const { bridge } = useLab();
-  const hasSamples = useHost(({ data }) => data.hosts.length > 0);
-  const isWritten = useHost(({ data }) => data.own !== undefined);
+  // Following ends the sample data, but the members' counts still have it.
+  const hasSamples = useHost(({ data }) => data.hosts.length > 0 || data.following !== undefined);
+  const isWritten = useHost(({ data }) => data.own !== undefined || data.following !== undefined);
   const arrivals = useArrivals();
   const isSample = ({ db, rp, measurement }: Arrival): boolean =>
     hasSamples && db === samplePlace.db && rp === samplePlace.rp && ['cpu', ...inputs].includes(measurement);

@@ -55,7 +55,10 @@ async function keptChoice(
 export async function chooseInflux(link: WindowLink, before: InfluxChoice, next: InfluxChoice): Promise<void> {
   changeBacktest(next);
   const { keeper: name, user, password, skipVerify, isKept } = next;
-  if (typeof name !== 'string' || !(isKept || before.isKept)) return;
+  const isSame = (['influx', 'user', 'password', 'skipVerify', 'isKept'] as const).every(
+    (key) => next[key] === before[key],
+  );
+  if (typeof name !== 'string' || isSame || !(isKept || before.isKept)) return;
   const fail = ({ message }: { readonly message: string }): void => {
     changeBacktest({ isKept: before.isKept });
     showNote({ title: `Could not ${isKept ? 'keep' : 'forget'} the login.`, original: message, tone: 'bad' });
@@ -121,7 +124,7 @@ export function InfluxDialog({
   const [typed, setTyped] = useState<Partial<InfluxChoice>>({});
   const choice = { ...saved, ...typed };
   const save = async (): Promise<void> => {
-    await chooseInflux(link, saved, choice);
+    await chooseInflux(link, saved, choice.isKept ? { ...choice, influx: choice.influx ?? props.usual } : choice);
     onClose();
   };
   return (
