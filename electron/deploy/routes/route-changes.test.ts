@@ -105,6 +105,11 @@ test.each([
   expect(await planned(before, after)).toEqual(expected);
 });
 
+test('names each rule that loses a receiver', async () => {
+  const rules = ['a', 'b', 'c', 'd'].map((id) => rule(undefined, id));
+  expect((await planned([...rules, pager], rules))[0]).toContain('a, b, c, d will no longer reach');
+});
+
 test('knows the receivers that the configuration adds to every script', async () => {
   expect(await planned([rule(), pager], [rule()], 5, ['victorops'])).toEqual([
     'pager: Note: disk_full will no longer reach pager of infra; victorops in the configuration remains.',

@@ -16,6 +16,9 @@ import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/d
 import { wiringFor, type Outlines } from './outlines.ts';
 import { lossText, routeDifference, type RouteDifference, type RoutedTask } from './route-difference.ts';
 
+/** Whoever agrees to a loss should see which rules it concerns. */
+const mostNamed = 50;
+
 interface Found {
   readonly member: string;
   /** The task afterwards. */
@@ -144,7 +147,12 @@ function remarksOn(found: Found, changes: ReadonlyMap<string, Change>, isLatest:
   if (cause !== undefined && difference.lost.length > 0) {
     const text = lossText(difference, knowsGlobals);
     const isWarning = warns('lost-receiver', difference.losesBest);
-    remarks.push({ change: cause, subject: task.id, say: (tasks) => `${fewNames(tasks)} ${text}`, isWarning });
+    remarks.push({
+      change: cause,
+      subject: task.id,
+      say: (tasks) => `${fewNames(tasks, mostNamed)} ${text}`,
+      isWarning,
+    });
   }
   for (const topic of isCompared ? difference.deadEnds : []) {
     const change =
