@@ -1,7 +1,7 @@
 /** What a member tells monitoring tools: through `/debug/vars`, `/health`, `/metrics` and `[stats]`. */
 import { taskCountsOf } from '../base/task-health/task-report.ts';
 import { version } from '../base/version.ts';
-import { warningKeys, warningTexts } from '../base/warning.ts';
+import { warningKeys, warningTexts, type Warning } from '../base/warning.ts';
 import { destinationKey } from '../handlers/routes/destination-key.ts';
 import type { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
 import type { HealthApi } from '../shell/http/routes/health.ts';
@@ -37,7 +37,7 @@ export function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
     clusterId: () => member.clusterId(),
     serverId: () => member.memberId,
     figures: () => figuresOf(parts),
-    statistics: () => runningStatistics(parts),
+    statistics: () => runningStatistics(parts, lastingWarnings(parts)),
     commandLine: options.commandLine,
   };
 }
@@ -60,13 +60,17 @@ export function healthApi(parts: Parts): HealthApi {
     problems: () => healthProblems(parts),
     lacks: () => publicLacks(parts.lacks(), parts.live.current()),
     warnings: () => publicWarnings(warningTexts(warningsOf(parts)), parts.live.current()),
-    statistics: () => [
-      ...allStatistics(parts),
-      ...handlerErrors(parts.member.topics.handlerBacklogs()),
-      ...releases(parts),
-      ...taskStateStatistics(taskCountsOf(parts.member.status.tasks()).states),
-      ...warningStatistics([...lastingWarnings(parts), ...parts.member.status.findings()]),
-    ],
+    statistics() {
+      const lasting = lastingWarnings(parts);
+      return [
+        ...memberStatistics(figuresOf(parts)),
+        ...runningStatistics(parts, lasting),
+        ...handlerErrors(parts.member.topics.handlerBacklogs()),
+        ...releases(parts),
+        ...taskStateStatistics(taskCountsOf(parts.member.status.tasks()).states),
+        ...warningStatistics([...lasting, ...parts.member.status.findings()]),
+      ];
+    },
   };
 }
 
@@ -83,11 +87,16 @@ function releases({ member }: Parts): readonly Statistic[] {
 export function writtenStatistics(parts: Parts): (isWanted: IsWanted) => readonly Statistic[] {
   const later = new LaterWarnings();
   const open = new OpenProblems(raisedProblems(parts));
-  return (isWanted) => [
-    ...allStatistics(parts, isWanted),
-    ...later.statistics(lastingWarnings(parts).flatMap(warningKeys)),
-    ...open.statistics(problemsOf(findingsOf(parts)), evidenceOf(parts)),
-  ];
+  return (isWanted) => {
+    const own = ownWarnings(parts);
+    const lasting = lastingWarnings(parts, own);
+    return [
+      ...memberStatistics(figuresOf(parts)),
+      ...runningStatistics(parts, lasting, isWanted),
+      ...later.statistics(lasting.flatMap(warningKeys)),
+      ...open.statistics(problemsOf(findingsOf(parts, own)), evidenceOf(parts)),
+    ];
+  };
 }
 
 /** The open alerts that `problems.tick` has raised from this member's points. */
@@ -108,7 +117,7 @@ function evidenceOf({ member, tasks }: Parts): Evidence {
   };
 }
 
-function findingsOf(parts: Parts): Findings {
+function findingsOf(parts: Parts, own: readonly Warning[]): Findings {
   const { member, options } = parts;
   const { members } = member.clusterView();
   return {
@@ -121,7 +130,7 @@ function findingsOf(parts: Parts): Findings {
       );
       return spec && destinationKey(spec);
     },
-    warnings: [...ownWarnings(parts), ...member.status.alerting()],
+    warnings: [...own, ...member.status.alerting()],
     differences: member.setups.differences(),
     lastingDifferences: member.setups.lasting(),
     // Only the members that run a task know whether it has a handler.
@@ -129,14 +138,10 @@ function findingsOf(parts: Parts): Findings {
   };
 }
 
-function allStatistics(parts: Parts, isWanted?: IsWanted): readonly Statistic[] {
-  return [...memberStatistics(figuresOf(parts)), ...runningStatistics(parts, isWanted)];
-}
-
-function runningStatistics(parts: Parts, isWanted?: IsWanted): readonly Statistic[] {
+function runningStatistics(parts: Parts, lasting: readonly Warning[], isWanted?: IsWanted): readonly Statistic[] {
   const expiresMs = parts.options.api.certificateExpiresMs();
   return [
-    { name: 'health', tags: {}, values: { warnings: warningTexts(lastingWarnings(parts)).length } },
+    { name: 'health', tags: {}, values: { warnings: warningTexts(lasting).length } },
     ...(expiresMs === undefined ? [] : [{ name: 'https_certificate', tags: {}, values: { expires_ms: expiresMs } }]),
     ...parts.statistics(isWanted),
   ];

@@ -49,8 +49,8 @@ export function warningsOf(parts: WarningParts): readonly Warning[] {
 }
 
 /** The warnings that don't pass by themselves. Monitoring counts only these, so that a restart or a rollout pages nobody. */
-export function lastingWarnings(parts: WarningParts): readonly Warning[] {
-  return [...ownWarnings(parts), ...parts.member.setups.lasting()];
+export function lastingWarnings(parts: WarningParts, own = ownWarnings(parts)): readonly Warning[] {
+  return [...own, ...parts.member.setups.lasting()];
 }
 
 /** Those that this member finds without comparing itself with the others. */
@@ -76,7 +76,10 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...parts.access.logins.warnings(),
     ...parts.access.copy.warnings(),
     ...(load?.warnings() ?? []),
-    ...growthWarnings([...tasks.catalog().tasks.values()], (id) => tasks.view.runner.growth(id)),
+    ...growthWarnings(
+      tasks.view.runner.growing().map((id) => ({ id })),
+      (id) => tasks.view.runner.growth(id),
+    ),
   ];
 }
 

@@ -34,6 +34,9 @@ export class Tally {
   }
 }
 
+const isCaughtUp = ({ tally, seen }: { readonly tally: Tally; readonly seen: number }): boolean =>
+  tally.points === seen;
+
 /** How far one task has followed the tallies of its measurements. */
 export class TallyReader {
   readonly #places: readonly { readonly tally: Tally; seen: number }[];
@@ -44,7 +47,7 @@ export class TallyReader {
 
   /** What has come since the last call, or undefined if nothing has. */
   take(): SkippedPoints | undefined {
-    if (this.#places.every(({ tally, seen }) => tally.points === seen)) return undefined;
+    if (this.#places.every(isCaughtUp)) return undefined;
     const missed = this.#places.map(({ tally, seen }) => ({ tally, count: tally.points - seen }));
     this.skipToEnd();
     const last = missed.reduce((a, b) => (b.tally.sequence > a.tally.sequence ? b : a));

@@ -44,6 +44,8 @@ interface Running extends ContainedRun {
   outline: KnownOutline | undefined;
   /** Only for a task that writes may skip although they have its measurement. */
   readonly skipped: TallyReader | undefined;
+  /** The count of blocks when it has last read the tallies. */
+  caughtUpAt: number;
   /** Kept until something happens to the run. */
   vitals: Vitals | undefined;
   deadline: Millis;
@@ -97,6 +99,7 @@ export class TaskRunner {
       definition,
       outline: undefined,
       skipped: this.readerOf(task, started.value),
+      caughtUpAt: this.blockCount,
       vitals: undefined,
       run: started.value,
       stack: undefined,
@@ -276,6 +279,13 @@ export class TaskRunner {
     return entry && (entry.outline ??= outlineOfDefinition(id, entry.definition));
   }
 
+  /** The tasks whose groups keep growing. */
+  growing(): readonly string[] {
+    const ids: string[] = [];
+    for (const [id, { run }] of this.running) if (run.growth() !== undefined) ids.push(id);
+    return ids;
+  }
+
   growth(id: string): ReturnType<PipelineRun['growth']> {
     return this.running.get(id)?.run.growth();
   }
@@ -327,6 +337,8 @@ export class TaskRunner {
   }
 
   private catchUp(entry: Running): void {
+    if (entry.caughtUpAt === this.blockCount) return;
+    entry.caughtUpAt = this.blockCount;
     const skipped = entry.skipped?.take();
     if (skipped === undefined) return;
     entry.run.countSkipped(skipped);

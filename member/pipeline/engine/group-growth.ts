@@ -47,9 +47,13 @@ export class GroupGrowth {
     }
   }
 
+  get hasGrown(): boolean {
+    return this.steps >= leastSteps && this.peak >= leastGroups;
+  }
+
   /** Undefined unless the groups keep growing. */
   at(nowMs: Millis): Growth | undefined {
-    const isGrowing = this.steps >= leastSteps && this.peak >= leastGroups && nowMs - this.roseMs < calmMs;
+    const isGrowing = this.hasGrown && nowMs - this.roseMs < calmMs;
     return isGrowing ? { from: this.first, to: this.peak } : undefined;
   }
 }

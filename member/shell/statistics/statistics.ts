@@ -17,6 +17,8 @@ export interface Statistic {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
   readonly values: Readonly<Record<string, number>>;
+  /** Set if it stands for this many, which nobody reads. */
+  readonly count?: number;
   /** String fields, which only `[stats]` writes. */
   readonly texts?: Readonly<Record<string, string>>;
 }
@@ -49,11 +51,6 @@ export interface StatisticsSource {
 /** Whether some task or recording reads the statistics with this name. The others need only be counted. */
 export type IsWanted = (name: string) => boolean;
 
-const [blankNode, blankEdge]: readonly [Statistic, Statistic] = [
-  { name: 'nodes', tags: {}, values: { collected: 0 } },
-  { name: 'edges', tags: {}, values: { collected: 0 } },
-];
-
 /** Names, tags and values are the same as in 1.5.4. */
 export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () => true): readonly Statistic[] {
   const { runner } = source;
@@ -69,12 +66,13 @@ export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () =
       values: { collected: points, emitted: points },
     });
   }
-  const areTasksWanted = isWanted(blankNode.name) || isWanted(blankEdge.name);
+  const areTasksWanted = isWanted('nodes') || isWanted('edges');
+  const unread = { nodes: 0, edges: 0 };
   for (const id of runner.executingIds()) {
     if (!areTasksWanted) {
       for (const { kind, parents } of runner.outline(id)?.nodes ?? []) {
-        statistics.push(blankNode);
-        for (let edges = kind === 'stream' ? 1 : parents.length; edges > 0; edges--) statistics.push(blankEdge);
+        unread.nodes++;
+        unread.edges += kind === 'stream' ? 1 : parents.length;
       }
       continue;
     }
@@ -96,6 +94,8 @@ export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () =
       });
     }
   }
+  for (const [name, count] of Object.entries(unread))
+    if (count > 0) statistics.push({ name, tags: {}, values: {}, count });
   for (const topic of source.topics()) {
     statistics.push({ name: 'topics', tags: { id: topic.id }, values: { collected: topic.collected } });
   }
@@ -193,7 +193,7 @@ export function startStatsWriter(options: StatsWriterOptions): { dispose(): void
     const isRead = (name: string): boolean => remembered(known, name, () => options.isRead(name));
     for (const one of options.statistics(isRead))
       if (isRead(one.name)) read.push(one);
-      else unread.set(one.name, (unread.get(one.name) ?? 0) + 1);
+      else unread.set(one.name, (unread.get(one.name) ?? 0) + (one.count ?? 1));
     const accept = (body: WriteBody) => options.intake.accept(body, database, retentionPolicy, 'stats');
     const skipped = Array.from(unread, ([name, length]) => ({ name, length }));
     void accept({ ...noPoints, skipped, rowCount: skipped.reduce((sum, { length }) => sum + length, 0) });

@@ -6,7 +6,7 @@ import type { Loss } from '../../../base/routes/reach.ts';
 import { roleRank } from '../../../base/routes/route.ts';
 import type { StoreWrite } from '../../../base/store.ts';
 import { judgeTask } from '../../../base/task-health/judge.ts';
-import type { Receiver } from '../../../base/task-health/record.ts';
+import type { Receiver, SourceLack } from '../../../base/task-health/record.ts';
 import type { RouteMemory } from '../../../base/task-health/route-memory.ts';
 import { TaskHistory } from '../../../base/task-health/task-history.ts';
 import { isTroubled, type JudgedTask } from '../../../base/task-health/task-report.ts';
@@ -38,7 +38,7 @@ export interface RunningRules {
   /** The topics that they feed, and the databases that they read. */
   readonly topics: ReadonlySet<string>;
   readonly sources: readonly SourceState[];
-  /** Empty for a batch task. */
+  /** Empty for a batch task. Tasks with the same databases get the same list. */
   sourcesOf(task: string): readonly SourceState[];
   outletsOf(task: string): readonly Outlet[];
 }
@@ -77,7 +77,8 @@ export class TaskWatch {
   readonly #peers: PeerInputs;
   /** What each task's row was saved for. */
   readonly #saved = new Map<string, string>();
-  #judged = new Map<string, JudgedTask>();
+  readonly #judged = new Map<string, JudgedTask>();
+  #listed: readonly DefinedTask[] = [];
   #sampledMs: Millis;
   #savedMs: Millis;
 
@@ -101,6 +102,10 @@ export class TaskWatch {
   judge(tasks: readonly DefinedTask[], routes: TaskRoutes, moment: Moment, nowMs: Millis): readonly JudgedTask[] {
     const running = this.#options.running();
     const isUnfed = (topic: string): boolean => !running.topics.has(topic) && routes.hasHandlers(topic);
+    // Thousands of tasks read the same few databases.
+    const lacks = new Map<readonly SourceState[], SourceLack | null>();
+    const lackOf = (sources: readonly SourceState[]) =>
+      remembered(lacks, sources, () => this.#sources.lackOf(sources, nowMs));
     const judged = tasks.map((task): JudgedTask => {
       const { id, isEnabled, isInternal, error, vitals } = task;
       const [history, sources, outlets] = [this.#historyOf(id), running.sourcesOf(id), running.outletsOf(id)];
@@ -119,7 +124,7 @@ export class TaskWatch {
         isInternal,
         hasAlerts: alerts.length > 0,
         stop: vitals === null && error !== '' ? error : null,
-        source: isInternal ? null : this.#sources.lackOf(sources, nowMs),
+        source: isInternal ? null : lackOf(sources),
         isBehindPeers: this.#peers.isBehind(id),
         receivers: ways.receivers,
         reach: ways.reach,
@@ -132,7 +137,9 @@ export class TaskWatch {
       );
       return { id, name: task.name ?? id, record, findings: judgeTask(record), isCritical };
     });
-    this.#judged = new Map(judged.map((one) => [one.id, one]));
+    if (tasks !== this.#listed) this.#judged.clear();
+    this.#listed = tasks;
+    for (const one of judged) this.#judged.set(one.id, one);
     this.#askPeers(nowMs);
     this.save(nowMs, nowMs - this.#savedMs >= saveEveryMs);
     return judged;

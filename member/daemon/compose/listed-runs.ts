@@ -1,0 +1,28 @@
+/** What the judge asks about all running tasks each second, and what changes only when one of them starts or stops. */
+import { remembered } from '../../base/remembered.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
+import type { AttachedRun } from '../../pipeline/live-task.ts';
+
+export interface ListedRuns {
+  readonly sources: readonly Dbrp[];
+  /** Tasks that read the same databases share one list. */
+  readonly ofTask: ReadonlyMap<string, readonly Dbrp[]>;
+  readonly topics: ReadonlySet<string>;
+  /** The tasks that have started before the cluster could share their handlers. */
+  readonly awaitingSharing: readonly string[];
+}
+
+export function listRuns(runs: ReadonlyMap<string, { readonly run: AttachedRun }>): ListedRuns {
+  const all = Array.from(runs, ([id, { run }]) => ({ id, sources: run.sources, alerts: run.alerts }));
+  const lists = new Map<string, readonly Dbrp[]>();
+  const keyOf = ({ db, rp }: Dbrp): string => JSON.stringify([db, rp]);
+  const ofTask = new Map(
+    all.map(({ id, sources }) => [id, remembered(lists, sources.map(keyOf).join(), () => sources)]),
+  );
+  return {
+    sources: [...new Map([...lists.values()].flat().map((one) => [keyOf(one), one])).values()],
+    ofTask,
+    topics: new Set(all.flatMap(({ alerts }) => alerts.map(({ topic }) => topic))),
+    awaitingSharing: all.flatMap(({ id, alerts }) => (alerts.some(({ awaitsSharing }) => awaitsSharing) ? id : [])),
+  };
+}
