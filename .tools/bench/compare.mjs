@@ -6,10 +6,13 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { sleep } from './clock.mjs';
 import { fmt, median } from './figures.mjs';
-import { lifecycle } from './lifecycle.mjs';
+import { lifecycle, withTasks } from './lifecycle.mjs';
 import { runOnce } from './run.mjs';
 import { Server } from './server.mjs';
 import { ALIAS, WORKLOADS } from './workloads.mjs';
+
+/** These measure several stages, and not points per second. */
+const STAGED = { L: lifecycle, T200: withTasks(200), T2000: withTasks(2000) };
 
 const live = new Set();
 for (const sig of ['SIGINT', 'SIGTERM'])
@@ -48,7 +51,7 @@ async function main() {
   const scratch = flags.scratch ?? tmpdir();
   const names = (flags.workload ?? 'all').split(',').flatMap((w) => ALIAS[w] ?? [w]);
   for (const n of names)
-    if (n !== 'L' && !WORKLOADS[n]) {
+    if (!STAGED[n] && !WORKLOADS[n]) {
       console.error(`no workload ${n}`);
       process.exit(2);
     }
@@ -104,14 +107,14 @@ async function main() {
   for (const name of names) {
     const res = servers.map(() => []);
     const errs = servers.map(() => []);
-    if (name === 'L') {
+    if (STAGED[name]) {
       for (let r = 0; r < Math.min(runs, 3); r++)
         for (const [i, s] of servers.entries()) {
           if (!s.cmd && r) continue;
           const dir = mkdtempSync(join(scratch, 'bench-'));
           live.add(s);
           try {
-            res[i].push(await lifecycle(s, dir, { scratch }));
+            res[i].push(await STAGED[name](s, dir, { scratch }));
           } catch (e) {
             errs[i].push(e.message);
             failed++;
@@ -119,7 +122,7 @@ async function main() {
           }
           rmSync(dir, { recursive: true, force: true });
         }
-      console.log('\nlifecycle (median)');
+      console.log(`\n${name} (median)`);
       const keys = [...new Set(res.flat().flatMap((x) => Object.keys(x)))];
       const med = res.map((l) =>
         Object.fromEntries(
@@ -131,7 +134,7 @@ async function main() {
           `  ${k.padEnd(18)} ${servers.map((s, i) => `${s.name} ${fmt(med[i][k], 1)}${res[i].length > 1 ? ` (${fmt(Math.min(...res[i].map((x) => x[k])), 1)}..${fmt(Math.max(...res[i].map((x) => x[k])), 1)})` : ''}`).join('   ')}${servers.length > 1 ? `   B/A ${fmt(med[1][k] / med[0][k], 2)}` : ''}`,
         );
       errs.forEach((l, i) => new Set(l).forEach((e) => console.log(`  ${servers[i].name} FAILED: ${e.slice(0, 300)}`)));
-      report.workloads.L = { median: med, all: res, errors: errs };
+      report.workloads[name] = { median: med, all: res, errors: errs };
       continue;
     }
     const w = WORKLOADS[name];
@@ -173,7 +176,7 @@ async function main() {
         await sleep(200);
       }
     console.log(`${name}  ${w.title}`);
-    if (name === names.find((n) => n !== 'L')) line(head);
+    if (name === names.find((n) => !STAGED[n])) line(head);
     const med = res.map((l) =>
       l.length ? Object.fromEntries(Object.keys(l[0]).map((k) => [k, median(l.map((x) => x[k]))])) : null,
     );

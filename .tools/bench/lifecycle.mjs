@@ -1,6 +1,7 @@
-// Workload L: starting, idling, 500 tasks, restarting and stopping.
+// Workload L: starting, idling, 500 tasks, restarting and stopping. It also gives `many-tasks.ts` its server.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { tsImport } from 'tsx/esm/api';
 import { now, sleep } from './clock.mjs';
 import { DBRP } from './data.mjs';
 import { cpuClock, cpuSpan, memMiB } from './usage.mjs';
@@ -52,3 +53,32 @@ export async function lifecycle(server, dir, opts) {
   } else for (let i = 0; i < N; i++) await server.api('DELETE', `/tasks/bench_l${i}`);
   return out;
 }
+
+export const withTasks = (count) => async (server, dir) => {
+  const { manyTasks } = await tsImport('./many-tasks.ts', import.meta.url);
+  const { cmd } = server;
+  if (!cmd) throw new Error('this workload needs a command that starts the server');
+  // Statistics are on by default, and their cost grows with the tasks.
+  server.cmd = `KAPACITOR_STATS_ENABLED=true ${cmd}`;
+  await server.start(dir).finally(() => (server.cmd = cmd));
+  const writer = await server.conn();
+  const demand = (what, { status, json }) => {
+    if (status >= 300) throw new Error(`${what}: ${status} ${JSON.stringify(json)}`);
+  };
+  const measured = {
+    call: async (method, path, body) => demand(path, await server.api(method, path, body)),
+    async write(lines) {
+      const body = Buffer.from(lines);
+      demand('write', await writer.send(server.head('POST', '/write?db=bench&rp=autogen', body.length), body));
+    },
+    cpuMeter() {
+      const before = cpuClock(server.pid);
+      return () => 1000 * cpuSpan(before, cpuClock(server.pid));
+    },
+    memoryMiB: () => memMiB(server.pid, 'VmRSS'),
+  };
+  const figures = await manyTasks(measured, count);
+  writer.close();
+  await server.stop();
+  return figures;
+};

@@ -31,12 +31,15 @@ export function setupSource(
   folders: Pick<SideloadSources, 'loaded'>,
   config: () => MemberConfig,
 ): SetupSource {
-  const versions = new WeakMap<Task, Omit<SetupTask, 'members'>>();
+  const versions = new WeakMap<Task, SetupTask>();
   const setupOf = (run: Task): SetupTask => {
-    const version = versions.get(run) ?? versionOf(run, tasks.catalog());
-    versions.set(run, version);
     // A change of `members` needs no reload.
-    return { ...version, members: tasks.catalog().tasks.get(run.id)?.members ?? [] };
+    const { members } = tasks.catalog().tasks.get(run.id) ?? run;
+    const known = versions.get(run);
+    if (known?.members === members) return known;
+    const version = { ...(known ?? versionOf(run, tasks.catalog())), members };
+    versions.set(run, version);
+    return version;
   };
   let last: { readonly inputs: readonly unknown[]; readonly text: string; readonly setup: Setup } | undefined;
   return {

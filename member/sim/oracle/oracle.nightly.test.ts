@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { runOracle } from './judge.ts';
+import { judgePlan, runOracle } from './judge.ts';
+import { drawScriptPlan } from './script-handlers.ts';
 
 /** With those in `oracle.test.ts`, ten of each fault level. `npm run sim -- --oracle` tries others. */
 const seeds = Array.from({ length: 27 }, (_, index) => index + 4);
@@ -9,3 +10,10 @@ test.for(seeds)('with seed %i, a cluster tells what a standalone member tells', 
   expect(violations).toEqual([]);
   expect(deliveries).toBeGreaterThan(0);
 });
+
+test.for(seeds.slice(0, 8).map((seed) => 5_000 + seed))(
+  'with seed %i, so do scripts that share one destination',
+  async (seed) => {
+    expect((await judgePlan({ ...drawScriptPlan(seed), hasOneDestination: true })).violations).toEqual([]);
+  },
+);

@@ -62,6 +62,8 @@ export interface Plan {
   readonly seed: number;
   /** Each round plays the same plan with other small delays. Default: 0. */
   readonly round?: number;
+  /** True if all handlers send to one receiver, which takes one request at a time. */
+  readonly hasOneDestination?: boolean;
   readonly faultLevel: FaultLevel;
   /** Each second's points, in the order in which they are written. */
   readonly points: readonly (readonly Point[])[];
