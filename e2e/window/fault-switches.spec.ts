@@ -67,5 +67,15 @@ test("with the terminals open at 1280 × 720, a member's switches are visible, a
   await lab.topology.flip('kapacitor-2', 'No data');
   await expect(faults.getByRole('switch')).toHaveCount(5);
   for (const toggle of await faults.getByRole('switch').all()) await expect(toggle).toBeInViewport({ ratio: 1 });
+  // An editor keeps its 15 lines too.
+  await lab.goTo('Tasks');
+  await lab.tasks.showList('narrow');
+  await lab.openDock('Terminals');
+  const editor = lab.page
+    .getByRole('region', { name: /^Script of / })
+    .locator('.cm-scroller')
+    .first();
+  await expect.poll(() => editor.evaluate((box) => box.clientHeight)).toBeGreaterThanOrEqual(15 * 20);
+  await lab.page.getByRole('button', { name: 'Close dock' }).click();
   await lab.page.setViewportSize(before);
 });

@@ -62,6 +62,8 @@ test("a member's switches stay inside a low window", async ({ lab }) => {
   await lab.page.setViewportSize({ width: 1_024, height: 480 });
   await lab.page.getByRole('button', { name: 'Close dock' }).click();
   await expect(await lab.topology.faultsOf('kapacitor-2')).toBeInViewport({ ratio: 1 });
+  const [map, inspector] = [await lab.topology.map.boundingBox(), await lab.topology.inspector.boundingBox()];
+  expect(map.x + map.width, 'the inspector covers the map').toBeLessThanOrEqual(inspector.x);
   await lab.page.keyboard.press('Escape');
   await lab.page.setViewportSize(before);
 });
