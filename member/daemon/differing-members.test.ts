@@ -97,13 +97,15 @@ test('compares a service once a handler uses it, without showing its key, until 
 });
 
 test('problems.tick tells its receiver of a second difference, although the first is acknowledged', async () => {
-  const { one, two, folders } = await pair(['', ''], {
+  const { one, folders } = await pair(['', ''], {
     KAPACITOR_STATS_ENABLED: 'true',
     KAPACITOR_STATS_STATS_INTERVAL: '200ms',
     KAPACITOR_CLUSTER_DIFFERENCE_GRACE: '0s',
   });
   const path = join(folders[0].dir, 'told.log');
   await one.post('/alerts/topics/cluster/handlers', { id: 'h', kind: 'log', options: { path } });
+  // Only a task with a handler raises this alert, and only on the members that run it.
+  await one.post('/alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url: 'http://127.0.0.1:9/' } });
   const tick = readFileSync(join(import.meta.dirname, '../../resources/monitoring/problems.tick'), 'utf8');
   const own = (await one.get('/cluster')).members.map(({ api }) => api).filter((api) => one.url.includes(api));
   await one.post('/tasks', { id: 'warnings', script: tick, members: own, status: 'enabled' });
@@ -111,14 +113,14 @@ test('problems.tick tells its receiver of a second difference, although the firs
     const read = () => (existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : []);
     return (await until(read, ({ length }) => length >= count)).map((line) => JSON.parse(line));
   };
-  await two.define({ id: 'a', script: script() });
+  await one.define({ id: 'a', script: script() });
   const [first] = await told(1);
   await one.post('/alerts/acknowledgements', { alerts: [{ topic: 'cluster', id: first.id }], author: 'ada' });
-  await two.define({ id: 'b', script: script() });
+  await one.define({ id: 'b', script: script() });
   await told(2);
-  await two.delete('/tasks/b');
+  await one.delete('/tasks/b');
   await told(3);
-  await two.delete('/tasks/a');
+  await one.delete('/tasks/a');
   expect((await told(4)).map(({ id, level }) => `${id.split(': ')[1]} ${level}`)).toEqual([
     'a WARNING',
     'b WARNING',
