@@ -1,7 +1,8 @@
 /** Replays two originals that run one rule in each shape and wiring. What their receiver got afterwards is the truth. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { namedSummary } from '../../../member/base/warning.ts';
+import * as outlining from '../../../member/tasks/outline-task.ts';
 import { countersPath } from './answers.ts';
 import { Surveyor } from './surveyor.ts';
 
@@ -68,6 +69,18 @@ test('a rule that pages nobody is named beforehand', () => {
       "2 tasks have errors, and this server's counters don't show whether any point gets through: window.script.odd, window.script.renamed",
     ]
   `);
+});
+
+test('a reader that ignores units calls a rule failing although it pages', async () => {
+  const { examineTask } = outlining;
+  const planted = vi.spyOn(outlining, 'examineTask').mockImplementation((task) => {
+    const { outline, ...rest } = examineTask(task);
+    return { ...rest, outline: { ...outline, nodes: outline.nodes.map((node) => ({ ...node, unit: 'points' })) } };
+  });
+  const all = (await Promise.all(servers.map((server) => surveyed(server)))).flatMap((one) => one.tasks);
+  planted.mockRestore();
+  const failing = all.filter(({ id, findings }) => paged.includes(id) && findings[0].cause === 'failing');
+  expect(failing.map(({ id }) => id)).toContain('window.script.odd');
 });
 
 test('handlers and services that may not be read are unknown, and not missing', async () => {
