@@ -9,7 +9,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, st
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tsImport } from 'tsx/esm/api';
-import { makeBytecode } from './bytecode.mjs';
+import { makeBytecode, workAsCommand, workAsMember } from './bytecode.mjs';
 
 const { collectInputs, writeNotices } = await tsImport('./package/notices.ts', import.meta.url);
 
@@ -55,12 +55,9 @@ const parts = {
     sources: ['member', 'package-lock.json'],
     outputs: ['dist/member/kapacitord.js', 'dist/member/NOTICES.txt'],
     build: async () => {
-      const bytecode = join(root, `dist/member/kapacitord-main.${process.platform}-${process.arch}.bytecode`);
-      // Old bytecode must go. V8 checks only the length of the source, so it would run stale bytecode if the new
-      // source happened to be equally long.
-      removeBytecode();
+      removeBytecode('member');
       const programs = await bundle({
-        'member/kapacitord': 'member/cli/kapacitord.ts',
+        'member/kapacitord': 'member/cli/launcher.ts',
         'member/kapacitord-main': 'member/cli/kapacitord-main.ts',
         'member/kapacitor': 'member/cli/kapacitor.ts',
         'member/kapacitorctl': 'member/cli/kapacitorctl.ts',
@@ -74,25 +71,32 @@ const parts = {
       });
       requireNoZod(join(root, 'dist/member/kapacitord-main.js'));
       writeNotices(join(root, 'dist/member'), [...programs, ...(await bundleProtocols())]);
-      await makeBytecode(join(root, 'dist/member/kapacitord.js'), bytecode).catch((error) => {
-        removeBytecode();
-        const cause = error.message.trim().split('\n').slice(0, 6).join('\n  ');
-        console.warn(`build: warning: members will start a little slower, because no bytecode was made: ${cause}`);
-      });
+      await addBytecode('member/kapacitord', workAsMember);
     },
   },
   lab: {
-    sources: ['electron', 'member/api', 'member/base', 'member/config', ...scriptCores, 'package-lock.json'],
+    sources: [
+      'electron',
+      'member/api',
+      'member/base',
+      'member/cli',
+      'member/config',
+      ...scriptCores,
+      'package-lock.json',
+    ],
     outputs: ['dist/lab/kapacitor-lab.js', 'dist/electron/NOTICES.txt'],
     build: async () => {
+      removeBytecode('lab');
       const lab = await bundle({
-        'lab/kapacitor-lab': 'electron/cli.ts',
+        'lab/kapacitor-lab': 'member/cli/launcher.ts',
+        'lab/kapacitor-lab-main': 'electron/cli.ts',
         'lab/browser': 'electron/browser.ts',
         'lab/watchdog': 'electron/watchdog.ts',
         'lab/start': 'electron/start.ts',
         'lab/run-installer': 'electron/start/run-installer.ts',
       });
       writeNotices(join(root, 'dist/lab'), lab);
+      await addBytecode('lab/kapacitor-lab', workAsCommand);
       const main = await bundle(
         { 'electron/main': 'electron/main.ts', 'electron/watchdog': 'electron/watchdog.ts' },
         '.cjs',
@@ -136,10 +140,20 @@ const parts = {
   },
 };
 
-function removeBytecode() {
-  const folder = join(root, 'dist/member');
+/** V8 checks only the length of the source, so it would run stale bytecode if the new source were equally long. */
+function removeBytecode(part) {
+  const folder = join(root, 'dist', part);
   for (const name of existsSync(folder) ? readdirSync(folder) : [])
     if (name.endsWith('.bytecode')) rmSync(join(folder, name));
+}
+
+async function addBytecode(launcher, work) {
+  const bytecode = join(root, 'dist', `${launcher}-main.${process.platform}-${process.arch}.bytecode`);
+  await makeBytecode(join(root, 'dist', `${launcher}.js`), bytecode, work).catch((error) => {
+    removeBytecode(dirname(launcher));
+    const cause = error.message.trim().split('\n').slice(0, 6).join('\n  ');
+    console.warn(`build: warning: ${basename(launcher)} will start slower, because no bytecode was made: ${cause}`);
+  });
 }
 
 /** The paths of the source files that esbuild has read. */

@@ -1,6 +1,6 @@
-// Creates the V8 bytecode cache that kapacitord loads at startup. This script starts a member with
-// bytecode-recorder.mjs, runs a typical workload using resources/samples, and stops the member. The cache contains
-// everything that V8 has compiled by then. Functions that were never called are still compiled from source.
+// Creates the V8 bytecode caches that kapacitord and kapacitor-lab load at startup. This script runs a program with
+// bytecode-recorder.mjs, and gives it typical work. The cache contains everything that V8 has compiled by then.
+// Functions that were never called are still compiled from source.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -38,37 +38,47 @@ const everyday = `stream
 `;
 
 /**
- * Runs `program`, the launcher script for kapacitord, and saves its bytecode cache at the path `bytecode`. Throws if
- * the member fails or rejects the cache.
+ * Lets `work` run the launcher `program`, and saves its bytecode cache at the path `bytecode`. Throws if the program
+ * fails or rejects the cache.
  */
-export async function makeBytecode(program, bytecode) {
-  const folder = mkdtempSync(join(tmpdir(), 'kapacitord-bytecode-'));
+export async function makeBytecode(program, bytecode, work) {
+  const folder = mkdtempSync(join(tmpdir(), 'kapacitor-bytecode-'));
   // A rename can't cross file systems, and the temporary folder is often on another one.
   const recorded = `${bytecode}.part`;
   const recorder = ['--import', pathToFileURL(join(tools, 'bytecode-recorder.mjs')).href, program];
   const environment = { BYTECODE_FILE: recorded };
   try {
-    const member = await startMember(folder, recorder, environment);
-    const timer = setTimeout(() => member.process.kill('SIGKILL'), limitMs);
-    try {
-      await liveADay(member.ask);
-    } catch (error) {
-      console.error(member.log());
-      throw error;
-    } finally {
-      member.process.stdin.end();
-      await member.ended;
-      clearTimeout(timer);
-    }
+    await work(folder, recorder, environment);
     await rename(recorded, bytecode);
-    const { status, stderr } = spawnSync(process.execPath, [...recorder, 'version'], {
-      env: { ...process.env, ...environment },
-      encoding: 'utf8',
-    });
+    const { status, stderr } = runNode([...recorder, '--version'], environment);
     if (status !== 0) throw new Error(`V8 refuses the bytecode it has just made (exit ${status}): ${stderr}`);
   } finally {
     rmSync(recorded, { force: true });
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+const runNode = (args, environment) =>
+  spawnSync(process.execPath, args, { env: { ...process.env, ...environment }, encoding: 'utf8', timeout: limitMs });
+
+/** Most of a command's time goes into loading its modules, and every command loads the same. */
+export function workAsCommand(_folder, recorder, environment) {
+  const { status, stderr } = runNode([...recorder, 'up', '--help'], environment);
+  if (status !== 0) throw new Error(`the command ended with ${status}: ${stderr}`);
+}
+
+export async function workAsMember(folder, recorder, environment) {
+  const member = await startMember(folder, recorder, environment);
+  const timer = setTimeout(() => member.process.kill('SIGKILL'), limitMs);
+  try {
+    await liveADay(member.ask);
+  } catch (error) {
+    console.error(member.log());
+    throw error;
+  } finally {
+    member.process.stdin.end();
+    await member.ended;
+    clearTimeout(timer);
   }
 }
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env node
 /**
  * `kapacitor-lab`: opens the window, or runs a lab without it. Exit codes: 0 success, 1 failure, 2 invalid command
  * line. For `plan`, 2 means that there are changes, so it and `apply` end with 1 for an invalid command line.
