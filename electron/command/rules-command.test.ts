@@ -27,7 +27,7 @@ const output = {
 beforeEach(() => void ([dir, printed] = [fs.mkdtempSync(join(tmpdir(), 'rules-')), []]));
 afterEach(() => fs.rmSync(dir, { recursive: true }));
 
-function rules(...words: readonly string[]): number | string {
+async function rules(...words: readonly string[]): Promise<number | string> {
   const command = parseCommand(['rules', ...words]);
   return command.ok ? runRules(command.value, { resources }, output) : command.error;
 }

@@ -21,7 +21,7 @@ async function storm(members: number, sendLimits, valueOf = (_host: string) => 2
     faults: cluster.world.receiver.faults,
     attempts: () => attempts,
     /** Returns how long the last page has taken. */
-    async fire(limitMs = 120_000) {
+    fire: async (limitMs = 120_000) => {
       const startMs = cluster.world.nowMs;
       cluster.write(hosts.map((host) => `m,h=${host} v=${valueOf(host)} ${cluster.wallSeconds}`).join('\n'));
       await cluster.world.run(

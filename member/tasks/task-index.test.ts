@@ -15,7 +15,7 @@ function member(scripts: readonly string[], isIndexed: boolean) {
   for (const [at, script] of scripts.entries()) start(`t${at}`, script);
   return {
     reload: (at: number) => start(`t${at % scripts.length}`, scripts[at % scripts.length]),
-    write(lines: string, database = 'd') {
+    write: (lines: string, database = 'd') => {
       const request = { database, retentionPolicy: 'r', precision: 's', nowNs: 0n };
       const body = parser.parse(new TextEncoder().encode(lines), request).value;
       const targets = isIndexed ? runner.beginWrite(database, 'r', body, world.nowMs) : runner.targets(database, 'r');

@@ -224,7 +224,7 @@ test("written-back points wait while a node's backlog is too large", async () =>
 
 test('points that come while the tasks start are kept until all run', async () => {
   const made = scene(['a', 'b'], 0);
-  let answered;
+  let answered: Promise<unknown> | undefined;
   await made.intake.holdDuring(async () => {
     answered = made.intake.accept(body(1), 'd', 'r');
     await new Promise((resolve) => setImmediate(resolve));

@@ -52,7 +52,7 @@ function serviceOn(store: DurableStore, own: Partial<TaskServiceOptions> = {}): 
   });
 }
 
-const stream = (id: string): WireValue => ({
+const stream = (id: string): Record<string, WireValue> => ({
   id,
   type: 'stream',
   status: 'enabled',
