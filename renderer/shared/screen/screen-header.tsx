@@ -80,7 +80,8 @@ function Views({ counts }: { readonly counts: Readonly<Record<string, number | n
   const { isNarrow } = useFrame();
   const screen = useSession((state) => state.screen);
   const chosen = useSession((state) => state.views[state.screen]);
-  if (views.length < 2) return null;
+  // A screen that is one page needs no tab. In the past, a lone tab says which view is left.
+  if (views.every(({ id }) => id === 'overview')) return null;
   const shown = views.find(({ id }) => id === chosen) ?? views[0];
   return (
     <Segmented
