@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { renderLab } from '../testing/render-lab.tsx';
 
@@ -10,4 +10,10 @@ test('while the code of a view is loaded, its title and the other views stay', a
   expect(screen.getByText('Opening Configuration')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'Configuration' })).toBeTruthy();
   expect(screen.getByRole('tab', { name: 'What if', selected: true })).toBeTruthy();
+
+  // The placeholder may be gone before the button is released.
+  fireEvent.pointerDown(
+    screen.getAllByRole('tab', { selected: false }).find((tab) => tab.closest('[aria-label=Views]')),
+  );
+  expect(await screen.findByRole('tab', { name: 'What if', selected: false })).toBeTruthy();
 });

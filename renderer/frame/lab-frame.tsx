@@ -1,5 +1,5 @@
 import { History } from 'lucide-react';
-import { Suspense, useEffect, useMemo, type ReactElement } from 'react';
+import { Suspense, useEffect, useMemo, type PointerEvent, type ReactElement } from 'react';
 import { Assignment } from '../features/scenarios/assignment.tsx';
 import { SaveExercise } from '../features/scenarios/save-exercise.tsx';
 import { LostBanner } from '../shared/screen/lost-banner.tsx';
@@ -76,11 +76,16 @@ export function LabFrame(): ReactElement {
 /** A placeholder shown while a screen's code loads. It already has the screen's header, so the layout doesn't jump. */
 function Opening({ name }: { readonly name: string }): ReactElement {
   return (
-    <>
+    <div className="contents" onPointerDown={chooseTabAtOnce}>
       <ScreenHeader title={name} />
       <LoadingPanel what={`Opening ${name}`} />
-    </>
+    </div>
   );
+}
+
+/** The screen's own header may replace this one before the button is released, and then no click would follow. */
+function chooseTabAtOnce({ target, button }: PointerEvent): void {
+  if (button === 0 && target instanceof Element) target.closest<HTMLElement>('[role=tab]')?.click();
 }
 
 function NothingShown({ name, wasRunning }: { readonly name: string; readonly wasRunning: boolean }): ReactElement {
