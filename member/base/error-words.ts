@@ -8,6 +8,8 @@ import { stoppedForMemory } from './work.ts';
 
 const patterns = {
   'owner-away': /could not verify liveness of topic owners/,
+  /** From a server, or from a proxy in front of it. */
+  'login-refused': /privilege|auth(?:oriz|enticat)|credentials|forbidden|\b40[13]\b/i,
   'wrong-clock': /the clock of this member is/,
   'unknown-handler': /unknown handler/,
   'older-release': /older release/,

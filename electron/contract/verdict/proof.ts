@@ -1,4 +1,5 @@
 /** That nobody warns is not enough for green. Some rule must get data from outside, and reach a handler. */
+import { isErrorOf } from '../../../member/base/error-words.ts';
 import type { Witness } from './evidence.ts';
 import { inList, isTrouble, problem, withVerb, type Problem, type Weight } from './problem.ts';
 
@@ -47,11 +48,10 @@ function unreported(mute: readonly Witness[], isAllWell: boolean): Problem {
   if (unread.length > 0) {
     const detail = unread.map(({ survey }) => survey?.error ?? '').find(Boolean) ?? '';
     const text = `The tasks of ${inList(unread.map(({ name }) => name))} ${detail === '' ? 'have not been read yet' : 'can’t be read'}.`;
-    return problem('no-report', 'unknown', text, {
-      members,
-      detail,
-      remedy: detail && 'Check that the login may read tasks.',
-    });
+    const remedy = isErrorOf('login-refused', detail)
+      ? 'Check that the login may read tasks.'
+      : 'Check that the server responds. A busy one may need longer to list its tasks.';
+    return problem('no-report', 'unknown', text, { members, detail, remedy: detail && remedy });
   }
   const text = isAllWell
     ? `No broken rule was found; ${mute.length === 1 ? 'this server does' : 'these servers do'} not report deliveries.`

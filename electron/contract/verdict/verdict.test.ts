@@ -85,3 +85,17 @@ test('a note appears once, although the members word it differently', () => {
   const members = agreeingMembers(2).map((one, index) => ({ ...one, ...parts[index] }));
   expect(verdictOf({ members, topics: [] }).problems.map(({ text }) => text)).toEqual(['2 tasks are idle: a, b.']);
 });
+
+test.each([
+  ['user ada does not have "read" privilege for API endpoint "/tasks"', true],
+  ['authorization failed', true],
+  ['HTTP status 403', true],
+  ['no answer within 20 s', false],
+  ['HTTP status 502', false],
+])('tasks that can’t be read because of "%s" are blamed on the login: %s', (error, isBlamed) => {
+  const survey = { isOriginal: true, error, tasks: [], warnings: [] };
+  const members = agreeingMembers(1).map((one) => ({ ...one, report: aReport({ tasks: null }), survey }));
+  const [problem] = verdictOf({ members, topics: [] }).problems.filter(({ code }) => code === 'no-report');
+  expect(problem.text).toBe('The tasks of kapacitor-1 can’t be read.');
+  expect(problem.remedy.includes('login')).toBe(isBlamed);
+});
