@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mergeFiring } from '../../../member/api/firing-account.ts';
-import { withWorstLevels } from './firing.ts';
+import { unreadOpenTopics, withWorstLevels } from './firing.ts';
 
 test('a topic has the level of its worst open alert, even if the server lists a lower one', () => {
   const topics = [
@@ -9,6 +9,18 @@ test('a topic has the level of its worst open alert, even if the server lists a 
   ];
   const alerts = ['WARNING', 'CRITICAL', 'INFO'].map((level) => ({ topic: 'cpu', level }));
   expect(withWorstLevels(topics, alerts).map(({ level }) => level)).toEqual(['CRITICAL', 'INFO']);
+});
+
+test('an unread topic counts once, at the worst level that a server lists, unless its alerts are shown', () => {
+  const list = (topics: Record<string, [string, object[] | null]>) => ({
+    topics: new Map(Object.entries(topics).map(([id, [level, alerts]]) => [id, { level, alerts }])),
+  });
+  const lists = [
+    list({ cpu: ['CRITICAL', null], disk: ['WARNING', null], calm: ['OK', null], ended: ['INFO', []] }),
+    list({ cpu: ['WARNING', null], disk: ['WARNING', [{}]] }),
+    { topics: null },
+  ];
+  expect(unreadOpenTopics(lists, [{ topic: 'disk' }])).toEqual([{ topic: 'cpu', level: 'CRITICAL' }]);
 });
 
 const reports = {

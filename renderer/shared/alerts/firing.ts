@@ -1,4 +1,5 @@
 /** The levels of what is firing. This module has no side effects. */
+import type { MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { severity, type Firing, type FiringLevel } from '../../../member/api/firing-account.ts';
 
@@ -18,3 +19,20 @@ export function withWorstLevels(
   for (const { topic, level } of alerts) if (rank[level] > rank[worst.get(topic) ?? 'OK']) worst.set(topic, level);
   return topics.map((one) => ({ ...one, level: worst.get(one.topic) ?? one.level }));
 }
+
+/** The topics that a server lists with open alerts, and of which no server's alerts have been read. Each has at least one. */
+export function unreadOpenTopics(
+  lists: Iterable<MemberFiring>,
+  alerts: readonly Pick<Firing, 'topic'>[],
+): readonly Pick<Firing, 'topic' | 'level'>[] {
+  const shown = new Set(alerts.map(({ topic }) => topic));
+  const worst = new Map<string, FiringLevel>();
+  for (const { topics } of lists)
+    for (const [topic, { level, alerts: read }] of topics ?? []) {
+      if (read !== null || shown.has(topic) || !isOpen(level)) continue;
+      if (severity[level] >= severity[worst.get(topic) ?? level]) worst.set(topic, level);
+    }
+  return Array.from(worst, ([topic, level]) => ({ topic, level }));
+}
+
+const isOpen = (level: string): level is FiringLevel => Object.hasOwn(severity, level);

@@ -7,7 +7,7 @@ import { countLevels } from './firing.ts';
 export const firingLevels = ['CRITICAL', 'WARNING', 'INFO'] as const;
 
 /** How many of these alerts have each level. Levels without any are left out. */
-export function LevelCounts({ of: alerts }: { readonly of: readonly Firing[] }): ReactElement {
+export function LevelCounts({ of: alerts }: { readonly of: readonly Pick<Firing, 'level'>[] }): ReactElement {
   const counts = countLevels(alerts);
   return (
     <span className="num inline-flex items-center gap-3 text-xs font-normal text-ink-1">

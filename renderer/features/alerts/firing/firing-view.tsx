@@ -10,8 +10,8 @@ import {
   type FiringLevel,
   type FiringFilter,
 } from '../../../../member/api/firing-account.ts';
-import { countLevels } from '../../../shared/alerts/firing.ts';
-import { firingLevels } from '../../../shared/alerts/level-counts.tsx';
+import { countLevels, unreadOpenTopics } from '../../../shared/alerts/firing.ts';
+import { firingLevels, LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
@@ -96,14 +96,17 @@ export default function FiringView(): ReactElement {
         />
       ) : (
         <div data-region="canvas" className="min-h-0 flex-1">
-          <EmptyPanel
-            icon={firing.isWhole ? CircleCheck : CircleHelp}
-            title={firing.isWhole ? 'Nothing is firing' : 'It is unknown whether anything is firing'}
-          />
+          <EmptyPanel icon={firing.isWhole ? CircleCheck : CircleHelp} title={emptyTitle(firing)} />
         </div>
       )}
     </div>
   );
+}
+
+function emptyTitle({ isWhole, lists }: ClusterFiring): string {
+  if (isWhole) return 'Nothing is firing';
+  const isKnown = unreadOpenTopics(lists.values(), none).length > 0;
+  return isKnown ? 'The alerts that are firing have not been read' : 'It is unknown whether anything is firing';
 }
 
 function choicesOf(alerts: readonly Firing[]) {
@@ -155,7 +158,7 @@ function Trouble({
   readonly firing: ClusterFiring;
   readonly onShowFailing: () => void;
 }): ReactElement | null {
-  const { alerts, topics, unread, isWhole } = firing;
+  const { alerts, isWhole } = firing;
   const failing = useMemo(() => alerts?.filter(stateFilters.failing) ?? [], [alerts]);
   if (alerts === null) return null;
   const stranded = alerts.filter(({ state }) => state === 'no-owner').length;
@@ -184,19 +187,32 @@ function Trouble({
           </Button>
         </TroubleLine>
       )}
-      {!isWhole && (
-        <TroubleLine isBad={false}>
-          <span>
-            <b className="font-semibold">
-              {topics.unread > 0
-                ? `${topics.unread} of ${counted(topics.all, 'topic')} ${topics.failed === topics.unread ? 'could not' : 'must still'} be read.`
-                : `${listed(unread)} ${unread.length === 1 ? 'has' : 'have'} not been read.`}
-            </b>{' '}
-            At least {counted(alerts.length, 'alert is', 'alerts are')} firing.
-          </span>
-        </TroubleLine>
-      )}
+      {!isWhole && <Incomplete firing={firing} alerts={alerts} />}
     </>
+  );
+}
+
+/** An original lists the levels of all topics at once, long before their alerts have been read. */
+function Incomplete({
+  firing: { topics, unread, lists },
+  alerts,
+}: {
+  readonly firing: ClusterFiring;
+  readonly alerts: readonly Firing[];
+}): ReactElement {
+  const open = unreadOpenTopics(lists.values(), alerts);
+  return (
+    <TroubleLine isBad={false}>
+      <span>
+        <b className="font-semibold">
+          {topics.unread > 0
+            ? `${topics.unread} of ${counted(topics.all, 'topic')} ${topics.failed === topics.unread ? 'could not' : 'must still'} be read.`
+            : `${listed(unread)} ${unread.length === 1 ? 'has' : 'have'} not been read.`}
+        </b>{' '}
+        At least {counted(alerts.length + open.length, 'alert is', 'alerts are')} firing.
+      </span>
+      {open.length > 0 && <LevelCounts of={[...alerts, ...open]} />}
+    </TroubleLine>
   );
 }
 
