@@ -290,6 +290,10 @@ test.for(expecting.flatMap((rule) => [10, 300].map((interval) => [rule, interval
       hasAlerts: true,
       stop: null,
       source: null,
+      reach: null,
+      unusable: [],
+      unheard: [],
+      unfed: null,
       receivers: [{ isRefusing: false, silence: 'none' }],
     };
     const overdue: number[] = [];
