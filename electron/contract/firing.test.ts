@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checkedAnswer } from './api-answers.ts';
-import { readFiring } from './firing.ts';
+import { isRead, readFiring } from './firing.ts';
 
 /** An original with one alert in each topic. `counts` has each topic's number of events. */
 function original(counts: Record<string, number>, broken = '', levels = {}) {
@@ -56,4 +56,23 @@ it('reads many topics in portions, the likeliest first, and takes none for calm 
   levels.t19 = 'INFO';
   expect(await round()).toEqual(['t19 t5 t6 t7 t8 t9 t10 t11 t12', 7]);
   expect(await round()).toEqual(['t13 t14 t15 t16 t17 t18 t0', 1]);
+});
+
+it('gives the new levels of a storm after one portion, and reads the rest in later rounds', async () => {
+  const counts = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`t${index}`, 0]));
+  const levels = {};
+  const { asked, reading } = original(counts, '', levels);
+  let list = (await readFiring(reading, null, Infinity)).value;
+  const round = async () => {
+    asked.length = 0;
+    list = (await readFiring(reading, list)).value;
+    return [asked.length, [...list.topics.values()].filter((one) => !isRead(one)).map(({ newLevel }) => newLevel)];
+  };
+  for (const id of Object.keys(counts)) levels[id] = 'CRITICAL';
+  expect(await round()).toEqual([9, Array(12).fill('CRITICAL')]);
+  expect(await round()).toEqual([9, Array(4).fill('CRITICAL')]);
+  // This topic has recovered before it was read.
+  levels.t19 = 'OK';
+  expect(await round()).toEqual([5, []]);
+  expect(await round()).toEqual([1, []]);
 });

@@ -24,11 +24,16 @@ interface TopicRead {
   readonly collected: number;
   /** Null if the topic waits for its first reading, or could not be read. */
   readonly alerts: readonly FiringAlert[] | null;
+  /** Set while the server lists another level than the one at which the topic was last seen or read. */
+  readonly newLevel?: string | undefined;
   /** Set if the last attempt to read it has failed. */
   readonly failedAt?: number;
   /** When the topic was first seen to have changed since it was read. Null while it is up to date. */
   readonly outdatedAt: number | null;
 }
+
+/** False while the topic's alerts are unknown, or known to be out of date. */
+export const isRead = ({ alerts, newLevel }: TopicRead): boolean => alerts !== null && newLevel === undefined;
 
 // Kapacitor 1.5.4 sorts a topic's events wrongly. So `min-level` can leave out open alerts, and a topic that has some
 // can be listed as OK. Alerts from before a restart don't count as collected. Every topic is therefore read whole.
@@ -46,7 +51,7 @@ const eventList = z.object({
     .nullable(),
 });
 
-/** One round reads at most this many busy topics, and as many unread ones, so that a new level is never far behind. */
+/** One round reads at most this many topics of each kind, so that the list of topics is never far behind. */
 const topicsPerRound = 8;
 const concurrency = 4;
 
@@ -84,25 +89,26 @@ async function readTopics({ get, now, onProgress }: Reading, before: MemberFirin
   const busy: typeof urgent = [];
   const unread: typeof urgent = [];
   for (const topic of list.value.topics) {
-    const known = before?.topics?.get(topic.id);
-    if (known !== undefined && known.level !== topic.level) urgent.push(topic);
-    else if (known === undefined || known.alerts === null) {
-      topics.set(topic.id, known ?? { level: topic.level, collected: topic.collected, alerts: null, outdatedAt: null });
-      unread.push(topic);
-    } else if (known.collected === topic.collected) topics.set(topic.id, known);
-    else {
-      topics.set(topic.id, { ...known, outdatedAt: known.outdatedAt ?? now });
-      busy.push(topic);
-    }
+    const { id, level, collected } = topic;
+    const known = before?.topics?.get(id) ?? { level, collected, alerts: null, outdatedAt: null };
+    const newLevel = known.level === level ? undefined : level;
+    const isOutdated =
+      newLevel !== undefined || (known.alerts !== null && (known.collected !== collected || !isRead(known)));
+    topics.set(id, { ...known, newLevel, outdatedAt: isOutdated ? (known.outdatedAt ?? now) : null });
+    if (newLevel !== undefined) urgent.push(topic);
+    else if (known.alerts === null) unread.push(topic);
+    else if (isOutdated) busy.push(topic);
   }
-  busy.sort((a, b) => (topics.get(a.id)?.outdatedAt ?? 0) - (topics.get(b.id)?.outdatedAt ?? 0));
+  const outdatedAt = (id: string): number => topics.get(id)?.outdatedAt ?? 0;
+  busy.sort((a, b) => outdatedAt(a.id) - outdatedAt(b.id));
+  urgent.sort((a, b) => outdatedAt(a.id) - outdatedAt(b.id) || rankOf(b.level) - rankOf(a.level));
   // The likeliest to have an alert come first, but a topic that keeps failing must not hold up the others.
   const failedAt = (id: string): number => topics.get(id)?.failedAt ?? 0;
   unread.sort(
     (a, b) => failedAt(a.id) - failedAt(b.id) || rankOf(b.level) - rankOf(a.level) || b.collected - a.collected,
   );
   const busyPortion = unread.length > portion ? portion / 4 : portion;
-  const due = [...urgent, ...unread.slice(0, portion), ...busy.slice(0, busyPortion)];
+  const due = [...urgent.slice(0, portion), ...unread.slice(0, portion), ...busy.slice(0, busyPortion)];
   if (due.length === 0 && before?.topics?.size === topics.size) return ok(before);
   for (let at = 0; at < due.length; at += concurrency) {
     onProgress(`Read ${at} of ${due.length} topics`);

@@ -1,5 +1,5 @@
 /** The levels of what is firing. This module has no side effects. */
-import type { MemberFiring } from '../../../electron/contract/firing.ts';
+import { isRead, type MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { severity, type Firing, type FiringLevel } from '../../../member/api/firing-account.ts';
 
@@ -28,8 +28,9 @@ export function unreadOpenTopics(
   const shown = new Set(alerts.map(({ topic }) => topic));
   const worst = new Map<string, FiringLevel>();
   for (const { topics } of lists)
-    for (const [topic, { level, alerts: read }] of topics ?? []) {
-      if (read !== null || shown.has(topic) || !isOpen(level)) continue;
+    for (const [topic, read] of topics ?? []) {
+      const level = read.newLevel ?? read.level;
+      if (isRead(read) || shown.has(topic) || !isOpen(level)) continue;
       if (severity[level] >= severity[worst.get(topic) ?? level]) worst.set(topic, level);
     }
   return Array.from(worst, ([topic, level]) => ({ topic, level }));

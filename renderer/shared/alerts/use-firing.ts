@@ -1,6 +1,6 @@
 /** What is firing in the cluster, and its silences. The sidebar and all screens share one reading of each. */
 import { useMemo } from 'react';
-import { readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
+import { isRead, readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
 import { silencesPath } from '../../../member/api/paths.ts';
@@ -66,7 +66,7 @@ export function useFiring(): ClusterFiring {
   return useMemo(() => {
     const read = [...lists.values()].flatMap(({ topics }) => [...(topics?.values() ?? [])]);
     const failed = read.filter(({ failedAt }) => failedAt !== undefined).length;
-    const topics = { all: read.length, failed, unread: read.filter(({ alerts }) => alerts === null).length };
+    const topics = { all: read.length, failed, unread: read.filter((one) => !isRead(one)).length };
     // A cluster's members share their topics. Separate servers each have their own.
     const unread = (areApart ? all : members).filter((member) => !lists.has(member));
     return {
