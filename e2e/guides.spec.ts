@@ -74,24 +74,25 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   // A terminal in the window has this variable and the samples.
   shell.variables['KAPACITOR_URL'] = api;
   symlinkSync(join(root, 'resources/samples'), join(shell.home, 'samples'));
-  await shell.play('desktop.md');
+  await shell.play('window.md');
   await shell.play('first-steps.md');
   await shell.play('scenarios.md');
   await shell.play('rules.md');
   await shell.prepare('rm -r tasks tests');
   await shell.prepare('kapacitor-lab init alert-rules');
   await shell.play('projects.md', { replace: { 'check .': 'check tasks templates' } });
-  await shell.play('profiles.md');
+  await shell.play('exercises.md');
 });
 
 test('the guide about integration tests prints what it shows', async ({ shell }) => {
   await shell.prepare('kapacitor-lab init alert-rules');
-  saveFiles(readGuide('integration-tests.md'), shell.home);
-  for (const [line] of readGuide('integration-tests.md').matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
+  const guide = 'script-tests.md#a-lab-in-your-own-tests';
+  saveFiles(readGuide(guide), shell.home);
+  for (const [line] of readGuide(guide).matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
     await shell.prepare(line);
   const { stdout } = await run('lab/kapacitor-lab.js', ['status', '--json', '--dir', join(shell.home, 'ci')]);
   shell.variables['WRITE_URL'] = JSON.parse(stdout).write;
-  await shell.play('integration-tests.md');
+  await shell.play(guide);
   await shell.prepare('kapacitor-lab inbox wait level=OK --timeout 0s --lab ci; test $? = 1');
 });
 
@@ -215,7 +216,7 @@ test('backtest.md prints what it shows', async ({ shell, member }) => {
     await influx.query('CREATE DATABASE telegraf');
     expect(await influx.write('telegraf', aWeekOfCpu())).toBe(204);
     // The guide on script tests has cpu_high.tick.
-    saveFiles(readGuide('script-tests.md'), shell.home);
+    saveFiles(readGuide('script-tests.md#script-tests'), shell.home);
     await shell.prepare('sed s/90.0/95.0/ cpu_high.tick > draft.tick');
     const replace = { 'http://localhost:8086': influx.url };
     await shell.play('backtest.md', { replace });

@@ -23,27 +23,20 @@ function checked(folder) {
   }));
 }
 
-test('the tests in script-tests.md pass as printed', async () => {
-  const { folder, printed } = exampleOf('script-tests.md');
+test('the script tests in script-tests.md pass as printed', async () => {
+  const { folder, printed } = exampleOf('script-tests.md#script-tests');
+  expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
   const lines = [];
   for await (const { name, result, warnings } of runTestsIn(folder, expect.unreachable)) {
     expect({ name, passed: hasPassed(result), warnings }).toEqual({ name, passed: true, warnings: [] });
     const { fired, points } = result.value;
     lines.push(`passed  ${name}, ${points ? `${points.written} points` : `${fired} alerts`}\n`);
   }
-  expect(printed).toBe(`${lines.join('')}\n3 tests, all passed\n`);
+  expect(printed).toBe(`${lines.join('')}\n4 tests, all passed\n`);
 });
 
-test('the test in series.md passes as printed', async () => {
-  const { folder, printed } = exampleOf('series.md');
-  expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
-  const { result } = (await runTestsIn(folder, expect.unreachable).next()).value;
-  expect(result).toEqual({ ok: true, value: { fired: 2, missing: [], unexpected: [] } });
-  expect(printed).toContain('passed  queue_long, 2 alerts');
-});
-
-test('the project in project-tests.md has no findings, passes, and fails as printed without until-ok', async () => {
-  const { folder, printed } = exampleOf('project-tests.md');
+test('the project in script-tests.md has no findings, passes, and fails as printed without until-ok', async () => {
+  const { folder, printed } = exampleOf('script-tests.md#project-tests');
   expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
   const run = async () => (await runTestsIn(folder, expect.unreachable, { runProjectTest }).next()).value.result;
   expect(await run()).toEqual({ ok: true, value: { fired: 4, missing: [], unexpected: [] } });
@@ -51,13 +44,11 @@ test('the project in project-tests.md has no findings, passes, and fails as prin
   const pager = join(folder, 'handlers/pager.yaml');
   writeFileSync(pager, readFileSync(pager, 'utf8').replace('until-ok: true', ''));
   const [{ reason }] = (await run()).value.missing;
-  expect(readFileSync(join(import.meta.dirname, '../../resources/docs/guides/project-tests.md'), 'utf8')).toContain(
-    `  ${reason}\n`,
-  );
+  expect(readGuide('script-tests.md')).toContain(`  ${reason}\n`);
 });
 
 test('the script in check.md gets the warning that is printed', () => {
-  const { folder, printed } = exampleOf('check.md');
+  const { folder, printed } = exampleOf('../reference/check.md');
   const files = checked(folder);
   expect(files).toMatchObject([{ file: 'web_busy.tick', findings: [{ severity: 'warning' }] }]);
   const [{ message, rule }] = files[0].findings;

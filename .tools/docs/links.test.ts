@@ -57,3 +57,45 @@ test.each(pages)('every source file and folder that %s names exists', (page) => 
     .map((text) => text.replace(/\/$/, ''));
   expect(named.filter((name) => !paths.some((path) => `/${path}`.endsWith(`/${name}`)))).toEqual([]);
 });
+
+function linksOf(page) {
+  return tokensOf(page, 'link').map(({ href }) => posix.join(posix.dirname(page), href.split('#')[0]));
+}
+
+const index = 'resources/docs/index.md';
+
+test('the index leads to every page of the manual', () => {
+  const listed = [index, ...linksOf(index)];
+  expect(pages.filter((page) => page.startsWith('resources/docs/') && !listed.includes(page))).toEqual([]);
+});
+
+test('each path has at most five guides, begins in the README, and leads from one guide to the next', () => {
+  const [{ rows }] = tokensOf(index, 'table');
+  expect(rows).toHaveLength(3);
+  for (const [, cell] of rows) {
+    const guides = cell.tokens.filter(({ type }) => type === 'link').map(({ href }) => `resources/docs/${href}`);
+    expect(guides.length).toBeLessThanOrEqual(5);
+    expect(linksOf('README.md')).toContain(guides[0]);
+    for (const [at, next] of guides.slice(1).entries()) {
+      const [, ending] = readFileSync(join(root, guides[at]), 'utf8').split('\n## Next\n');
+      expect(ending, guides[at]).toContain(`](${posix.basename(next)})`);
+    }
+  }
+});
+
+/** Copies of released files stay on people's servers, so this list only grows. */
+test.each([
+  // compose.yml and kubernetes.yml
+  'guides/containers.md',
+  'reference/sizing.md',
+  // The app's menus and buttons
+  'guides/first-steps.md',
+  'guides/scenarios.md#actions',
+  'reference/commands.md',
+  'reference/configuration.md',
+  'reference/handlers.md',
+  'reference/nodes.md',
+])('%s, to which a release points, still exists', (place) => {
+  const [file, anchor] = place.split('#');
+  expect(anchors.get(`resources/docs/${file}`)).toContainEqual(anchor ?? expect.any(String));
+});

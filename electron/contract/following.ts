@@ -1,4 +1,4 @@
-/** How far a copy has come in following production's data (queries.md). */
+/** How far a copy has come in following production's data (rollout.md). */
 import { z } from 'zod';
 import { followCost, type FollowCost } from '../../member/api/follow.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';

@@ -1,4 +1,4 @@
-/** What a copy that follows production asks of the program that reads InfluxDB, and what that reports (queries.md). */
+/** What a copy that follows production asks of the program that reads InfluxDB, and what that reports (rollout.md). */
 import { z } from 'zod';
 import { backtestJob, type ScriptVersion } from './backtest.ts';
 import type { MeasurementName, TimedLines } from './lab-store.ts';

@@ -1,4 +1,4 @@
-/** The VS Code extension. It only starts the language server that is packed beside it (check.md). */
+/** The VS Code extension. It only starts the language server that is packed beside it (projects.md). */
 import { workspace, type ExtensionContext } from 'vscode';
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node';
 

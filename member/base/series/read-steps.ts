@@ -1,4 +1,4 @@
-/** Reads what one field does over time, such as `60 for 5m, to 98 over 10m, gap for 1m` (series.md). */
+/** Reads what one field does over time, such as `60 for 5m, to 98 over 10m, gap for 1m` (test-files.md). */
 import { parseLongDuration } from '../duration.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Course, SeriesField, Step } from './series.ts';

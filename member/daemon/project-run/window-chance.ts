@@ -1,4 +1,4 @@
-/** Keeps a maintenance window from failing a test whose data only happens to begin in it (project-tests.md). */
+/** Keeps a maintenance window from failing a test whose data only happens to begin in it (test-files.md). */
 import { weeklyMinutes, type Schedule } from '../../alerts/model/schedule.ts';
 import { ok } from '../../base/result.ts';
 import { hasPassed, type RunProjectTest } from '../../shell/script-tests/test-folder.ts';

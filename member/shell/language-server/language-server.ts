@@ -1,4 +1,4 @@
-/** A language server for TICKscript (check.md). It only translates: the editor in the window uses the same code. */
+/** A language server for TICKscript (projects.md). It only translates: the editor in the window uses the same code. */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { TextDocument } from 'vscode-languageserver-textdocument';

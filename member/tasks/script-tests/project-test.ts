@@ -1,4 +1,4 @@
-/** A test of a whole project, as read from its `NAME.test.yml` file (project-tests.md). */
+/** A test of a whole project, as read from its `NAME.test.yml` file (test-files.md). */
 import { parse } from 'yaml';
 import { newerFile } from '../../base/format-version.ts';
 import { ownOf } from '../../base/own-members.ts';
@@ -22,7 +22,7 @@ import { asRfc3339 } from './test-time.ts';
 export interface ProjectTest extends CommonSettings {
   /** Files with points. All paths are relative to the test's own folder. */
   readonly data: readonly string[];
-  /** Data that the test describes itself (series.md). */
+  /** Data that the test describes itself (test-files.md). */
   readonly series?: string;
   /** For each batch task, the files with the answers to its queries. */
   readonly answers: Readonly<Record<string, readonly string[]>>;

@@ -1,4 +1,4 @@
-/** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
+/** A script test, as read from its `NAME.test.yml` file (test-files.md). */
 import { parse, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { ownOf } from '../../base/own-members.ts';
@@ -28,7 +28,7 @@ export interface ScriptTest extends CommonSettings {
   readonly script: string;
   /** The data files. There is usually one, but recorded batches may have one file per query. */
   readonly data: readonly string[];
-  /** Data that the test describes itself (series.md). */
+  /** Data that the test describes itself (test-files.md). */
   readonly series?: string;
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;

@@ -58,7 +58,12 @@ export function resolveLink(path: string, href: string): string {
   return pathname.slice(1) + hash;
 }
 
-const firstPages = ['README.md', 'resources/docs/guides/first-steps.md'];
+const firstPages = [
+  'README.md',
+  'resources/docs/index.md',
+  'resources/docs/guides/install.md',
+  'resources/docs/guides/first-steps.md',
+];
 const inFolder = (name: string): readonly Page[] =>
   pages
     .filter(({ path }) => path.includes(`/${name}/`) && !firstPages.includes(path))
