@@ -8,6 +8,7 @@ export const dutiesPath = '/cluster/duties';
 export const eventsPath = '/cluster/events';
 export const intendedPath = '/cluster/intended';
 export const receiversPath = '/cluster/receivers';
+export const sharedTasksPath = '/cluster/shared-tasks';
 export const sourcesPath = '/cluster/sources';
 export const wholeTasksPath = '/cluster/tasks';
 export const carriedAlertsPath = '/cluster/carried-alerts';

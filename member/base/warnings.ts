@@ -1,9 +1,9 @@
 /** What each warning means. The API, the metrics, `problems.tick`, the app and the manual all read this table. */
+import { differenceWarningKinds } from './difference-warnings.ts';
 import { taskWarningKinds } from './task-health/causes.ts';
 import { quiet, type WarningKind } from './warning-kind.ts';
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
-const compared = { scope: 'cluster', needsComparison: true } as const;
 
 const kinds = {
   // Receivers and handlers
@@ -378,87 +378,7 @@ const kinds = {
     failsHealth: true,
   },
 
-  // Members that differ
-  'settings-differ': {
-    meaning: 'Members differ in redundancy or delay-per-member.',
-    id: (setting) => `members differ in ${setting}, and the largest value applies`,
-    impact: 'none',
-    effect: 'The largest value applies.',
-    remedy: 'Make [alert] the same everywhere, and restart.',
-    ...compared,
-  },
-  'task-on-too-few': {
-    meaning: 'A task runs on fewer members than redundancy asks for.',
-    id: (task) => `too few: ${task}`,
-    impact: 'risks',
-    effect: 'Its alerts stop if those few members fail.',
-    remedy: 'Copy or delete it everywhere with kapacitor-lab align, or give it a list of members.',
-    ...compared,
-  },
-  'tasks-differ': {
-    meaning: 'Members run different versions of a task.',
-    id: (task) => `unlike: ${task}`,
-    impact: 'risks',
-    effect: 'They may disagree about its alerts.',
-    remedy: 'Run the same version everywhere with kapacitor-lab align.',
-    ...compared,
-  },
-  'services-differ': {
-    meaning: "A topic's owners have different settings for a service.",
-    id: (option) => option,
-    impact: 'risks',
-    effect: 'Where an alert goes depends on which owner sends it.',
-    remedy: 'Set the same value everywhere, or list it in [cluster] intended-differences.',
-    ...compared,
-  },
-  'sideloads-differ': {
-    meaning: 'Members have loaded different sideload files.',
-    id: (source) => `sideload: ${source}`,
-    impact: 'risks',
-    effect: 'They may disagree about alerts.',
-    remedy: 'Copy the same files to each member, and reload them.',
-    ...compared,
-  },
-  'old-owner-loses-alerts': {
-    meaning: "A member of an earlier release can't run a handler.",
-    id: (loss) => loss,
-    impact: 'risks',
-    effect: 'That member drops these alerts.',
-    remedy: 'Upgrade it, or do what the warning says.',
-    ...compared,
-  },
-  'logins-differ': {
-    meaning: 'Members differ in how they check logins.',
-    id: () => 'logins',
-    impact: 'none',
-    effect: 'A login works on only some members.',
-    remedy: 'Give all the same [http] auth-enabled and [auth].',
-    ...compared,
-  },
-  'user-on-some': {
-    meaning: 'A user exists on only some members.',
-    id: (user) => `partial user: ${user}`,
-    impact: 'none',
-    effect: 'The login works only there.',
-    remedy: 'Run kapacitorctl user add, or kapacitorctl user remove.',
-    ...compared,
-  },
-  'permissions-differ': {
-    meaning: "A user's permissions differ between members.",
-    id: (user) => `permissions: ${user}`,
-    impact: 'none',
-    effect: 'The login opens more on some members.',
-    remedy: 'Run kapacitorctl user permissions.',
-    ...compared,
-  },
-  'passwords-differ': {
-    meaning: "A user's password was not set on all members at once.",
-    id: (user) => `password: ${user}`,
-    impact: 'none',
-    effect: 'It may work on only some members.',
-    remedy: 'Run kapacitorctl user password.',
-    ...compared,
-  },
+  ...differenceWarningKinds,
 
   // Certificates and access
   'plain-http': {

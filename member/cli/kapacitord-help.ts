@@ -19,6 +19,7 @@ const runOptions = [
     'KINDS',
     'topic handlers of these kinds send nothing, as in exec,log; scripts are not affected',
   ),
+  option('disable-tasks', 'IDS', "don't start these tasks, as in cpu,disk; for a task that crashes the member"),
   option(
     'blacklist-cidrs',
     'RANGES',

@@ -2,19 +2,20 @@
  * Creates, changes and deletes standalone handlers at a user's request. A change is allowed only if every owner of the
  * topic responds and this member's clock is correct (rule D24). It is then stored durably on this member and sent to
  * the other members. This member waits briefly for the live members to confirm before responding to the user.
+ * Shared tasks go the same way. People edit them during incidents, so they need only half of the members (rule D46).
  */
 import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import { describeClockFault, findClockFault, type ClockSeen } from './clock-check.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { CallResult, ClusterError, HandlerChange } from './cluster-io.ts';
+import type { CallResult, ClusterError, HandlerChange, TasksChange } from './cluster-io.ts';
 import { handlerKey, splitHandlerKey, type HandlerDefinition, type HandlerEntry } from './handler-entry.ts';
 import type { HandlerReplication } from './handler-replication.ts';
 
 /** A handler change that is in progress. */
 export interface HandlerChanging {
   readonly request: number;
-  readonly change: HandlerChange;
+  readonly change: HandlerChange | TasksChange;
   /**
    * The topic's owners, which must all respond. Other members are asked only for their current time, which is used to
    * check this member's clock.
@@ -41,7 +42,7 @@ export class HandlerChanger {
     this.#replication = replication;
   }
 
-  start(request: number, change: HandlerChange, owners: readonly MemberId[]): void {
+  start(request: number, change: HandlerChanging['change'], owners: readonly MemberId[]): void {
     const context = this.#context;
     const problem = this.#problem(change);
     if (problem !== null) return context.fail(request, problem.code, problem.message);
@@ -65,10 +66,13 @@ export class HandlerChanger {
   }
 
   probeEnded(changing: HandlerChanging, member: MemberId, result: CallResult): void {
-    if (!this.#changings.has(changing) || !changing.waiting.delete(member)) return;
+    if (!this.#changings.has(changing) || changing.phase !== 'probing' || !changing.waiting.delete(member)) return;
     if (!result.ok && changing.owners.has(member)) changing.silent.push(member);
     if (result.ok && result.value.kind === 'probe' && result.value.wallMs !== null)
       changing.clocks.push({ member, aheadMs: this.#context.wallMs - result.value.wallMs });
+    // A reload is two saves, and nobody runs the task between them. So one clock that agrees is enough.
+    if (changing.change.kind === 'tasks' && result.ok && findClockFault(changing.clocks) === undefined)
+      changing.waiting.clear();
     if (changing.waiting.size === 0) this.#probed(changing);
   }
 
@@ -98,8 +102,9 @@ export class HandlerChanger {
   }
 
   /** Why the change can't be made, using Kapacitor 1.5.4's error message. Null if the change is allowed. */
-  #problem(change: HandlerChange): ClusterError | null {
+  #problem(change: HandlerChanging['change']): ClusterError | null {
     const { handlers } = this.#context;
+    if (change.kind === 'tasks') return this.#tasksProblem(change);
     if (change.kind === 'delete') return null;
     const key = handlerKey(change.definition.topic, change.definition.id);
     if (change.kind === 'create') {
@@ -112,6 +117,20 @@ export class HandlerChanger {
     if (change.id !== change.definition.id && handlers.definition(key) !== undefined)
       return { code: 'failed', message: 'handler spec already exists' };
     return null;
+  }
+
+  /** A refused enabling would leave the task off everywhere, because Chronograf saves by disabling and enabling. */
+  #tasksProblem({ isEnabling }: TasksChange): ClusterError | null {
+    if (!this.#context.takesTasks) return { code: 'failed', message: 'a member is being added just now' };
+    const { reached, all } = this.#reach();
+    if (isEnabling || 2 * reached >= all) return null;
+    return { code: 'unreachable', message: `this member reaches only ${reached} of ${all} members, itself included` };
+  }
+
+  /** Gossip decides, because a busy member can miss a probe. */
+  #reach(): { readonly reached: number; readonly all: number } {
+    const statuses = this.#context.peers().map(({ id }) => this.#context.statuses.of(id).status);
+    return { reached: statuses.filter((one) => one !== 'dead' && one !== 'left').length + 1, all: statuses.length + 1 };
   }
 
   #probed(changing: HandlerChanging): void {
@@ -147,7 +166,8 @@ export class HandlerChanger {
     return status === 'alive' ? 'suspect' : status;
   }
 
-  #entries(change: HandlerChange): readonly HandlerEntry[] {
+  #entries(change: HandlerChanging['change']): readonly HandlerEntry[] {
+    if (change.kind === 'tasks') return this.#taskEntries(change);
     if (change.kind === 'delete') {
       const key = handlerKey(change.topic, change.id);
       return this.#context.handlers.definition(key) === undefined ? [] : [this.#entry(key, null, 'deleted')];
@@ -159,6 +179,18 @@ export class HandlerChanger {
       this.#entry(handlerKey(change.topic, change.id), null, 'deleted'),
       this.#entry(key, change.definition, 'created'),
     ];
+  }
+
+  /** An enabling that is let through on a member that is cut off must lose against whatever the others save meanwhile. */
+  #taskEntries({ saves }: TasksChange): readonly HandlerEntry[] {
+    const { clock, handlers, wallMs, self } = this.#context;
+    const { reached, all } = this.#reach();
+    return saves.map(({ key, save }) => {
+      const { ms = 0, counter = 0 } = handlers.get(key)?.stamp ?? {};
+      const stamp = 2 * reached >= all ? clock.next(wallMs, self) : { ms, counter: counter + 1, by: self };
+      clock.observe(stamp);
+      return { key, stamp, definition: null, save, acks: [] };
+    });
   }
 
   #entry(key: string, definition: HandlerDefinition | null, change: 'created' | 'updated' | 'deleted'): HandlerEntry {

@@ -17,16 +17,35 @@ export interface HandlerDefinition {
   readonly match: string;
 }
 
+/** In characters. A message between members holds 16 MB, and a character takes up to three bytes. */
+export const longestRow = 4_000_000;
+
+/** One save of a shared task or template (rule D46). This core only stores and spreads it. */
+export interface TaskSave {
+  /** Its row in the store, as JSON. Empty if the save has deleted it. */
+  readonly row: string;
+  /** Changes with each save that starts the task, or that reloads the template's tasks. */
+  readonly run: string;
+  /** The digest of the version that the saving member had. Empty if it had none. */
+  readonly replaces: string;
+  /** The saves that have led to this one: each member's latest. */
+  readonly after: readonly Stamp[];
+  /** If the save has deleted it by renaming it: the new ID. */
+  readonly renamedTo: string;
+}
+
 /**
- * One replicated handler, or a deletion marker. If two entries have the same key, the one with the later stamp wins.
+ * One replicated handler, task or template, or a tombstone that marks its deletion (rule D12). If two entries have the
+ * same key, the one with the later stamp wins.
  */
 export interface HandlerEntry {
-  /** `topic/id`. */
+  /** `topic/id` for a handler, and otherwise `/tasks/id` or `/templates/id`. */
   readonly key: string;
   readonly stamp: Stamp;
-  /** Null if deleted. The entry is then a tombstone (rule D12). */
+  /** Null unless the entry is a handler that exists. */
   readonly definition: HandlerDefinition | null;
-  /** The members that have stored the tombstone, as `id@epoch`. Empty if the handler has not been deleted. */
+  readonly save?: TaskSave | null;
+  /** The members that have stored the tombstone, as `id@epoch`. Empty unless the entry is a tombstone. */
   readonly acks: readonly string[];
 }
 
@@ -52,6 +71,15 @@ export function handlerKey(topic: string, id: string): string {
 export function splitHandlerKey(key: string): { readonly topic: string; readonly handler: string } {
   const slash = key.indexOf('/');
   return { topic: key.slice(0, slash), handler: key.slice(slash + 1) };
+}
+
+/** No handler has such a key, because its topic is never empty. */
+export function isTaskKey(key: string): boolean {
+  return key.startsWith('/');
+}
+
+export function isTombstone({ definition, save }: HandlerEntry): boolean {
+  return definition === null && !save?.row;
 }
 
 export function membershipKey(id: MemberId, epoch: number): string {

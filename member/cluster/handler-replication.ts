@@ -1,12 +1,14 @@
 /**
- * Replicates handlers to all members. Changes are sent immediately. When two members' digests (hashes of their
- * handlers) differ, they compare all entries.
+ * Replicates handlers and shared tasks to all members. Changes are sent immediately. When two members' digests (hashes
+ * of their tables) differ, they compare all entries.
  */
 import type { MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HandlerChanging } from './handler-changing.ts';
 import {
+  isTaskKey,
+  isTombstone,
   membershipKey,
   splitHandlerKey,
   type HandlerEntry,
@@ -28,6 +30,8 @@ export class HandlerReplication {
    * instead.
    */
   readonly #rounds = new Map<MemberId, number>();
+  /** The peers whose whole table this member has had, since it has started or joined. */
+  readonly #fetched = new Set<MemberId>();
 
   constructor(context: ClusterContext, keeper: MembershipKeeper) {
     this.#context = context;
@@ -37,7 +41,6 @@ export class HandlerReplication {
   /** Stores a local change durably, applies it, and sends it to the other members. */
   changeHere(entries: readonly HandlerEntry[], changing: HandlerChanging): void {
     for (const entry of entries) this.#put(entry);
-    this.#context.handlersChanged();
     for (const peer of this.#context.peers()) {
       const isAwaited = this.#context.statuses.of(peer.id).status === 'alive';
       this.#push(peer.id, peer.rpc, entries, isAwaited ? changing : null);
@@ -53,6 +56,7 @@ export class HandlerReplication {
     if (record === undefined) return;
     if (handlers.digest() !== theirDigest) return this.#compare(member, record.rpc);
     this.#rounds.delete(member);
+    this.#noteFetched(member);
     // The hashes match, so the peer has stored every tombstone that this member has.
     const tombstones = handlers.tombstones();
     if (tombstones.length === 0) return;
@@ -70,6 +74,7 @@ export class HandlerReplication {
       // `droppable` tells the two cases apart by checking that this member still has enough newer ones.
       .filter(handlers.droppable())
       .map(({ key }) => key);
+    const isCollected = new Set(collected);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item);
     const { newer, hasMore, wanted } = handlers.compare(summary);
     const acks = handlers
@@ -80,7 +85,7 @@ export class HandlerReplication {
       kind: 'sync-handlers',
       newer,
       hasMore,
-      wanted: wanted.filter((key) => !collected.includes(key)),
+      wanted: wanted.filter((key) => !isCollected.has(key)),
       collected,
       acks,
     });
@@ -105,6 +110,7 @@ export class HandlerReplication {
     if (wanted.length > 0) this.#push(member, record.rpc, wanted, null);
     const round = this.#rounds.get(member) ?? 0;
     this.#rounds.set(member, round + 1);
+    if (!reply.hasMore) this.#noteFetched(member);
     if (reply.hasMore && round < 1_000) this.#compare(member, record.rpc);
     return true;
   }
@@ -118,7 +124,7 @@ export class HandlerReplication {
   ): boolean {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'push-handlers') return false;
-    const tombstones = entries.filter((entry) => entry.definition === null);
+    const tombstones = entries.filter(isTombstone);
     this.#acknowledge(tombstones, [membershipKey(member, record.epoch)]);
     this.#keeper.collectTombstones();
     if (rest.length > 0) this.#push(member, record.rpc, rest, null);
@@ -127,6 +133,13 @@ export class HandlerReplication {
 
   clear(): void {
     this.#rounds.clear();
+    this.#fetched.clear();
+  }
+
+  #noteFetched(member: MemberId): void {
+    if (this.#fetched.has(member)) return;
+    this.#fetched.add(member);
+    this.#context.emit({ kind: 'table-fetched', member });
   }
 
   #compare(member: MemberId, rpc: string): void {
@@ -149,23 +162,20 @@ export class HandlerReplication {
   /** Merges another member's entries. */
   #take(entries: readonly HandlerEntry[]): void {
     const context = this.#context;
-    let isChanged = false;
     for (const entry of entries.map((one) => context.handlers.latest(one))) {
       const held = context.handlers.get(entry.key);
       if (context.handlers.apply(entry)) {
-        isChanged = true;
         this.#observe(entry, held);
         this.#put(entry);
-      } else if (entry.definition === null) {
+      } else if (isTombstone(entry)) {
         this.#acknowledgeSame(entry);
       }
     }
-    if (isChanged) context.handlersChanged();
     this.#keeper.collectTombstones();
   }
 
   #put(entry: HandlerEntry): void {
-    const acks = entry.definition === null ? [...new Set([...entry.acks, this.#ownMembership()])].sort() : [];
+    const acks = isTombstone(entry) ? [...new Set([...entry.acks, this.#ownMembership()])].sort() : [];
     this.#context.saveHandler({ ...entry, acks });
   }
 
@@ -184,12 +194,12 @@ export class HandlerReplication {
    */
   #dropCollected(key: string): void {
     const held = this.#context.handlers.get(key);
-    if (held?.definition === null) this.#context.collectTombstone(held);
+    if (held !== undefined && isTombstone(held)) this.#context.collectTombstone(held);
   }
 
   #observe(entry: HandlerEntry, held: HandlerEntry | undefined): void {
     const isNew = held === undefined || held.definition === null;
-    if (entry.definition === null && isNew) return;
+    if (isTaskKey(entry.key) || (entry.definition === null && isNew)) return;
     const change = entry.definition === null ? 'deleted' : isNew ? 'created' : 'updated';
     this.#context.observe({ kind: 'handler-changed', ...splitHandlerKey(entry.key), change, by: entry.stamp.by });
   }

@@ -1,10 +1,12 @@
 /**
- * The standalone handlers (those defined on a topic, not in a TICKscript), replicated to every member. If changes are
- * concurrent, the one with the latest timestamp wins. Deleted handlers leave tombstones (rule D12).
+ * The standalone handlers (those defined on a topic, not in a TICKscript) and the shared tasks, replicated to every
+ * member. If changes are concurrent, the one with the latest timestamp wins. Deletions leave tombstones (rule D12).
  */
 import { digest } from '../base/digest.ts';
 import {
   isLaterEntry,
+  isTaskKey,
+  isTombstone,
   type HandlerDefinition,
   type HandlerEntry,
   type HandlerSummary,
@@ -19,10 +21,14 @@ const chunkBytes = 1024 * 1024;
  * deleted handlers.
  */
 const usualKeptTombstones = 500;
+/** Counted apart, or one pruning of many tasks would push the handlers' tombstones out. */
+const keptTaskTombstones = 10_000;
 const rememberedTombstones = 10_000;
 
 export class HandlerTable {
   readonly #entries = new Map<string, HandlerEntry>();
+  /** The keys of the tombstones, so that a save need not look through thousands of tasks. */
+  readonly #tombstones = { handlers: new Set<string>(), tasks: new Set<string>() };
   /**
    * The stamps of the tombstones that were dropped since the start. A message that was on its way meanwhile may still have
    * the handler. No message outlives the process, so they need not be stored.
@@ -31,13 +37,14 @@ export class HandlerTable {
   readonly #clock: HybridClock;
   readonly #keptTombstones: number;
   #digest: string | undefined;
+  #definitions: readonly HandlerDefinition[] | undefined;
 
   constructor(clock: HybridClock, stored: readonly HandlerEntry[], keptTombstones = usualKeptTombstones) {
     this.#clock = clock;
     this.#keptTombstones = keptTombstones;
     for (const entry of stored) {
       clock.observe(entry.stamp);
-      this.#entries.set(entry.key, entry);
+      this.put(entry);
     }
   }
 
@@ -53,9 +60,17 @@ export class HandlerTable {
     return [...this.#entries.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
+  handlerEntries(): readonly HandlerEntry[] {
+    return this.entries().filter(({ key }) => !isTaskKey(key));
+  }
+
+  taskEntries(): readonly HandlerEntry[] {
+    return this.entries().filter(({ key }) => isTaskKey(key));
+  }
+
   /** Existing handlers, sorted by key. */
   definitions(): readonly HandlerDefinition[] {
-    return this.entries().flatMap(({ definition }) => (definition === null ? [] : [definition]));
+    return (this.#definitions ??= this.entries().flatMap(({ definition }) => definition ?? []));
   }
 
   /**
@@ -64,9 +79,7 @@ export class HandlerTable {
    */
   digest(): string {
     this.#digest ??= digest(
-      this.entries().map(
-        ({ key, stamp, definition }) => `${key} ${stampText(stamp)} ${definition === null ? 'deleted' : ''}`,
-      ),
+      this.entries().map((entry) => `${entry.key} ${stampText(entry.stamp)} ${isTombstone(entry) ? 'deleted' : ''}`),
     );
     return this.#digest;
   }
@@ -86,12 +99,20 @@ export class HandlerTable {
 
   put(entry: HandlerEntry): void {
     this.#entries.set(entry.key, entry);
-    this.#digest = undefined;
+    this.#changed(entry.key, isTombstone(entry));
   }
 
   drop(key: string): void {
     this.#entries.delete(key);
+    this.#changed(key, false);
+  }
+
+  #changed(key: string, hasTombstone: boolean): void {
+    const tombstones = this.#tombstones[isTaskKey(key) ? 'tasks' : 'handlers'];
+    if (hasTombstone) tombstones.add(key);
+    else tombstones.delete(key);
     this.#digest = undefined;
+    if (!isTaskKey(key)) this.#definitions = undefined;
   }
 
   /** Call this just before a tombstone is dropped because every member has it. */
@@ -117,17 +138,34 @@ export class HandlerTable {
   }
 
   tombstones(): readonly HandlerEntry[] {
-    return [...this.#entries.values()].filter((entry) => entry.definition === null);
+    return this.#entriesOf([...this.#tombstones.handlers, ...this.#tombstones.tasks]);
   }
 
-  /**
-   * Returns a function that tests whether a tombstone is old enough to be dropped once all members have acknowledged
-   * it. The newest ones are always kept.
-   */
-  droppable(): (tombstone: { readonly stamp: Stamp }) => boolean {
-    const stamps = this.tombstones().map(({ stamp }) => stamp);
-    const oldestKept = stamps.sort((a, b) => compareStamps(b, a))[this.#keptTombstones - 1];
-    return ({ stamp }) => oldestKept !== undefined && compareStamps(stamp, oldestKept) < 0;
+  /** The tombstones that are old enough to be dropped once all members have acknowledged them. */
+  oldTombstones(): readonly HandlerEntry[] {
+    const { handlers, tasks } = this.#tombstones;
+    const keys = tasks.size > keptTaskTombstones ? [...handlers, ...tasks] : [...handlers];
+    return this.#entriesOf(keys).filter(this.droppable());
+  }
+
+  /** Returns a function that tests whether a tombstone is that old. The newest ones are always kept. */
+  droppable(): (tombstone: Pick<HandlerEntry, 'key' | 'stamp'>) => boolean {
+    const ofHandlers = this.#oldestKept(this.#tombstones.handlers, this.#keptTombstones);
+    const ofTasks = this.#oldestKept(this.#tombstones.tasks, keptTaskTombstones);
+    return ({ key, stamp }) => {
+      const oldestKept = isTaskKey(key) ? ofTasks : ofHandlers;
+      return oldestKept !== undefined && compareStamps(stamp, oldestKept) < 0;
+    };
+  }
+
+  #oldestKept(keys: ReadonlySet<string>, count: number): Stamp | undefined {
+    if (keys.size < count) return undefined;
+    const stamps = this.#entriesOf([...keys]).map(({ stamp }) => stamp);
+    return stamps.sort((a, b) => compareStamps(b, a))[count - 1];
+  }
+
+  #entriesOf(keys: readonly string[]): readonly HandlerEntry[] {
+    return keys.flatMap((key) => this.#entries.get(key) ?? []);
   }
 
   /**
@@ -136,7 +174,7 @@ export class HandlerTable {
    */
   acknowledge(acks: TombstoneAcks): HandlerEntry | undefined {
     const held = this.#entries.get(acks.key);
-    if (held === undefined || held.definition !== null || compareStamps(held.stamp, acks.stamp) !== 0) return undefined;
+    if (held === undefined || !isTombstone(held) || compareStamps(held.stamp, acks.stamp) !== 0) return undefined;
     const union = [...new Set([...held.acks, ...acks.acks])].sort();
     if (union.length === held.acks.length) return undefined;
     const entry = { ...held, acks: union };
@@ -145,11 +183,11 @@ export class HandlerTable {
   }
 
   summary(): readonly HandlerSummary[] {
-    return this.entries().map(({ key, stamp, definition, acks }) => ({
-      key,
-      stamp,
-      isDeleted: definition === null,
-      acks,
+    return this.entries().map((entry) => ({
+      key: entry.key,
+      stamp: entry.stamp,
+      isDeleted: isTombstone(entry),
+      acks: entry.acks,
     }));
   }
 
@@ -167,7 +205,7 @@ export class HandlerTable {
       const item = theirs.get(entry.key);
       return item === undefined || isLaterEntry(entry, item);
     });
-    const newer = takeChunk(missing);
+    const newer = takeChunk(missing.toSorted((a, b) => turnOf(a) - turnOf(b)));
     const wanted = summary
       .filter((item) => {
         const held = this.#entries.get(item.key);
@@ -176,6 +214,12 @@ export class HandlerTable {
       .map(({ key }) => key);
     return { newer, hasMore: newer.length < missing.length, wanted };
   }
+}
+
+/** A member that is catching up must stop what was deleted, and know the handlers and templates, before it starts tasks. */
+function turnOf(entry: HandlerEntry): number {
+  if (!isTaskKey(entry.key) || isTombstone(entry)) return 0;
+  return entry.key.startsWith('/templates/') ? 1 : 2;
 }
 
 /** As many entries as fit into one message, but at least one. */

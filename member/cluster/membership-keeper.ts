@@ -200,7 +200,7 @@ export class MembershipKeeper {
   collectTombstones(): void {
     const context = this.#context;
     const memberships = context.membership.members().map(({ id, epoch }) => membershipKey(id, epoch));
-    for (const tombstone of context.handlers.tombstones().filter(context.handlers.droppable())) {
+    for (const tombstone of context.handlers.oldTombstones()) {
       const { acks } = tombstone;
       if (memberships.every((membership) => acks.includes(membership))) context.collectTombstone(tombstone);
     }

@@ -28,9 +28,12 @@ import type { Credentials, Refusal } from './credentials.ts';
 import { founderCount } from './founding.ts';
 import {
   handlerKey,
+  isTaskKey,
+  longestRow,
   type HandlerDefinition,
   type HandlerEntry,
   type HandlerSummary,
+  type TaskSave,
   type TombstoneAcks,
 } from './handler-entry.ts';
 import { isHostPort } from './host-port.ts';
@@ -90,7 +93,8 @@ const membership = message<MembershipState>({
   removed: [2, list(removedRecord, memberLimit)],
 });
 
-const key = matching((value) => value.length <= 4096 && /^[^/]+\/[^/]+$/u.test(value), 'topic/handler');
+const keyPattern = /^(?:[^/]+|\/tasks|\/templates)\/[^/]+$/u;
+const key = matching((value) => value.length <= 4096 && keyPattern.test(value), 'topic/handler');
 const stamp = message<Stamp>({
   ms: [1, integer(0, 2 ** 53 - 1)],
   counter: [2, integer(0, 2 ** 53 - 1)],
@@ -104,11 +108,19 @@ const definition = message<HandlerDefinition>({
   options: [4, nullable(written('json-object', jsonObject))],
   match: [5, text(65_536)],
 });
+const taskSave = message<TaskSave>({
+  row: [1, text(longestRow)],
+  run: [2, text(64)],
+  replaces: [3, text(64)],
+  after: [4, list(stamp, memberLimit)],
+  renamedTo: [5, text(2048)],
+});
 const entryShape = message<HandlerEntry>({
   key: [1, key],
   stamp: [2, stamp],
   definition: [3, nullable(definition)],
   acks: [4, acks],
+  save: [5, added(nullable(taskSave))],
 });
 const handlerEntry = written(
   present(entryShape.wire, 'the fields of a handler'),
@@ -242,6 +254,7 @@ export const readCredentials = reader<Credentials>(credentials, 'credentials');
 export const areClusterKeys = (value: unknown): value is readonly ClusterKey[] => clusterKeys(value, '') === null;
 export const isMemberRecord = (value: unknown): value is MemberRecord => memberRecord(value, '') === null;
 export const isRemovedRecord = (value: unknown): value is RemovedRecord => removedRecord(value, '') === null;
+export const isStamp = (value: unknown): value is Stamp => stamp(value, '') === null;
 export const isHandlerEntry = (value: unknown): value is HandlerEntry => handlerEntry(value, '') === null;
 
 /** `check` must guarantee the type `Value`, because the compiler can't verify the cast. */
@@ -256,7 +269,8 @@ function jsonObject(value: unknown, at: string): string | null {
   return isObject(value) ? null : `${at}: expected an object`;
 }
 
-function keyFitsDefinition({ key, definition }: HandlerEntry, at: string): string | null {
+function keyFitsDefinition({ key, definition, save }: HandlerEntry, at: string): string | null {
+  if (isTaskKey(key) ? definition : save) return `${at}.key: expected the key of a ${save ? 'task' : 'handler'}`;
   const fits = definition === null || key === handlerKey(definition.topic, definition.id);
   return fits ? null : `${at}.key: expected the topic and ID of the definition`;
 }

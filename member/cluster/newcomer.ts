@@ -183,11 +183,11 @@ export class Newcomer {
   /**
    * If both this member and the cluster have a handler with the same ID, the cluster's version is kept. If this
    * member's version differs, it is saved for the operator (rule D9). This member's other handlers are added to the
-   * cluster.
+   * cluster. Its tasks are not: they stay its own until they are saved again (rule D46).
    */
   #mergeHandlers(request: InviteRequest): readonly string[] {
     const context = this.#context;
-    const own = context.handlers.entries();
+    const own = context.handlers.handlerEntries();
     context.dropAllHandlers();
     for (const entry of request.handlers) {
       context.clock.observe(entry.stamp);

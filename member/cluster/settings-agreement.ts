@@ -1,6 +1,8 @@
+import { ownVersion, since } from '../base/cluster-version.ts';
 import { formatGoDuration } from '../base/duration.ts';
 import { warning, type Warning } from '../base/warning.ts';
 import type { MemberRecord } from './member-record.ts';
+import type { Setup } from './setup.ts';
 
 export interface AgreedSettings {
   /** The number of owners per topic. 0 means that every member is an owner. */
@@ -51,4 +53,18 @@ export function settingsWarnings(members: readonly MemberRecord[]): readonly War
     const summary = `members differ in ${setting}, and the largest value applies`;
     return warning('settings-differ', [setting], summary, `: ${values.sort().join(', ')}`);
   });
+}
+
+/** A member whose setup is unknown causes no warning. For one that is too old, the others have `sharing-waits`. */
+export function aboutSharing(
+  members: readonly { readonly api: string; readonly setup: Setup | null; readonly version?: number }[],
+): readonly Warning[] {
+  if (members.some(({ version = ownVersion }) => version < since.sharedTasks)) return [];
+  const lacking = members.flatMap(({ api, setup }) => (setup === null || setup.sharesTasks === true ? [] : api));
+  if (lacking.length === 0 || !members.some(({ setup }) => setup?.sharesTasks === true)) return [];
+  const summary = `members differ in share-tasks, so saved tasks don't reach ${lacking.sort().join(', ')}`;
+  const effect = 'Members without the option keep their own versions of tasks.';
+  const remedy = 'Set [cluster] share-tasks on every member, and restart them one by one.';
+  const advice = ': set [cluster] share-tasks on every member';
+  return [{ ...warning('settings-differ', ['share-tasks'], summary, advice), effect, remedy }];
 }

@@ -6,7 +6,7 @@ import type { JsonValue, StoreRows, StoreWrite } from '../base/store.ts';
 import type { ClusterTable } from './cluster-io.ts';
 import { originalKeyId, type ClusterKey } from './cluster-key.ts';
 import { digest } from '../base/digest.ts';
-import type { HandlerEntry } from './handler-entry.ts';
+import { isTaskKey, type HandlerEntry } from './handler-entry.ts';
 import type { MemberRecord, RemovedRecord } from './member-record.ts';
 import type { ClusterState } from './messages.ts';
 import { areClusterKeys, isHandlerEntry, isMemberRecord, isRemovedRecord } from './message-reader.ts';
@@ -93,7 +93,9 @@ export function readStoredState(rows: (table: ClusterTable) => StoreRows): Resul
         isUuid(key) && isStoredStatus(value) ? ([memberId(key), value] as const) : undefined,
       ),
     ),
-    handlers: read('cluster-handlers', (_key, value) => (isHandlerEntry(value) ? value : undefined)),
+    handlers: (['cluster-handlers', 'cluster-tasks'] as const).flatMap((table) =>
+      read(table, (_key, value) => (isHandlerEntry(value) ? value : undefined)),
+    ),
   };
   const first = problems[0];
   return first === undefined ? ok(state) : err(first);
@@ -129,15 +131,21 @@ export function invitationWrite(invitation: Invitation): StoreWrite {
 }
 
 export function handlerWrite(entry: HandlerEntry): StoreWrite {
-  return { table: 'cluster-handlers', key: handlerRowKey(entry.key), value: handlerJson(entry) };
+  return { ...handlerDeletion(entry.key), value: handlerJson(entry) };
 }
 
-export function handlerJson({ key, stamp, definition, acks }: HandlerEntry): JsonValue {
-  return { key, stamp: { ...stamp }, definition: definition === null ? null : { ...definition }, acks };
+/** Tasks have their own table in the store, because releases before 0.8.0 can't read their entries. */
+export function handlerDeletion(key: string): StoreWrite {
+  return deletion(isTaskKey(key) ? 'cluster-tasks' : 'cluster-handlers', handlerRowKey(key));
+}
+
+export function handlerJson({ key, stamp, definition, save, acks }: HandlerEntry): JsonValue {
+  const saved = save && { save: { ...save, after: save.after.map((one) => ({ ...one })) } };
+  return { key, stamp: { ...stamp }, definition: definition === null ? null : { ...definition }, ...saved, acks };
 }
 
 /** Row keys are limited to 1024 bytes, so long keys are truncated and a digest is appended. */
-export function handlerRowKey(key: string): string {
+function handlerRowKey(key: string): string {
   return key.length <= 300 ? key : `${key.slice(0, 250)}#${digest([key])}`;
 }
 

@@ -59,6 +59,7 @@ export function setupSource(
         inline,
         sideloads,
         stopped: stoppedOf(tasks),
+        sharesTasks: config().cluster['share-tasks'],
       };
       const text = JSON.stringify(setup);
       last = { inputs, text, setup: last?.text === text ? last.setup : setup };

@@ -5,6 +5,7 @@ import { readBlacklist, type Blacklist } from '../shell/outgoing/blacklist.ts';
 
 export interface Restrictions {
   readonly disabledHandlers: readonly string[];
+  readonly disabledTasks: readonly string[];
   readonly blacklist: Blacklist | null;
   readonly warnings: readonly string[];
 }
@@ -12,9 +13,10 @@ export interface Restrictions {
 export function readRestrictions(flags: ReadonlyMap<string, string>): Result<Restrictions, string> {
   const blacklist = readBlacklist(flags.get('blacklist-cidrs') ?? '');
   if (!blacklist.ok) return blacklist;
-  const disabledHandlers = flags.get('disable-handlers')?.match(/[^,\s]+/g) ?? [];
+  const listIn = (flag: string): readonly string[] => flags.get(flag)?.match(/[^,\s]+/g) ?? [];
+  const disabledHandlers = listIn('disable-handlers');
   const warnings = disabledHandlers
     .filter((kind) => handlerKind(kind) === undefined)
     .map((kind) => `-disable-handlers ${kind} has no effect, because there is no such kind of handler`);
-  return ok({ disabledHandlers, blacklist: blacklist.value, warnings });
+  return ok({ disabledHandlers, disabledTasks: listIn('disable-tasks'), blacklist: blacklist.value, warnings });
 }

@@ -33,6 +33,7 @@ import { debugVars, healthApi } from './monitored.ts';
 import { sourcesOf } from './own-sources.ts';
 import { savedChanges } from './saved-changes.ts';
 import type { Parts } from './services.ts';
+import { sharesScriptHandlers } from './task-sharing.ts';
 import { warningsOf } from './warnings.ts';
 import { listSetAside } from '../shell/store/set-aside.ts';
 import { createServiceTests } from '../shell/service-tests/service-tests.ts';
@@ -45,7 +46,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
   const routes: Route[] = [
     ...writeRoutes(writes),
     ...taskRoutes(
-      tasks,
+      parts.sharing.api,
       (id) => parts.recordings.replays.running(id),
       () => new Map(member.status.tasks().map(({ id, findings }) => [id, findings])),
     ),
@@ -122,9 +123,10 @@ function ownClusterRoutes(parts: Parts, changes: ReturnType<typeof savedChanges>
     report: () => member.status.report(),
     comparison: () => member.setups.comparison(),
     sharedScriptHandlers: () => {
-      const { 'share-script-handlers': isOn, 'per-member-handlers': except } = options.config.alert;
-      return isOn && member.clusterVersion() >= since.scriptTopics ? { except } : undefined;
+      const isOn = sharesScriptHandlers(options.config) && member.clusterVersion() >= since.scriptTopics;
+      return isOn ? { except: options.config.alert['per-member-handlers'] } : undefined;
     },
+    sharedTasks: () => parts.sharing.view(),
     loaded: () => parts.load?.definitions() ?? [],
     sources: () => sourcesOf(live.current(), parts.sideloads),
     traffic: () => trafficOf(options.gossip),

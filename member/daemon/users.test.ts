@@ -40,6 +40,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/keys': 'api',
   '/kapacitor/v1/cluster/handler-checks': 'api',
   '/kapacitor/v1/cluster/loaded': 'api',
+  '/kapacitor/v1/cluster/shared-tasks': 'api',
   '/kapacitor/v1/cluster/sources': 'api',
   '/kapacitor/v1/cluster/members': 'api',
   '/kapacitor/v1/cluster/members/': 'api',

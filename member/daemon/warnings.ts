@@ -33,6 +33,7 @@ interface WarningParts {
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
+  readonly sharing: { warnings(): readonly Warning[] };
   readonly access: Readonly<Record<'logins' | 'copy', { warnings(): readonly Warning[] }>>;
 }
 
@@ -76,6 +77,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...parts.access.logins.warnings(),
     ...parts.access.copy.warnings(),
     ...(load?.warnings() ?? []),
+    ...parts.sharing.warnings(),
     ...growthWarnings(
       tasks.view.runner.growing().map((id) => ({ id })),
       (id) => tasks.view.runner.growth(id),

@@ -1,6 +1,6 @@
 /** Why a task or template request was rejected: the HTTP status, and the message for `{"error": …}`. */
 export interface ApiError {
-  readonly status: 400 | 404 | 500;
+  readonly status: 400 | 404 | 500 | 503;
   readonly message: string;
 }
 

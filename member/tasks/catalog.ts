@@ -54,7 +54,17 @@ export interface CatalogChange {
    * tasks could not be updated.
    */
   readonly failure?: ApiError;
+  /** The old IDs of the tasks that are only renamed, not deleted. */
+  readonly renamed?: readonly string[];
+  /** Further rows for the same transaction. */
+  readonly writes?: readonly StoreWrite[];
 }
+
+/** Undefined if there is nothing to change. */
+export type Planned = Result<CatalogChange | undefined, ApiError>;
+
+/** Works out a change. It yields between its steps if there may be thousands. */
+export type ChangePlan = (catalog: Catalog, context: ChangeContext) => Planned | Generator<void, Planned>;
 
 export interface RunOrder {
   readonly kind: 'stop' | 'start';
@@ -62,7 +72,7 @@ export interface RunOrder {
 }
 
 export function changeWrites(change: CatalogChange): readonly StoreWrite[] {
-  const writes: StoreWrite[] = [];
+  const writes: StoreWrite[] = [...(change.writes ?? [])];
   for (const [key, task] of change.tasks) {
     writes.push({ table: taskTable, key, value: task === null ? null : rowOfTask(task) });
     if (task === null) writes.push({ table: snapshotTable, key, value: null });

@@ -94,7 +94,7 @@ export function patchTask(
     modifiedNs: context.nowNs,
     lastEnabledNs: hasStatusChanged && status === 'enabled' ? context.nowNs : original.lastEnabledNs,
   };
-  return ok(taskChange(newId, replaced(id, task), runs));
+  return ok({ ...taskChange(newId, replaced(id, task), runs), ...(newId !== id && { renamed: [id] }) });
 }
 
 /**

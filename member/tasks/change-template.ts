@@ -57,7 +57,7 @@ export function* patchTemplate(
   }
 
   const template: Template = { ...original, id: newId, script, type: definition.value.type, modifiedNs: context.nowNs };
-  const moved = yield* tasksOnTemplate(catalog, original, template, definition.value.dbrps, context);
+  const moved = yield* tasksOnTemplate(catalog, original, template, context);
   if (!moved.ok) {
     const failure = serverError(moved.error);
     if (newId !== id) return err(failure);
@@ -73,25 +73,15 @@ function* tasksOnTemplate(
   catalog: Catalog,
   original: Template,
   template: Template,
-  dbrps: readonly Dbrp[],
   context: ChangeContext,
 ): Generator<void, Result<Pick<CatalogChange, 'tasks' | 'runs'>, string>> {
-  const before = defineTemplate(original.script, context);
-  // If neither the old nor the new script declares dbrps, each task keeps those that were set through the API.
-  const declaresDbrps = dbrps.length > 0 || (before.ok && before.value.dbrps.length > 0);
+  const moved = templateMover(original, template, context);
   const tasks = new Map<string, Task>();
   const runs: RunOrder[] = [];
   for (const task of inOrder(catalog.tasks)) {
     if (task.templateId !== original.id) continue;
     const isEnabled = task.status === 'enabled';
-    const next: Task = {
-      ...task,
-      templateId: template.id,
-      script: template.script,
-      type: template.type,
-      dbrps: declaresDbrps ? dbrps : task.dbrps,
-      error: isEnabled ? '' : task.error,
-    };
+    const next = moved(task);
     if (isEnabled) {
       const remade = compileTask(next.script, next.vars, context);
       const problem = remade.ok ? startProblem(next) : remade.error.message;
@@ -102,6 +92,25 @@ function* tasksOnTemplate(
     yield;
   }
   return ok({ tasks, runs });
+}
+
+/** Returns a function that gives one of the original's tasks the new template. */
+export function templateMover(original: Template, template: Template, context: ChangeContext): (task: Task) => Task {
+  const dbrpsOf = ({ script }: Template): readonly Dbrp[] => {
+    const definition = defineTemplate(script, context);
+    return definition.ok ? definition.value.dbrps : [];
+  };
+  const dbrps = dbrpsOf(template);
+  // If neither the old nor the new script declares dbrps, each task keeps those that were set through the API.
+  const declaresDbrps = dbrps.length > 0 || dbrpsOf(original).length > 0;
+  return (task) => ({
+    ...task,
+    templateId: template.id,
+    script: template.script,
+    type: template.type,
+    dbrps: declaresDbrps ? dbrps : task.dbrps,
+    error: task.status === 'enabled' ? '' : task.error,
+  });
 }
 
 /** Deletes a template. Its tasks stay unchanged. Undefined if there is no such template. */

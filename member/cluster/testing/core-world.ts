@@ -260,6 +260,8 @@ export class CoreWorld {
       case 'keys-changed':
       case 'members-changed':
       case 'handlers-changed':
+      case 'tasks-saved':
+      case 'table-fetched':
         return;
     }
   }

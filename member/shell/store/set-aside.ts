@@ -1,17 +1,23 @@
 /**
- * Saves data that a member can no longer use. The files go to `removed/` in its data folder. There are two cases: a
- * joining member's handlers whose IDs the cluster already uses (rule D9), and a removed member's copy of the shared
- * data (rule D11). The member continues only after the files are on disk.
+ * Saves data that a member can no longer use. The files go to `removed/` in its data folder. There are three cases: a
+ * joining member's handlers whose IDs the cluster already uses (rule D9), a removed member's copy of the shared data
+ * (rule D11), and a task that a shared save has displaced (rule D46). The member continues only after the data is on disk.
  */
+import { readdirSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
+import { fewNames } from '../../base/few-names.ts';
 import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
+import { warning, type Warning } from '../../base/warning.ts';
+import { setAsideTime } from '../../tasks/set-aside-name.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
 import { replaceFile } from '../files/replace-file.ts';
+
+const warnForMs = 86_400_000;
 
 export function createSetAside(dataDir: string) {
   return {
@@ -42,4 +48,24 @@ export async function listSetAside(dataDir: string): Promise<readonly string[]> 
   } catch {
     return [];
   }
+}
+
+/** Returns a function that warns of the tasks and templates that were set aside in the last day, while their files exist. */
+export function setAsideWarnings(dataDir: string): (wallMs: number) => readonly Warning[] {
+  const folder = join(dataDir, 'removed');
+  let listed: { readonly changedMs: number; readonly files: readonly string[] } = { changedMs: 0, files: [] };
+  return (wallMs) => {
+    try {
+      const changedMs = statSync(folder, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+      // A folder's time may be as coarse as two seconds.
+      if (changedMs !== listed.changedMs || Math.abs(wallMs - changedMs) < 3_000)
+        listed = { changedMs, files: changedMs === 0 ? [] : readdirSync(folder).sort() };
+    } catch {
+      // The folder can't be read just now, so the last listing stands.
+    }
+    const files = listed.files.filter((file) => (setAsideTime(file) ?? -Infinity) > wallMs - warnForMs);
+    if (files.length === 0) return [];
+    const summary = "shared saves have displaced this member's own versions, which are kept";
+    return [warning('tasks-set-aside', files, summary, ` in ${folder}: ${fewNames(files)}`)];
+  };
 }

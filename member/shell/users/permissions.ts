@@ -102,6 +102,7 @@ const readablePaths = [
   '/cluster/loaded',
   '/cluster/observations',
   '/cluster/receivers',
+  '/cluster/shared-tasks',
   '/cluster/topics',
   '/cluster/traffic',
   '/debug/vars',

@@ -6,11 +6,12 @@ import type { MemberDuties } from '../../../api/duties.ts';
 import type { LoadedDefinition } from '../../../api/loaded.ts';
 import type { MemberReport } from '../../../api/member-report.ts';
 import type { SharedScriptHandlers } from '../../../api/script-sharing.ts';
+import type { SharedTasksView } from '../../../api/shared-tasks.ts';
 import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, dutiesPath, loadedPath, receiversPath, sourcesPath } from '../../../api/paths.ts';
+import { basePath, dutiesPath, loadedPath, receiversPath, sharedTasksPath, sourcesPath } from '../../../api/paths.ts';
 import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import type { ListedReceivers } from '../../../api/receivers.ts';
@@ -44,7 +45,8 @@ export interface ClusterApi {
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
   /**
    * Lists the files in `removed/`, which hold data that is no longer used: handlers whose IDs were already taken when
-   * this member joined (rule D9), and the handlers and topic states it had before it was removed (rule D11).
+   * this member joined (rule D9), the handlers and topic states it had before it was removed (rule D11), and the
+   * versions of tasks that shared saves have displaced (rule D46).
    */
   setAside(): Promise<readonly string[]>;
   /**
@@ -56,6 +58,7 @@ export interface ClusterApi {
   /** Null for a standalone member. */
   comparison(): ClusterComparison | null;
   sharedScriptHandlers(): SharedScriptHandlers;
+  sharedTasks(): SharedTasksView;
   traffic(): ClusterTraffic;
   loaded(): readonly LoadedDefinition[];
   sources(): MemberSources;
@@ -125,6 +128,7 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
     { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
     { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickJson(api.duties()) },
     receiversRoute(api),
+    { method: 'GET', pattern: basePath + sharedTasksPath, handle: () => quickJson(api.sharedTasks()) },
     { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },

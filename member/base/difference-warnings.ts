@@ -1,0 +1,113 @@
+/** The warnings about members that differ. `warnings.ts` has the whole table. */
+import type { WarningKind } from './warning-kind.ts';
+
+const compared = { scope: 'cluster', needsComparison: true } as const;
+
+export const differenceWarningKinds = {
+  'settings-differ': {
+    meaning: 'Members differ in redundancy, delay-per-member or share-tasks.',
+    id: (setting) =>
+      `members differ in ${setting}${setting === 'share-tasks' ? '' : ', and the largest value applies'}`,
+    impact: 'none',
+    effect: 'The largest value applies. Without share-tasks, a member keeps its own tasks.',
+    remedy: 'Give the option the same value everywhere, and restart.',
+    ...compared,
+  },
+  'task-on-too-few': {
+    meaning: 'A task runs on fewer members than redundancy asks for.',
+    id: (task) => `too few: ${task}`,
+    impact: 'risks',
+    effect: 'Its alerts stop if those few members fail.',
+    remedy: 'Copy or delete it everywhere with kapacitor-lab align, or give it a list of members.',
+    ...compared,
+  },
+  'tasks-differ': {
+    meaning: 'Members run different versions of a task.',
+    id: (task) => `unlike: ${task}`,
+    impact: 'risks',
+    effect: 'They may disagree about its alerts.',
+    remedy: 'Run the same version everywhere with kapacitor-lab align.',
+    ...compared,
+  },
+  'tasks-unshared': {
+    meaning: 'With share-tasks, this member has tasks or templates that have not been saved since.',
+    id: (name) => `not shared: ${name}`,
+    impact: 'none',
+    effect: "Other members may lack them, and a new member doesn't get them.",
+    remedy: 'Save each once, or all with kapacitor-lab align.',
+    severity: 'none',
+    listsSubjects: true,
+  },
+  'tasks-set-aside': {
+    meaning: "In the last day, a shared save has replaced or deleted a version that its member didn't know.",
+    id: () => 'shared saves have displaced versions of tasks',
+    impact: 'none',
+    effect: 'That version no longer runs. It is in a file in removed/.',
+    remedy: 'If it was the right one, save it again. Moving the file away ends the warning.',
+    listsSubjects: true,
+  },
+  'sharing-waits': {
+    meaning: 'This member has share-tasks, but another one is too old for it.',
+    id: () => 'saved tasks stay on this member, because another one is too old for [cluster] share-tasks',
+    impact: 'none',
+    effect: 'A save reaches only the member that takes it.',
+    remedy: 'Upgrade or remove that member. Until then, save each task on every member.',
+    scope: 'cluster',
+  },
+  'services-differ': {
+    meaning: "A topic's owners have different settings for a service.",
+    id: (option) => option,
+    impact: 'risks',
+    effect: 'Where an alert goes depends on which owner sends it.',
+    remedy: 'Set the same value everywhere, or list it in [cluster] intended-differences.',
+    ...compared,
+  },
+  'sideloads-differ': {
+    meaning: 'Members have loaded different sideload files.',
+    id: (source) => `sideload: ${source}`,
+    impact: 'risks',
+    effect: 'They may disagree about alerts.',
+    remedy: 'Copy the same files to each member, and reload them.',
+    ...compared,
+  },
+  'old-owner-loses-alerts': {
+    meaning: "A member of an earlier release can't run a handler.",
+    id: (loss) => loss,
+    impact: 'risks',
+    effect: 'That member drops these alerts.',
+    remedy: 'Upgrade it, or do what the warning says.',
+    ...compared,
+  },
+  'logins-differ': {
+    meaning: 'Members differ in how they check logins.',
+    id: () => 'logins',
+    impact: 'none',
+    effect: 'A login works on only some members.',
+    remedy: 'Give all the same [http] auth-enabled and [auth].',
+    ...compared,
+  },
+  'user-on-some': {
+    meaning: 'A user exists on only some members.',
+    id: (user) => `partial user: ${user}`,
+    impact: 'none',
+    effect: 'The login works only there.',
+    remedy: 'Run kapacitorctl user add, or kapacitorctl user remove.',
+    ...compared,
+  },
+  'permissions-differ': {
+    meaning: "A user's permissions differ between members.",
+    id: (user) => `permissions: ${user}`,
+    impact: 'none',
+    effect: 'The login opens more on some members.',
+    remedy: 'Run kapacitorctl user permissions.',
+    ...compared,
+  },
+  'passwords-differ': {
+    meaning: "A user's password was not set on all members at once.",
+    id: (user) => `password: ${user}`,
+    impact: 'none',
+    effect: 'It may work on only some members.',
+    remedy: 'Run kapacitorctl user password.',
+    ...compared,
+  },
+} as const satisfies Record<string, WarningKind>;

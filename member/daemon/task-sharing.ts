@@ -1,0 +1,94 @@
+/** Connects `[cluster] share-tasks` to a member's task service, its `[load]` folder and its files (rule D46). */
+import type { SharedTasksView } from '../api/shared-tasks.ts';
+import { errorText } from '../base/error-text.ts';
+import { err } from '../base/result.ts';
+import type { Warning } from '../base/warning.ts';
+import type { MemberConfig } from '../config/config.ts';
+import type { LoadService } from '../shell/load/load-service.ts';
+import type { Logger } from '../shell/log/log.ts';
+import type { EnduringStore } from '../shell/store/enduring-store.ts';
+import { setAsideWarnings } from '../shell/store/set-aside.ts';
+import type { TaskApi } from '../shell/tasks/task-api.ts';
+import type { TaskService } from '../shell/tasks/task-service.ts';
+import { serverError } from '../tasks/api-error.ts';
+import { inOrder } from '../tasks/catalog.ts';
+import type { Member } from './compose/member.ts';
+import { takenTable } from './compose/sharing/catalog-follower.ts';
+import { SharedTasks } from './compose/sharing/shared-tasks.ts';
+
+interface SharingParts {
+  readonly config: MemberConfig;
+  readonly member: Member;
+  readonly tasks: TaskService;
+  readonly load: LoadService | null;
+  readonly enduring: EnduringStore;
+  readonly logger: Logger;
+}
+
+/** Without the option, this only passes calls on to the task service. */
+export interface TaskSharing {
+  /** For the routes. The `[load]` folder uses the task service itself. */
+  readonly api: TaskApi;
+  startEnabled(): Promise<void>;
+  view(): SharedTasksView;
+  warnings(): readonly Warning[];
+  stop(): void;
+}
+
+/** Returns the kinds of handlers in this task's script that members share. Undefined if they share none. */
+export function sharedKinds(config: MemberConfig, dbrps: readonly { readonly db: string }[]) {
+  // A member's own statistics are not the same data as another's.
+  if (!sharesScriptHandlers(config) || dbrps.some(({ db }) => db === config.stats.database)) return undefined;
+  return (kind: string): boolean => !config.alert['per-member-handlers'].includes(kind);
+}
+
+/** Otherwise a shared task would page once for each member. */
+export function sharesScriptHandlers({ alert, cluster }: MemberConfig): boolean {
+  return alert['share-script-handlers'] || cluster['share-tasks'];
+}
+
+export function createTaskSharing(parts: SharingParts): TaskSharing {
+  const { config, tasks, member } = parts;
+  if (!config.cluster['share-tasks']) {
+    const shared = { tasks: [], templates: [] };
+    const view = (): SharedTasksView => ({ enabled: false, active: false, shared, loaded: loadedOf(parts) });
+    return { api: tasks, startEnabled: () => tasks.startEnabled(), view, warnings: () => [], stop: () => undefined };
+  }
+  const shared = openSharedTasks(parts);
+  const setAside = setAsideWarnings(config.data_dir);
+  return {
+    api: { ...shared.api, catalog: () => tasks.catalog(), view: tasks.view },
+    // The start is queued before the follower goes on, or a later entry could start its task twice.
+    startEnabled: () => new Promise((resolve) => shared.start(() => resolve(tasks.startEnabled()))),
+    view: () => ({ ...shared.view(), loaded: loadedOf(parts) }),
+    warnings: () => [...shared.warnings(), ...setAside(member.taskTable.clock.wallMs())],
+    stop: () => shared.stop(),
+  };
+}
+
+function openSharedTasks({ member, tasks, load, enduring, logger }: SharingParts): SharedTasks {
+  return new SharedTasks({
+    member,
+    tasks: {
+      catalog: () => tasks.catalog(),
+      isLoaded: (kind, id) => load?.has(kind, id) === true,
+      change(plan, done) {
+        void tasks.change(plan).then(done, (error: unknown) => done(err(serverError(errorText(error)))));
+      },
+    },
+    rows: enduring.rows(takenTable),
+    storeProblem: () => enduring.problem(),
+    onError: (message, detail) => logger.error(message, ['err', detail]),
+  });
+}
+
+function loadedOf({ tasks, load }: SharingParts): SharedTasksView['loaded'] {
+  const catalog = tasks.catalog();
+  const isLoaded = (template: string): boolean => load?.has('templates', template) === true;
+  return {
+    tasks: inOrder(catalog.tasks).flatMap(({ id, templateId }) =>
+      load?.has('tasks', id) === true || isLoaded(templateId) ? id : [],
+    ),
+    templates: inOrder(catalog.templates).flatMap(({ id }) => (isLoaded(id) ? id : [])),
+  };
+}
