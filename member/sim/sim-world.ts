@@ -5,7 +5,7 @@ import { ownVersion } from '../base/cluster-version.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
 import { err, ok } from '../base/result.ts';
-import type { StoreWrite } from '../base/store.ts';
+import type { JsonValue, StoreWrite } from '../base/store.ts';
 import { utc } from '../base/time-zone.ts';
 import type { Publication } from '../alerts/model/publication.ts';
 import { ownVersionRanges } from '../cluster/versions.ts';
@@ -75,6 +75,8 @@ export class SimWorld {
   readonly settings: WorldSettings;
   readonly members = new Map<string, SimMember>();
   readonly receiver: SimReceiver;
+  /** What any member has written to `removed/`. */
+  readonly setAside: JsonValue[] = [];
   readonly #gossip: SimGossipNetwork;
   readonly #rpc: SimRpc;
   readonly #witness: Witness;
@@ -152,7 +154,13 @@ export class SimWorld {
       rpc: this.#rpc.port(host),
       cipher: simCipher,
       store: store.port(process),
-      setAside: { write: (_name, _content, done) => process.later(3, () => done(ok(undefined))) },
+      setAside: {
+        write: (_name, content, done) =>
+          process.later(3, () => {
+            this.setAside.push(content);
+            done(ok(undefined));
+          }),
+      },
       handlers: this.receiver.port(target.name, process),
     });
     if (!started.ok) throw new Error(`${target.name}: ${started.error}`);

@@ -9,8 +9,9 @@ import { delayPerMemberMs } from '../task-cluster.ts';
 import type { TaskRunReport } from '../task-run.ts';
 import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
+import { checkSaves } from './check-saves.ts';
 import { drawFleetPlan, soundValue } from './fleet.ts';
-import type { Action, Fault, Plan } from './plan.ts';
+import { outages, type Action, type Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { scriptHandler } from './script-handlers.ts';
 import { idOf, phases, shortWindow } from './scripts.ts';
@@ -37,7 +38,6 @@ const unfiltered: ReadonlySet<string> = new Set(['alerts/post', scriptHandler]);
 const pager = 'alerts/pager';
 const judged: ReadonlySet<string> = new Set([...unfiltered, 'alerts/changed', 'alerts/critical', pager]);
 const isShared = (task: string): boolean => task.startsWith('twin');
-const outages: readonly Fault['kind'][] = ['stop', 'crash', 'split', 'freeze'];
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
 const checks: Readonly<Record<Plan['faultLevel'], readonly Check[]>> = {
@@ -54,8 +54,10 @@ export function runOracle(seed: number): Promise<TaskRunReport> {
   return judgePlan(drawFleetPlan(seed));
 }
 
-export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
-  const run = { plan, cluster: await play(plan, 'cluster'), reference: await play(plan, 'reference') };
+export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
+  const cluster = await play(drawn, 'cluster');
+  const plan = { ...drawn, actions: new Map([...drawn.actions].filter(([at]) => !cluster.refused.includes(at))) };
+  const run = { plan, cluster, reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
     const problem = problemOf(story, [...checks[faultLevel], endsOnlyWhenFine, hasNoLastingFalseOk], run);
@@ -66,6 +68,7 @@ export async function judgePlan(plan: Plan): Promise<TaskRunReport> {
     return [`${plan.faultLevel}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
   });
   const others = [...checkDerived(plan, run.cluster, run.reference), ...checkHistory(plan, run.cluster)];
+  if (cluster.saves !== null) others.push(...checkSaves(plan, cluster.saves));
   return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
 }
 

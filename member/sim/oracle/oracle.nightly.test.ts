@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgePlan, runOracle } from './judge.ts';
+import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
 
 /** With those in `oracle.test.ts`, ten of each fault level. `npm run sim -- --oracle` tries others. */
@@ -17,3 +18,7 @@ test.for(seeds.slice(0, 8).map((seed) => 5_000 + seed))(
     expect((await judgePlan({ ...drawScriptPlan(seed), hasOneDestination: true })).violations).toEqual([]);
   },
 );
+
+test.for(seeds.slice(0, 15))('with seed %i, so does a cluster that shares its tasks', async (seed) => {
+  expect((await judgePlan(drawSavePlan(seed))).violations).toEqual([]);
+});

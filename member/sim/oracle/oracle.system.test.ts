@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
 import { drawClockPlan } from './clocks.ts';
 import { judgePlan, runOracle } from './judge.ts';
+import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
 
 test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', async (seed) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
+});
+
+test.for([31, 32, 33])('with seed %i, so does a cluster in which each save reaches one member', async (seed) => {
+  expect((await judgePlan(drawSavePlan(seed))).violations).toEqual([]);
 });
 
 /** The planted bugs play the other draws. */

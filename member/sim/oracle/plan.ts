@@ -1,6 +1,7 @@
 /** Draws everything that happens in one of the oracle's runs, so that a cluster and a standalone member can both play it. */
 import { present } from '../../base/assert.ts';
 import { Dice } from '../dice.ts';
+import type { SpareSave } from './saves.ts';
 import type { ScriptHandlers } from './script-handlers.ts';
 import { commonTasks, hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
 
@@ -20,8 +21,9 @@ export type Action =
   | { readonly kind: 'silence' | 'acknowledge' | 'clear'; readonly host: Host }
   | { readonly kind: 'end-silences' }
   | { readonly kind: 'send-again'; readonly host: Host; readonly member: number }
-  | { readonly kind: 'edit'; readonly task: TaskName; readonly limit: number }
-  | { readonly kind: 'delete'; readonly task: TaskName };
+  /** With `share-tasks`, these two go to one member. */
+  | { readonly kind: 'edit'; readonly task: TaskName; readonly limit: number; readonly member?: number }
+  | { readonly kind: 'delete'; readonly task: TaskName; readonly member?: number };
 
 /**
  * Lasts from the second `from` until just before `to`. A writer keeps the points of a `lag` or a `stop` for later.
@@ -99,12 +101,16 @@ export interface Plan {
   /** See `WorldSettings`. */
   readonly dnsCacheMs?: number;
   readonly scripts?: ScriptHandlers | undefined;
+  /** If it is set, all members have `share-tasks`. */
+  readonly saves?: readonly SpareSave[] | undefined;
 }
 
 /** Values change, faults occur and people act only during the storm. Afterwards, the longest window fills again. */
 export const storm = { from: 8, to: 68 } as const;
 const seconds = storm.to + longestWindow + 26;
 const faultLevels = ['any-fault', 'lag', 'one-good-member'] as const;
+/** The faults that take a member out of reach. */
+export const outages: readonly Fault['kind'][] = ['stop', 'crash', 'split', 'freeze'];
 export const values = [1, 1, 4, 6, 9];
 
 export function faultLevelOf(seed: number): FaultLevel {
@@ -159,6 +165,7 @@ export function* planCuts(current: () => Plan): Iterable<Partial<Plan>> {
   const { tasks, faults, actions } = current();
   yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }, { timeouts: [] }];
   for (const task of tasks) yield { tasks: current().tasks.filter((other) => other !== task) };
+  for (const save of current().saves ?? []) yield { saves: current().saves?.filter((other) => other !== save) };
   for (const fault of faults) yield { faults: current().faults.filter((other) => other !== fault) };
   for (const at of actions.keys())
     if (at !== storm.to) yield { actions: new Map([...current().actions].filter(([second]) => second !== at)) };

@@ -3,6 +3,7 @@ import { runGroups } from '../groups/judge.ts';
 import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';
 import { drawPlan, type Plan } from '../oracle/plan.ts';
+import { drawSavePlan } from '../oracle/saves.ts';
 import { drawScriptPlan } from '../oracle/script-handlers.ts';
 import { drawRunPlan } from '../run-plan.ts';
 import { inRound, parsePlan, violationsOf } from '../saved-plans.ts';
@@ -18,5 +19,6 @@ export const finders = {
   "a fleet's oracle": (seed) => judged(drawFleetPlan(seed)),
   'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
   'the oracle of clocks': (seed) => judged(drawClockPlan(seed)),
+  'the oracle of saves': (seed) => judged(drawSavePlan(seed)),
   'the check of groups': async (seed) => (await runGroups(seed)).violations,
 } satisfies Record<string, Finder>;

@@ -15,6 +15,7 @@ import {
   rulesSwitchedOff,
   type PlantedBug,
 } from './planted-bugs.ts';
+import { saveBugs } from './save-bugs.ts';
 import { scriptBugs } from './script-bugs.ts';
 
 type Finders = typeof finders;
@@ -36,6 +37,7 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy("a fleet's oracle", fleetBugs),
   ...soughtBy('the oracle of scripts', scriptBugs, 5),
   ...soughtBy('the oracle of clocks', clockBugs, 7),
+  ...soughtBy('the oracle of saves', saveBugs, 5),
   ...soughtBy('the check of groups', groupBugs),
 ];
 

@@ -1,0 +1,47 @@
+/** Bugs for the draws of `oracle/saves.ts`. A seed's remainder by five is its draw. */
+import type { PlantedBug } from './planted-bugs.ts';
+
+export const saveBugs: readonly PlantedBug[] = [
+  {
+    name: 'a member takes only the saves that were made after its start (rule D46)',
+    file: 'daemon/compose/sharing/task-table.ts',
+    right: 'entries: this.entries() });',
+    wrong: 'entries: [] });',
+    seed: 5,
+  },
+  {
+    name: 'a member that has missed a disabling and an enabling keeps its old run (rule D46)',
+    file: 'daemon/compose/sharing/plan-taking.ts',
+    right: "!isKnown || run !== (source?.run ?? '')",
+    wrong: '!isKnown',
+    seed: 6,
+  },
+  {
+    name: "a returning member starts its tasks before it has the others' table (rule D46)",
+    file: 'daemon/compose/sharing/task-table.ts',
+    right: 'if (this.#isFetched || leftMs <= 0) return done();',
+    wrong: 'return done();',
+    seed: 2,
+  },
+  {
+    name: 'the save that loses against a simultaneous one is not set aside (rule D46)',
+    file: 'daemon/compose/sharing/plan-taking.ts',
+    right: 'isReplaced || isAncestor ||',
+    wrong: 'isReplaced || source !== undefined ||',
+    seed: 3,
+  },
+  {
+    name: 'a member that is cut off refuses to enable a task (rule D46)',
+    file: 'cluster/handler-changing.ts',
+    right: 'isEnabling || 2 * reached >= all',
+    wrong: '2 * reached >= all',
+    seed: 9,
+  },
+  {
+    name: 'an enabling on a member that is cut off undoes what the others have saved (rule D46)',
+    file: 'cluster/handler-changing.ts',
+    right: '2 * reached >= all ? clock.next',
+    wrong: 'true ? clock.next',
+    seed: 9,
+  },
+];
