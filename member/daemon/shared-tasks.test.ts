@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../shell/testing/until.ts';
+import { belongingsOf } from './belongings.ts';
 import { bundleRelease, isInHistory } from './testing/released-member.ts';
 import { useMembers } from './testing/use-members.ts';
 
@@ -172,11 +173,10 @@ test('a member that finds nobody keeps the points of its wait, and then runs wha
   expect((await apis[0].get('/tasks/a/o')).series).toHaveLength(1);
 });
 
-test('a member that others can reach refuses invitations without a join secret', async () => {
-  const [inviter, folder] = [await members.startNew(), await members.folder()];
-  await members.start(folder, [], { ...on, KAPACITOR_RPC_BIND_ADDRESS: `0.0.0.0:${folder.ports.rpc}` });
-  const { text } = await inviter.api.ask('POST', '/cluster/members', { rpc: `127.0.0.1:${folder.ports.rpc}` });
-  expect(text).toContain('its [cluster] share-tasks is on. Set [rpc] join-secret');
+test('with the option, even an empty member has something to protect from invitations (rule D28)', () => {
+  const config = (isOn: boolean) => ({ http: { 'auth-enabled': false }, cluster: { 'share-tasks': isOn } });
+  const reasons = [true, false].map((isOn) => belongingsOf({ rows: () => [] }, config(isOn)));
+  expect(reasons).toEqual(['its [cluster] share-tasks is on', null]);
 });
 
 test.skipIf(!isInHistory(lastRelease))('beside a member of 0.7.0, saves stay local until it is upgraded', async () => {
