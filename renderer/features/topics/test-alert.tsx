@@ -5,6 +5,7 @@ import type { LevelName } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
 import { handlerTestId } from '../../../member/api/handler-test.ts';
+import { handlerKind } from '../../../member/handlers/registry.ts';
 import { useHandlerTest } from '../../shared/api/use-handler-test.ts';
 import { titleOf } from '../../shared/deliveries/message.ts';
 import { DeliveryPreview } from '../../shared/deliveries/preview.tsx';
@@ -25,7 +26,10 @@ interface Outcome {
   readonly handler: string;
   readonly member: string;
   readonly rank: number;
+  readonly level: LevelName;
   readonly error: string | null;
+  /** What became of the OK that follows a test page. Null if none was needed. */
+  readonly ending: { readonly error: string | null } | null;
   readonly tookMs: number;
   /** When the test alert was sent. Used to find it in the inbox. */
   readonly at: number;
@@ -103,8 +107,12 @@ function useTest(handler: HandlerSpec): {
     if (chosen === undefined) return;
     const { member, rank } = chosen;
     const at = wallNow();
-    const { error, tookMs } = await test({ member: member.name, topic: handler.topic, handler: handler.id }, level);
-    setOutcome({ handler: handler.id, member: member.name, rank, error, tookMs, at });
+    const target = { member: member.name, topic: handler.topic, handler: handler.id };
+    const { error, tookMs } = await test(target, level);
+    // A paging service keeps its incident open until the OK.
+    const isOpen = error === null && level !== 'OK' && handlerKind(handler.kind)?.role === 'pager';
+    const ending = isOpen ? await test(target, 'OK') : null;
+    setOutcome({ handler: handler.id, member: member.name, rank, level, error, ending, tookMs, at });
   };
   return { outcome, send };
 }
@@ -113,9 +121,9 @@ const ranks = ['the first owner', 'the second owner', 'the third owner'];
 
 function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly handler: HandlerSpec }): ReactElement {
   const { deliveries } = useInbox();
-  const { member, rank, error, tookMs, at } = outcome;
+  const { member, rank, level, error, ending, tookMs, at } = outcome;
   const event = handlerTestId(handler.topic, handler.id);
-  const arrived = deliveries?.find((delivery) => delivery.event === event && delivery.at >= at) ?? null;
+  const arrived = deliveries?.find((one) => one.event === event && one.level === level && one.at >= at) ?? null;
   const who = `${member}, ${ranks[rank] ?? 'an owner'}`;
   return (
     <>
@@ -125,6 +133,12 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
           <span>
             <b className="font-[550]">Delivered</b> by {who}. {arrived === null ? 'The target' : 'The inbox'} responded
             in {duration(tookMs)}.
+            {ending !== null &&
+              (ending.error === null ? (
+                ' Its OK was sent too, so no page stays open.'
+              ) : (
+                <b className="font-[550] text-dead"> Its OK was not sent, so end the page yourself: {ending.error}</b>
+              ))}
           </span>
         ) : (
           <span className="min-w-0 break-words">

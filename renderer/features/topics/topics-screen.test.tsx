@@ -265,3 +265,23 @@ test('on a connection, Save opens the review, and going back from it saves nothi
   await lab.pass(100);
   expect([created(lab), screen.getByLabelText('url').value]).toEqual([undefined, 'http://127.0.0.1:9/hook']);
 });
+
+test("a pager's test alert is followed by its OK, and a chat's is not", async () => {
+  const lab = await openTopics('topics');
+  const sent: string[] = [];
+  lab.host.options.api['POST /cluster/handler-tests'] = ({ json }) => {
+    sent.push(`${json.handler} ${json.level}`);
+    return { error: null, 'duration-ms': 5 };
+  };
+  const send = async (handler: string): Promise<void> => {
+    await lab.user.click(screen.getByRole('button', { name: handler }));
+    await lab.user.click(screen.getByRole('button', { name: 'Send test alert' }));
+    await lab.pass(100);
+  };
+  await send('slack-ops');
+  await lab.user.click(within(screen.getByRole('table', { name: 'Topics' })).getByText('on-call'));
+  await lab.pass(500);
+  await send('pagerduty');
+  expect(sent).toEqual(['slack-ops CRITICAL', 'pagerduty CRITICAL', 'pagerduty OK']);
+  expect(screen.getByRole('status', { name: 'Outcome of the test' }).textContent).toContain('Its OK was sent too');
+});

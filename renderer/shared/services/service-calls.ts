@@ -65,6 +65,11 @@ export function canTest({ survey }: LabMember, { section }: EntryName): boolean 
   return survey?.isOriginal !== true || !Object.hasOwn(byHandler, section);
 }
 
+/** PagerDuty keeps a test's incident open, and its service tests take the level that resolves it. */
+export function endsTest({ section }: EntryName): boolean {
+  return section === 'pagerduty' || section === 'pagerduty2';
+}
+
 export async function sendTest(
   api: MemberApi,
   member: Member,
@@ -82,7 +87,13 @@ export async function sendTest(
     return error && maskedAnswer(error, entry);
   };
   const used = ownOf(byHandler, entry.section);
-  if (used === undefined) return post(`/service-tests/${entry.section}`, testOptions(entry));
+  if (used === undefined) {
+    const [path, options] = [`/service-tests/${entry.section}`, testOptions(entry)];
+    const error = await post(path, options);
+    if (error !== null || !endsTest(entry)) return error;
+    const ofOk = await post(path, { ...options, level: 'OK' });
+    return ofOk === null ? null : `it has opened an incident, but its OK was not sent, so resolve it yourself: ${ofOk}`;
+  }
   for (const topic of topics) {
     const listed = await api.read(member.name, `${topicPath(topic)}/handlers`, handlerList);
     if (!listed.ok) return listed.error.message;

@@ -63,6 +63,19 @@ test('an endpoint is tested through a handler that uses it', async () => {
   expect(await sendTest(api, member, { section: 'httppost', name: 'dev' }, ['cpu'])).toContain('no handler names');
 });
 
+test.for([
+  ['pagerduty2', [true, true], [undefined, 'OK'], null],
+  ['pagerduty', [true, true], [undefined, 'OK'], null],
+  ['pagerduty2', [true, false], [undefined, 'OK'], expect.stringContaining('resolve it yourself: refused')],
+  ['pagerduty2', [false], [undefined], 'refused'],
+  ['smtp', [true], [undefined], null],
+])('a test of %s with the answers %j leaves no incident open unnoticed', async ([section, answers, levels, result]) => {
+  const sent = [];
+  const change = async (_name, { json }) => ok({ success: answers[sent.push(json.level) - 1], message: 'refused' });
+  expect(await sendTest({ change }, member, { section, name: '' }, [])).toEqual(result);
+  expect(sent).toEqual(levels);
+});
+
 const hook = { section: 'httppost', name: 'ops' };
 const keyedUrl = 'https://bot:pw@example.com/hook/xPnQJ4s9TzRkWc2LmV7bYh3D?token=abc';
 

@@ -5,7 +5,7 @@ import { useMemberApi } from '../api/member-api.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import type { EntryName } from './entries.ts';
-import { canTest, sendTest } from './service-calls.ts';
+import { canTest, endsTest, sendTest } from './service-calls.ts';
 
 interface ServiceTestProps {
   readonly member: LabMember;
@@ -20,7 +20,7 @@ export function ServiceTest({ member, entry, onFailed }: ServiceTestProps): Reac
   const words = isAlertService(entry.section)
     ? {
         button: 'Send a test message',
-        before: 'It may page somebody, and no OK follows.',
+        before: `It may page somebody, and ${endsTest(entry) ? 'its OK follows at once' : 'no OK follows'}.`,
         good: 'The receiver has accepted it. Check that it has arrived.',
       }
     : { button: 'Test the connection', before: '', good: 'The server has answered.' };
