@@ -76,7 +76,8 @@ function makeServer() {
   rmSync(folder, { recursive: true, force: true });
   // The server archive leaves out node-pty and ws, which only a lab needs.
   const needed = packages().filter((path) => !/node-pty|[\\/]ws$/.test(path));
-  const parts = ['LICENSE', 'dist/package.json', 'dist/member', 'resources/server', 'resources/monitoring', ...needed];
+  const resources = ['resources/server', 'resources/monitoring', 'resources/rules/tasks'];
+  const parts = ['LICENSE', 'dist/package.json', 'dist/member', ...resources, ...needed];
   copyParts(parts, folder, (file) => !file.endsWith('.map'));
   if (makes('server')) {
     // The paths are relative, because GNU tar takes the C: of a Windows path for a host name.

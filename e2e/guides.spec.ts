@@ -14,11 +14,13 @@ import { readGuide, saveFiles } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
 import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
+import { followSetUp, hasPrometheus } from './fixtures/three-servers.ts';
 import { membersOf } from './fixtures/running-lab.ts';
 
 const test = base.extend<{
   readonly shell: GuideShell;
   readonly member: (options?: MemberOptions) => Promise<MemberProcess>;
+  readonly atEnd: (stop: () => Promise<unknown>) => void;
 }>({
   // Playwright requires the first parameter to be a destructuring pattern, so these name a fixture that they don't use.
   shell: async ({ browserName: _unused }, use) => {
@@ -27,6 +29,12 @@ const test = base.extend<{
     const labs = readdirSync(shell.home).filter((name) => existsSync(join(shell.home, name, 'plan.json')));
     await Promise.all(labs.map((name) => shell.prepare(`kapacitor-lab down --lab ${name}`)));
     removeHome(shell.home);
+  },
+  // It names the shell, so that the programs stop before its folder is removed.
+  atEnd: async ({ shell: _home }, use) => {
+    const stops: (() => Promise<unknown>)[] = [];
+    await use((stop) => stops.push(stop));
+    await Promise.all(stops.map((stop) => stop()));
   },
   member: async ({ browserName: _unused }, use) => {
     const started: MemberProcess[] = [];
@@ -62,7 +70,7 @@ async function deployRules(shell: GuideShell, api: string, { hasGroups = true } 
 }
 
 /** The disk has been full for longer than its rule waits. */
-function fillDisk(shell: GuideShell, api: string, host: string): Promise<void> {
+function fillDisk(shell: GuideShell, api: string, host: string): Promise<string> {
   const lines = [360_000, 0].map((ago) => `disk,host=${host},path=/var used_percent=97 ${Date.now() - ago}000000`);
   return shell.prepare(`curl -f --data-binary '${lines.join('\n')}' '${api}/write?db=telegraf&rp=autogen'`);
 }
@@ -88,8 +96,7 @@ test('the guide about integration tests prints what it shows', async ({ shell })
   await shell.prepare('kapacitor-lab init alert-rules');
   const guide = 'script-tests.md#a-lab-in-your-own-tests';
   saveFiles(readGuide(guide), shell.home);
-  for (const [line] of readGuide(guide).matchAll(/(?<=^ {4})kapacitor-lab .*/gm))
-    await shell.prepare(line);
+  for (const [line] of readGuide(guide).matchAll(/(?<=^ {4})kapacitor-lab .*/gm)) await shell.prepare(line);
   const { stdout } = await run('lab/kapacitor-lab.js', ['status', '--json', '--dir', join(shell.home, 'ci')]);
   shell.variables['WRITE_URL'] = JSON.parse(stdout).write;
   await shell.play(guide);
@@ -121,12 +128,11 @@ test('the guides about changing a cluster print what they show', async ({ shell 
 test('the guides about one member print what they show', async ({ shell, member }) => {
   const { api } = await member();
   shell.variables['KAPACITOR_URL'] = api;
-  const replace = { 'localhost:9092': api };
   await deployRules(shell, api);
-  await shell.play('upgrading.md', { replace });
+  await shell.play('upgrading.md');
   await fillDisk(shell, api, 'web-01');
-  await shell.play('reliability.md', { replace });
-  await shell.play('telegraf.md', { replace });
+  await shell.play('reliability.md');
+  await shell.play('telegraf.md');
 });
 
 /** Defines a handler that writes to a file. */
@@ -146,8 +152,8 @@ const write = (data: string): string => `curl -f --data-binary '${data}' "$KAPAC
 test('alerts.md prints what it shows', async ({ shell, member }) => {
   shell.variables['KAPACITOR_URL'] = (await member()).api;
   const busy = `stream|from().measurement('cpu').groupBy('host')|alert().id('cpu:{{ index .Tags "host" }}')`;
-  await addTask(shell, 'cpu_high', `${busy}.crit(lambda: "usage_idle" < 10).topic('cpu-alerts')`);
-  for (const topic of ['cpu-alerts', 'racks']) await addLog(shell, topic, 'pager');
+  await addTask(shell, 'cpu_high', `${busy}.crit(lambda: "usage_idle" < 10).topic('infra')`);
+  for (const topic of ['infra', 'racks']) await addLog(shell, topic, 'pager');
   await shell.prepare(write('cpu,host=web-01 usage_idle=4'));
   const sample = join(root, 'resources/samples/dead-rack');
   await shell.prepare(`kapacitor define ping -tick ${sample}/script.tick && kapacitor enable ping`);
@@ -207,6 +213,33 @@ test('members with the variables in containers.md form the cluster that it shows
   );
   shell.variables['KAPACITOR_URL'] = first?.api ?? '';
   await shell.play('containers.md');
+});
+
+test('operating.md and monitoring.md set up three servers that page once, and raise no warning', async ({
+  shell,
+  atEnd,
+}) => {
+  test.skip(!hasInfluxd || !hasPrometheus, 'needs influxd and prometheus (Debian: influxdb, prometheus)');
+  const site = await followSetUp(shell, atEnd);
+  const pages = () => site.received('/pager').map((body) => JSON.parse(body).event_action);
+  await shell.play('operating.md#5-check-the-cluster');
+  await shell.play('alerts.md#test-a-handler');
+  expect(pages()).toEqual(['trigger', 'resolve']);
+
+  const full = [360_000, 0].map((ago) => `disk,host=db-01,path=/var used_percent=97 ${Date.now() - ago}000000`);
+  await site.influx.write('telegraf', full.join('\n'));
+  const scraped = await site.startPrometheus();
+  await expect.poll(scraped, { timeout: 60_000 }).toEqual(['up', 'up', 'up']);
+  const heartbeats = () => new Set(site.received('/switch').map((body) => JSON.parse(body).id)).size;
+  await expect.poll(heartbeats, { timeout: 60_000 }).toBe(3);
+  await expect(() => site.run('monitoring.md#the-verdict')).toPass({ timeout: 60_000 });
+  expect(pages()).toEqual(['trigger', 'resolve', 'trigger']);
+  expect(site.received('/chat')).toEqual([expect.stringContaining('/var on db-01 is 97% full')]);
+  for (const api of site.apis) {
+    const { events } = JSON.parse(await shell.prepare(`curl -f ${api}/kapacitor/v1/cluster/events`));
+    expect(events.filter(({ kind }) => kind === 'warning-began')).toEqual([]);
+    expect(JSON.parse(await shell.prepare(`curl -f ${api}/health`)).warnings).toBeUndefined();
+  }
 });
 
 test('backtest.md prints what it shows', async ({ shell, member }) => {

@@ -78,7 +78,7 @@ test('each path has at most five guides, begins in the README, and leads from on
     expect(linksOf('README.md')).toContain(guides[0]);
     for (const [at, next] of guides.slice(1).entries()) {
       const [, ending] = readFileSync(join(root, guides[at]), 'utf8').split('\n## Next\n');
-      expect(ending, guides[at]).toContain(`](${posix.basename(next)})`);
+      expect(`${guides[at]}: ${ending}`).toContain(`](${posix.basename(next)})`);
     }
   }
 });
@@ -88,6 +88,8 @@ test.each([
   // compose.yml and kubernetes.yml
   'guides/containers.md',
   'reference/sizing.md',
+  // kapacitor.conf
+  'guides/operating.md',
   // The app's menus and buttons
   'guides/first-steps.md',
   'guides/scenarios.md#actions',
@@ -97,5 +99,18 @@ test.each([
   'reference/nodes.md',
 ])('%s, to which a release points, still exists', (place) => {
   const [file, anchor] = place.split('#');
-  expect(anchors.get(`resources/docs/${file}`)).toContainEqual(anchor ?? expect.any(String));
+  expect(pages).toContain(`resources/docs/${file}`);
+  expect([undefined, ...anchors.get(`resources/docs/${file}`)]).toContain(anchor);
+});
+
+test('of the pages for users, only upgrading.md and the changelog name earlier releases', () => {
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const naming = pages
+    .filter((page) => /^README|^resources\/(?!docs\/internals)/.test(page))
+    .filter((page) =>
+      (readFileSync(join(root, page), 'utf8').match(/(?<![\d.])0\.\d+\.0\b(?!\.\d)/g) ?? []).some(
+        (one) => one !== version,
+      ),
+    );
+  expect(naming.map((page) => posix.basename(page)).toSorted()).toEqual(['changelog.md', 'upgrading.md']);
 });

@@ -14,7 +14,8 @@ export function warningsPage(): string {
   return page(
     'Warnings',
     'A member reports these in the app, in `kapacitor-lab status`, in its API and as the metric `kapacitor_warning{code}`. ' +
-      'The last column is the level of the alert that [`problems.tick`](../guides/monitoring.md) raises.',
+      'The last column is the level of the alert that [`problems.tick`](../guides/monitoring.md) raises. ' +
+      '[The health of a task](task-health.md) says exactly when the warnings about a task begin and end.',
     table(['code', 'meaning', 'effect', 'what to do', 'alert'], Object.entries(warningKinds).map(rowOf)),
   );
 }

@@ -37,7 +37,7 @@ const packages: Readonly<Record<string, (tree: DebTree, files: string, recipe: s
     tree.write('/usr/lib/systemd/system/kapacitor.service', unit);
     tree.copy(join(server, 'kapacitor.logrotate'), '/etc/logrotate.d/kapacitor');
     tree.copy(join(server, 'kapacitor.conf'), `${share}/kapacitor.conf`);
-    tree.copy(join(files, 'resources/monitoring'), `${share}/monitoring`);
+    for (const name of ['monitoring', 'rules']) tree.copy(join(files, 'resources', name), `${share}/${name}`);
     return `The licences of the bundled programs are in ${home}:\nLICENSE.node.txt, dist/member/NOTICES.txt and node_modules.\n`;
   },
 };

@@ -24,7 +24,7 @@ const defineTask = `
 /** What the guide says for systems without apt. */
 function installArchive(debian: Debian): void {
   const guide = readFileSync(join(root, 'resources/docs/guides/operating.md'), 'utf8');
-  const [steps = 'false'] = /(?<=### Without apt\n[^]*?\n\n)( {4}.*\n)+/.exec(guide) ?? [];
+  const [steps = 'false'] = /(?<=## Without apt\n[^]*?\n\n)( {4}.*\n)+/.exec(guide) ?? [];
   debian.run(`
     dpkg-deb --extract ${deb} unpacked
     cp unpacked/usr/lib/kapacitor-member/node /usr/local/bin/
@@ -46,7 +46,8 @@ test('an upgrade restarts the member with its configuration and data, and a purg
   expect(run(`stat -c '%U %a' ${conf}`)).toBe('kapacitor 600');
   run(`${configure}; systemctl enable --now kapacitor; ${defineTask}; rm /etc/kapacitor/load/tasks/store.tick`);
   expect(run(`stat -c %U /proc/$(${mainPid})`)).toBe('kapacitor');
-  expect(run('kapacitor list tasks')).toMatch(/^members +stream +enabled +true/m);
+  expect(run('kapacitor list tasks')).toMatch(/^problems +stream +enabled +true/m);
+  expect(run('ls /usr/share/kapacitor-member/rules/tasks')).toContain('disk_full.tick');
   run('systemctl reload kapacitor; logrotate --force /etc/logrotate.d/kapacitor');
   await expect.poll(() => run('cat /var/log/kapacitor/kapacitor.log || true')).toContain('log file reopened');
 

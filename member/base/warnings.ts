@@ -238,7 +238,9 @@ const kinds = {
     remedy: "Check its subscription, or the writer's list of addresses.",
   },
   'points-unread': {
-    meaning: "In the last five minutes, points came for a retention policy that the database's tasks don't read.",
+    meaning:
+      "In the last five minutes, points came for a retention policy that the database's tasks don't read. " +
+      "They name no policy, or the tasks' own policy has had no points since the member started.",
     id: (written, read) => `no task reads the points written to ${written}, while tasks read ${read}`,
     impact: 'risks',
     effect: 'Those tasks miss these points.',

@@ -65,8 +65,7 @@ const taskStopped = {
 
 const cutOff = {
   code: 'task-cut-off',
-  meaning:
-    'A running task has lost its pager or its last handler, or a one-off silence of over a day covers all its alerts. A loss that is certain raises an alert.',
+  meaning: 'A running task has lost its pager or its last handler, or a long silence covers all its alerts.',
   impact: 'risks',
   effect: 'Its alerts reach nobody.',
   remedy: 'Add a handler or end the silence. If it is meant to be so, run kapacitor-lab intended.',
@@ -86,8 +85,7 @@ const noData = {
 
 const dataAwaited = {
   code: 'data-awaited',
-  meaning:
-    'A database has had no writes lately. That counts if it had been steady for an hour, or if no task gets data.',
+  meaning: 'A database has had no writes lately.',
   impact: 'unknown',
   effect: 'It is unknown whether its tasks get data.',
   remedy: "Wait for the next data, or check the writers and InfluxDB's subscriptions.",
@@ -191,7 +189,7 @@ export const causes = {
     text: ({ query }) => `InfluxDB has not answered it for ${ageText(query?.waitedMs ?? 0)}`,
     warning: {
       code: 'query-unanswered',
-      meaning: 'A query has had no answer for three intervals, and at least a minute.',
+      meaning: 'A query has had no answer for too long.',
       impact: 'risks',
       effect: 'The task runs no other query until this one is answered or cancelled.',
       remedy: 'Check InfluxDB and any proxy before it. Reloading the task cancels the query.',

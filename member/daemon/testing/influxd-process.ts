@@ -21,11 +21,14 @@ export interface InfluxdProcess {
   dispose(): Promise<void>;
 }
 
-/** With an `admin`, InfluxDB requires a login, and `query` and `write` use that one. */
-export async function startInfluxd(admin?: {
-  readonly name: string;
-  readonly password: string;
-}): Promise<InfluxdProcess> {
+/**
+ * With an `admin`, InfluxDB requires a login, and `query` and `write` use that one. `subscriber` is that section of its
+ * configuration.
+ */
+export async function startInfluxd(
+  admin?: { readonly name: string; readonly password: string },
+  subscriber = '[subscriber]\nenabled = true',
+): Promise<InfluxdProcess> {
   const dir = mkdtempSync(join(tmpdir(), 'influxd-'));
   const [http = 0, rpc = 0] = await freePorts(2);
   const config = join(dir, 'influxdb.conf');
@@ -36,7 +39,7 @@ export async function startInfluxd(admin?: {
     `[data]\ndir = "${dir}/data"\nwal-dir = "${dir}/wal"`,
     `[http]\nbind-address = "127.0.0.1:${http}"\nlog-enabled = false\nauth-enabled = ${admin !== undefined}`,
     '[monitor]\nstore-enabled = false',
-    '[subscriber]\nenabled = true',
+    subscriber,
   ];
   writeFileSync(config, `${lines.join('\n')}\n`);
   const url = `http://127.0.0.1:${http}`;
