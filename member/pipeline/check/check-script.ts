@@ -9,7 +9,7 @@ import { definePipeline } from '../define.ts';
 import type { DefineError, PipelineDefinition } from '../definition.ts';
 import { noNames } from '../editing/data-names.ts';
 import type { PipelineNode } from '../graph/node.ts';
-import { defineWithStandIns } from '../outline/stand-ins.ts';
+import { defineWithStandIns, type Compiled } from '../outline/stand-ins.ts';
 import { preview } from '../preview/preview.ts';
 import { queriedPlaces } from '../nodes/query/queried-places.ts';
 import { QueryNode } from '../nodes/query/query.ts';
@@ -26,8 +26,8 @@ import { offsetOf, ScriptText } from './script-text.ts';
 import { inputShapes } from './shapes.ts';
 import { timingTraps } from './timing-traps.ts';
 
-/** The findings, in the order of the text. */
-export function findProblems(script: string, options: CheckOptions = {}): readonly Finding[] {
+/** The findings, in the order of the text. `known` is the script as it compiles with these options. */
+export function findProblems(script: string, options: CheckOptions = {}, known?: Compiled): readonly Finding[] {
   if (script.trim() === '') return [];
   const conflict = conflictIn(script);
   if (conflict !== undefined) return [errorAt(script, { ...conflict, char: 1 })];
@@ -40,7 +40,7 @@ export function findProblems(script: string, options: CheckOptions = {}): readon
     ...quotedFields(program.value, text),
   ];
   const given = { vars: options.vars, isTemplate: options.isTemplate ?? false };
-  const { defined, standIns } = defineWithStandIns(script, given);
+  const { defined, standIns } = known ?? defineWithStandIns(script, given);
   const compiled = compiledFindings(defined, found, text, options);
   const plain = standIns.length === 0 ? defined : definePipeline(script, given);
   // Before version 5 of a project, the check of a script ended at its first UDF.

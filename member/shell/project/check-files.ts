@@ -30,7 +30,7 @@ export interface FileFindings {
 /** `file` is its name as the user would write it. */
 export type FoundFile = PlaceInProject & { readonly file: string; readonly mostFolders: number };
 
-type Target = Pick<ReadOptions, 'isCluster' | 'sharesHandlers' | 'original'>;
+type Target = Pick<ReadOptions, 'isCluster' | 'sharesHandlers' | 'original' | 'onProgress'>;
 
 /** A single script may lie in a folder such as the user's home, so only the folders near it count as its project. */
 export const foldersNearFile = 300;

@@ -50,24 +50,34 @@ function readFolder(order: ProjectOrder & { readonly dir: string }): Project<Che
     ...(order.check === undefined
       ? {}
       : {
-          findings: allFindings(order.dir, own.map(moved), order.check),
+          findings: allFindings(
+            order.dir,
+            own.map(moved),
+            order.check,
+            order.environment === undefined && top.path === '',
+          ),
           sideloads: sideloadCopies(dir, own, ignoreTest(projectSources(dir, {}).settings)),
         }),
   };
 }
 
-/** Whatever `check` would say, and what only shows with the chosen environment. */
+/** Whatever `check` would say, and what only shows with the chosen environment. `isWholeAndPlain`: `read` is a whole project, without an environment. */
 function allFindings(
   dir: string,
   read: readonly CheckedFile[],
   target: { isCluster: boolean },
+  isWholeAndPlain: boolean,
 ): readonly ProjectFinding[] {
   const { found } = filesBelow(dir);
   const prefix = join(dir, 'x').slice(0, -1);
-  const checked = checkFiles(found, target).map((one) => ({
-    ...one,
-    path: one.file.slice(prefix.length).replaceAll('\\', '/'),
-  }));
+  const pathOf = ({ file }: { readonly file: string }): string => file.slice(prefix.length).replaceAll('\\', '/');
+  // A second look at a script finds more only with the data of its tests, or without the environment's values.
+  const tested = new Set(read.flatMap(({ kind, uses }) => (kind === 'test' ? uses.slice(0, 1) : [])));
+  const isDone = ({ kind, path }: CheckedFile): boolean =>
+    isWholeAndPlain && !tested.has(path) && (kind === 'task' || kind === 'template' || path === settingsFile);
+  const done = new Set(read.filter(isDone).map(({ path }) => path));
+  const rest = found.filter((one) => !done.has(pathOf(one)));
+  const checked = checkFiles(rest, target).map((one) => ({ ...one, path: pathOf(one) }));
   const all = [...read, ...checked].flatMap(({ path, text, findings }) => findings.map((one) => told(path, text, one)));
   return [...new Map(all.map((finding) => [finding.text, finding])).values()];
 }

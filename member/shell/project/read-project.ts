@@ -40,7 +40,7 @@ import {
   type Source,
 } from './source-file.ts';
 import { valueTraps, varTraps, type Trap } from './value-traps.ts';
-import { withWrittenBackTraps } from './written-back-traps.ts';
+import { writtenBackTraps } from './written-back-traps.ts';
 
 export interface ReadOptions
   extends Pick<CheckOptions, 'isCluster' | 'sharesHandlers' | 'original'>, ProjectRequest, ListOptions {
@@ -50,6 +50,7 @@ export interface ReadOptions
   readonly isWanted?: (path: string) => boolean;
   /** The version that decides which rules warn, if it is not the project's own. */
   readonly rulesVersion?: number | undefined;
+  readonly onProgress?: (text: string) => void;
 }
 
 /** @throws if the folder can't be read, or lacks the environment. */
@@ -88,13 +89,16 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     environments.some(({ text }) => text.includes(`${definition?.name.topic}/${definition?.name.id}`));
   const checkHandler = (file: CheckedFile): CheckedFile =>
     routes.withHandlerTraps(withUnhandledTargets(file, handled.handledTopics), isOverlaid(file));
-  const onCluster = options.isCluster === true ? compiledTasks(scripts, environment).flatMap((one) => one ?? []) : [];
+  const withWrittenBackTraps = writtenBackTraps(options.isCluster === true ? compiledTasks(scripts, environment) : []);
   const files = [
     ...scripts.templates.filter(isWanted).map((source) => readTemplate(source, checkOf(source))),
     ...scripts.tasks
       .filter(isWanted)
-      .map((source) => routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source))))
-      .map((file) => withWrittenBackTraps(withSideloadTraps(dir, file), onCluster)),
+      .map((source, at, { length }) => {
+        options.onProgress?.(`Checked ${at} of ${length} tasks`);
+        return routes.withTaskTraps(readTask(source, scripts, environment, checkOf(source)));
+      })
+      .map((file) => withWrittenBackTraps(withSideloadTraps(dir, file))),
     ...handlers.map((file) => (isWanted(file) ? checkHandler(file) : file)),
     ...of('silence').filter(isWanted).map(readSilenceFile),
     ...tests,
@@ -106,13 +110,11 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       ),
     ...others,
   ].map((file) => fileForVersion(file, rulesVersion));
-  const isLive = ({ defines }: IgnoredFile): boolean =>
-    defines?.isHandler === true
-      ? handlers.some(({ definition }) => definition?.name.id === defines.id)
-      : scripts.tasks.some(({ path }) => idOf(path) === defines?.id);
   return {
     files: withoutDuplicates(files, options.isWanted === undefined),
-    ignored: ignored.map((one) => (one.isDisabled === true && isLive(one) ? { ...one, isDisabled: false } : one)),
+    ignored: ignored.map((one) =>
+      one.isDisabled === true && isLive(one, scripts, handlers) ? { ...one, isDisabled: false } : one,
+    ),
     prune,
     version,
     id: settings.id,
@@ -121,6 +123,12 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     sharesHandlers,
     influx: environment.influx,
   };
+}
+
+function isLive({ defines }: IgnoredFile, scripts: Scripts, handlers: readonly CheckedFile[]): boolean {
+  return defines?.isHandler === true
+    ? handlers.some(({ definition }) => definition?.name.id === defines.id)
+    : scripts.tasks.some(({ path }) => idOf(path) === defines?.id);
 }
 
 function chosenOf(environments: readonly Source[], name: string | undefined): readonly Source[] {

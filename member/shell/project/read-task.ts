@@ -16,7 +16,7 @@ import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { inlineSpecs } from '../../handlers/routes/inline-specs.ts';
 import { outlineOfDefinition } from '../../pipeline/outline/outline.ts';
 import { FromNode } from '../../pipeline/nodes/from.ts';
-import { defineWithStandIns } from '../../pipeline/outline/stand-ins.ts';
+import { defineWithStandIns, type Compiled } from '../../pipeline/outline/stand-ins.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { createTask } from '../../tasks/change-task.ts';
 import { createTemplate } from '../../tasks/change-template.ts';
@@ -50,6 +50,7 @@ export class Scripts {
   readonly templates: readonly Source[];
   readonly tasks: readonly Source[];
   private readonly byPath: ReadonlyMap<string, Source>;
+  private readonly known = new Map<Source, Map<string, Compiled>>();
 
   /** Outside `templates/`, a script with unset variables is a template if a task's file names it. */
   constructor(sources: readonly Source[]) {
@@ -76,6 +77,17 @@ export class Scripts {
     const script = hasTemplate ? this.templateNear(id, source.path) : beside('tick');
     if (script !== undefined) return ok({ script, settings: settings.value });
     return err(`there is no ${hasTemplate ? `templates/${id}` : stemOf(source.path)}.tick`);
+  }
+
+  /** Several checks need each task's pipeline, and compiling takes most of their time. Null compiles it as a template. */
+  compiled(script: Source, json: WireObject | null): Compiled {
+    const own = this.known.get(script) ?? new Map<string, Compiled>();
+    const key = JSON.stringify(json, (_, value: unknown) => (typeof value === 'bigint' ? [`${value}`] : value));
+    const vars = json === null ? undefined : jsonVars(json);
+    const compiled =
+      own.get(key) ?? defineWithStandIns(script.text, vars?.ok ? { vars: vars.value } : { isTemplate: true });
+    this.known.set(script, own.set(key, compiled));
+    return compiled;
   }
 
   /** Tests and checks allow several templates with one ID. The one that shares the most folders with the task counts. */
@@ -157,9 +169,9 @@ export function compiledTasks(scripts: Scripts, environment: Environment): reado
     const parts = scripts.partsOf(source);
     if (!parts.ok) return undefined;
     const { script, settings } = parts.value;
-    const { vars } = varsOf(id, parts.value, environment);
+    const { json, vars } = varsOf(id, parts.value, environment);
     if (!vars.ok) return undefined;
-    const { defined, standIns } = defineWithStandIns(script.text, { vars: vars.value });
+    const { defined, standIns } = scripts.compiled(script, json);
     if (!defined.ok) return undefined;
     return {
       id,
@@ -212,7 +224,8 @@ export function readTask(
   const id = idOf(source.path);
   const { own, json, vars } = varsOf(id, parts.value, environment);
   if (!vars.ok) return broken(source, vars.error);
-  const { defined, standIns } = defineWithStandIns(script.text, { vars: vars.value });
+  const compiled = scripts.compiled(script, json);
+  const { defined, standIns } = compiled;
   const named = placesOf(settings, defined.ok ? defined.value : undefined);
   const guessesDatabase = named[0] === defaultPlace;
   const dbrps = guessesDatabase && defined.ok ? [guessedPlace(defined.value, environment, options)] : named;
@@ -231,7 +244,7 @@ export function readTask(
     ...deployed,
   };
   const inScript = [
-    ...findProblems(script.text, { ...options, isCluster, vars: vars.value, dbrps }).map(withTemplateAdvice),
+    ...findProblems(script.text, { ...options, isCluster, vars: vars.value, dbrps }, compiled).map(withTemplateAdvice),
     ...(defined.ok ? inlineRefusals(script.text, defined.value) : []).map((one) =>
       standIns.length === 0 ? one : laterError(one, options),
     ),
@@ -239,10 +252,11 @@ export function readTask(
   const isDeclared = defined.ok && defined.value.dbrps.length > 0;
   const sentPlaces = (isDeclared ? givenPlaces(settings) : dbrps).map(({ db, rp }) => ({ db, rp }));
   const sent = { id, script: script.text, vars: json, dbrps: sentPlaces };
-  const made = defined.ok && standIns.length === 0 ? createTask(emptyMember, sent, context, true) : ok(null);
+  const known = { ...context, language: { ...varCompiler, define: () => defined } };
+  const made = defined.ok && standIns.length === 0 ? createTask(emptyMember, sent, known, true) : ok(null);
   const findings = [
     ...(made.ok ? [] : [findingIn(source, made.error.message)]),
-    ...(script === source ? inScript : inSettings(source, script, inScript, Object.keys(own))),
+    ...(script === source ? inScript : inSettings(source, script, inScript, Object.keys(own), scripts)),
     ...(isScript(source) && script !== source ? [findingIn(source, unused(script), 'note', partlyRead)] : []),
     ...valueTraps(source, script === source ? [] : varTraps(own)),
   ];
@@ -299,6 +313,7 @@ function inSettings(
   script: Source,
   inScript: readonly FileFinding[],
   given: readonly string[],
+  scripts: Scripts,
 ): readonly FileFinding[] {
   const foreign = inScript
     .filter(({ severity }) => severity === 'error' || script.kind === 'template')
@@ -310,7 +325,9 @@ function inSettings(
         since,
       };
     });
-  const declared = given.length === 0 ? undefined : declaredBy(script.text);
+  const asTemplate = given.length === 0 ? undefined : scripts.compiled(script, null);
+  const declared =
+    asTemplate?.defined.ok && asTemplate.standIns.length === 0 ? asTemplate.defined.value.declaredVars : undefined;
   const unknown = given.filter((name) => declared?.has(name) === false);
   return [
     ...foreign,

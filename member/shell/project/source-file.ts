@@ -85,7 +85,16 @@ function namedIn(source: Pick<Source, 'path' | 'text'>, message: string): Span {
   return { from: 0, to: 0 };
 }
 
-export function documentOf({ path, text }: Pick<Source, 'path' | 'text'>): Result<WireValue, string> {
+export function documentOf(source: Pick<Source, 'path' | 'text'>): Result<WireValue, string> {
+  const document = documents.get(source) ?? parsedDocument(source);
+  documents.set(source, document);
+  return document;
+}
+
+/** Many checks need a file's document, and YAML is slow to parse. */
+const documents = new WeakMap<object, Result<WireValue, string>>();
+
+function parsedDocument({ path, text }: Pick<Source, 'path' | 'text'>): Result<WireValue, string> {
   const conflict = conflictIn(text);
   if (conflict !== undefined) return err(`line ${conflict.line}: ${conflict.message}`);
   const format = path.endsWith('.json') ? 'json' : 'yaml';

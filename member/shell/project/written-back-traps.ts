@@ -19,14 +19,30 @@ const countsCopies = new Set([
   'elapsed',
 ]);
 
-export function withWrittenBackTraps(file: CheckedFile, tasks: readonly CompiledTask[]): CheckedFile {
-  const reader = tasks.find(({ id }) => id === idOf(file.path));
+/** Returns a function that adds the findings to a task's file. Thousands of tasks are indexed only once. */
+export function writtenBackTraps(compiled: readonly (CompiledTask | undefined)[]): (file: CheckedFile) => CheckedFile {
+  const tasks = compiled.filter((task) => task !== undefined);
+  const byId = new Map(tasks.map((task) => [task.id, task]));
+  // Most tasks write to the same few places, and only the first writer is named.
+  const outputs = new Map<string, Output>();
+  for (const writer of tasks.filter(({ isEnabled, members }) => isEnabled && fitsSeveral(members)))
+    for (const { db, rp, name } of writtenBy(writer)) {
+      const key = JSON.stringify([db, rp, name]);
+      if (!outputs.has(key)) outputs.set(key, { db, rp, name, writer });
+    }
+  const all = [...outputs.values()];
+  return (file) => withTraps(file, byId.get(idOf(file.path)), all);
+}
+
+type Output = Pick<ReturnType<typeof writtenBy>[number], 'db' | 'rp' | 'name'> & { readonly writer: CompiledTask };
+
+function withTraps(file: CheckedFile, reader: CompiledTask | undefined, outputs: readonly Output[]): CheckedFile {
   // A script and the file beside it are one task.
   if (reader === undefined || (!isScript(file) && file.definition?.body['template-id'] === '')) return file;
   const { nodes, places } = reader.definition;
   const findings = nodes.flatMap((node): readonly FileFinding[] => {
     if (!(node instanceof FromNode)) return [];
-    const writer = tasks.find((task) => task.isEnabled && fitsSeveral(task.members) && feeds(task, node, reader.dbrps));
+    const writer = writerFor(node, reader.dbrps, outputs);
     if (writer === undefined) return [];
     const counter = nodes.find((one) => countsCopies.has(one.kind) && ancestorsOf([one]).has(node));
     const message =
@@ -50,9 +66,9 @@ export function withWrittenBackTraps(file: CheckedFile, tasks: readonly Compiled
 
 const fits = (wanted: string, name: string): boolean => wanted === '' || wanted === name;
 
-function feeds(writer: CompiledTask, from: FromNode, dbrps: readonly Dbrp[]): boolean {
+function writerFor(from: FromNode, dbrps: readonly Dbrp[], outputs: readonly Output[]): CompiledTask | undefined {
   const read = dbrps.filter(({ db, rp }) => fits(from.database, db) && fits(from.retentionPolicy, rp));
-  return writtenBy(writer).some(
+  return outputs.find(
     (one) => fits(from.measurement, one.name) && read.some(({ db, rp }) => db === one.db && rp === one.rp),
-  );
+  )?.writer;
 }
