@@ -1,7 +1,9 @@
+import { sharedTasksPath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { RequestInput } from '../contract/requests.ts';
+import { taskSharingIn } from '../deploy/server/task-sharing.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { alignCluster } from './align-cluster.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
@@ -26,6 +28,7 @@ export const alignCommand = command({
     'In a lab, addresses and folders stay as they are, and so do tasks that only a few members have, unless --only names them.',
     'Changed options restart the member, so they come last.',
     'With --to, all other members of that cluster get the tasks and templates, after a review. --like is then a host name or an address.',
+    'With [cluster] share-tasks, a task changes everywhere at once, and equal tasks are saved again so that they become shared.',
     clusterHelp,
     ...loginHelp,
   ],
@@ -73,6 +76,9 @@ async function alignInLab(
       `${item.error === null ? 'done  ' : 'failed'}  ${onOneLine(named(itemName(item)))}${item.error === null ? '' : `: ${item.error}`}`,
     );
   }
+  const sharing = await labReader(client)(member, sharedTasksPath);
+  if (items.some(({ kind }) => kind !== 'option') && taskSharingIn(sharing.ok && sharing.value) !== undefined)
+    output.text(`${member} shares its tasks and templates, so they have changed everywhere at once.`);
   if (items.length === 0) output.text(`${member} already matches ${like}`);
   return items.some(({ error }) => error !== null) ? 1 : 0;
 }

@@ -9,6 +9,7 @@ export const applyCommand = command({
   text: 'Carry out the plan, one member at a time.',
   more: [
     'If one change is blocked, nothing is applied. The exit status is 3 if it did what it could, and something is left to do.',
+    'A shared task changes everywhere at once, and all members are watched together.',
     'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
     clusterHelp,
     ...loginHelp,

@@ -1,15 +1,18 @@
 /** Compares the members' definitions, and copies tasks and templates from one member to another. */
 import { z } from 'zod';
 import { belongsAt } from '../../member/base/placement.ts';
-import { ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { alertsIn } from '../../member/base/routes/outline.ts';
-import { cellsOf } from '../contract/alignment.ts';
+import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { compiler } from '../watch/outlines.ts';
 import { copyDefinitions } from './write/copy.ts';
-import { taskFacts } from './definition.ts';
+import { isSame, keyOfName, listOf, nameOf, taskFacts } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import type { KapacitorApi } from './server/kapacitor-api.ts';
+import { withTaskSharing } from './server/task-sharing.ts';
+import { isUnshared, resaved } from './shared-writes.ts';
+import { Writer } from './write/writer.ts';
 
 type Task = Definitions['tasks'][number];
 
@@ -130,13 +133,16 @@ interface Copy {
   readonly model: MemberContent;
   /** The API client for the member being changed. */
   readonly api: KapacitorApi;
+  /** The names of the items that the user has chosen. Empty means all. */
+  readonly only: readonly string[];
 }
 
 /**
  * Copies the items from the reference member (`model`) to the member being changed (`own`). If the copy is aborted, the
  * error says why.
  */
-export async function copyItems({ items, own, model, api }: Copy): Promise<Result<AlignedItem[], string>> {
+export async function copyItems(copy: Copy): Promise<Result<AlignedItem[], string>> {
+  const { items, own, model, api } = copy;
   const isWanted = (kind: ComparedItem['kind'], id: string): boolean =>
     items.some((item) => item.kind === kind && item.id === id);
   const { definitions } = model;
@@ -161,5 +167,24 @@ export async function copyItems({ items, own, model, api }: Copy): Promise<Resul
     },
   );
   if (!copied.ok) return copied;
+  const shared = await shareEqual(copy);
+  return shared.ok ? ok([...aligned, ...shared.value]) : shared;
+}
+
+/** With `[cluster] share-tasks`, what both members already have becomes shared only when it is saved again. */
+async function shareEqual({ own, model, api, only }: Copy): Promise<Result<AlignedItem[], string>> {
+  const read = await withTaskSharing([{ name: own.name, api }]);
+  if (!read.ok) return read;
+  const held = new Map(listOf(model.definitions).map((one) => [keyOfName(nameOf(one)), one]));
+  const aligned: AlignedItem[] = [];
+  for (const one of listOf(own.definitions)) {
+    const name = nameOf(one);
+    if (!read.value.some((member) => isUnshared(one, member)) || !isSame(one, held.get(keyOfName(name)) ?? null))
+      continue;
+    if (only.length > 0 && !only.includes(itemName(name))) continue;
+    const written = await new Writer(() => api).write([resaved(own.name, one)]);
+    if (!written.ok && written.error.refused === undefined) return err(written.error.text);
+    aligned.push({ kind: name.kind, id: name.id, error: written.ok ? null : written.error.text });
+  }
   return ok(aligned);
 }

@@ -3,11 +3,14 @@ import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck 
 import { isHandler, keyOfName, nameOf, textsIn, type Definition } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import type { Hidden } from './server/kapacitor-api.ts';
+import type { TaskSharing } from './server/task-sharing.ts';
 
 export interface Member {
   readonly name: string;
   /** Its definitions when it was compared. */
   readonly before: Definitions;
+  /** Set if its saves of tasks and templates reach the other members. */
+  readonly sharing?: TaskSharing | undefined;
 }
 
 /** What happens to one definition on one member. Contains secrets. */
@@ -17,6 +20,18 @@ export interface Step {
   readonly wanted: Definition | null;
   /** See `withReplacement`. */
   readonly canReplace?: boolean;
+  /** See `resaved`. */
+  readonly isResave?: true;
+}
+
+/** The one write that takes the place of the steps of these members, because they share the task or template. */
+export interface SharedWrite {
+  readonly step: Step;
+  readonly members: readonly string[];
+  /** The steps of those that have kept it local so far. The write may not reach them, and its undo does not. */
+  readonly joining: readonly Step[];
+  /** False if the members had different versions, which an undo can't give back. */
+  readonly wasEqual: boolean;
 }
 
 export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint' | 'risk' | 'loadFile'> {
@@ -24,6 +39,7 @@ export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fing
   readonly own: Definition | null;
   /** One for each member that will change. If there is a conflict, `wanted` is the source's version, for display only. */
   readonly steps: readonly Step[];
+  readonly shared?: SharedWrite;
 }
 
 export const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });

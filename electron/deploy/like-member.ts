@@ -4,7 +4,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { Change, Member } from './change.ts';
 import { compare, isUnreadable } from './compare.ts';
-import { isTask, listOf, named, nameOf, type Definition } from './definition.ts';
+import { isTask, keyOfName, listOf, nameOf, type Definition } from './definition.ts';
+import { isUnshared, resaved } from './shared-writes.ts';
 
 export interface LikeOrder {
   readonly like: string;
@@ -29,10 +30,10 @@ export function planLike(members: readonly Member[], { like, only, prunes }: Lik
   const names = new Map(all.map((name) => [itemName(name), name]));
   const unknown = only.find((item) => !names.has(item));
   if (unknown !== undefined) return err(`no member has ${unknown}; --only takes task/ID or template/ID`);
-  const held = listOf(model.before);
+  const held = new Map(listOf(model.before).map((one) => [keyOfName(nameOf(one)), one]));
   const wanted = [...names.values()]
     .filter((name) => (only.length === 0 || only.includes(itemName(name))) && !isUnreadable(model.before, name))
-    .map((name) => ({ name, own: named(held, name) }));
+    .map((name) => ({ name, own: held.get(keyOfName(name)) ?? null }));
   const isFor = (one: Definition | null, { name }: Member): boolean =>
     !isTask(one) || belongsAt(one.members ?? [], name);
   const changes = compare(wanted, members, {
@@ -41,5 +42,12 @@ export function planLike(members: readonly Member[], { like, only, prunes }: Lik
     resolve: ({ own }, { member, had }) => ok(isFor(own, member) && isFor(had, model) ? own : had),
   });
   const extras = changes.filter(({ state }) => state === 'removed' && !prunes);
-  return ok({ model: model.name, changes: changes.filter((change) => !extras.includes(change)), extras });
+  const changed = new Set(changes.map(keyOfName));
+  const resaves = wanted.flatMap(({ name, own }): readonly Change[] => {
+    if (own === null || changed.has(keyOfName(name)) || !isUnshared(own, model)) return [];
+    const shared = { step: resaved(model.name, own), members: [model.name], joining: [], wasEqual: true };
+    return [{ ...name, state: 'changed', own, steps: [], shared, needs: [], checks: [], isAlsoChangedThere: false }];
+  });
+  const given = changes.filter(({ state }) => state !== 'removed' || prunes);
+  return ok({ model: model.name, changes: [...given, ...resaves], extras });
 }

@@ -25,7 +25,7 @@ function fingerprintOf({ steps, checks }: Change): string {
 }
 
 export function shownChange(change: Change): RolloutChange {
-  const { steps, own: _own, ...shown } = change;
+  const { steps, own: _own, shared: _shared, ...shown } = change;
   const diffs: RolloutChange['diffs'] = [];
   const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
   for (const step of steps) {

@@ -12,13 +12,20 @@ export async function outlined(task: TaskToOutline): Promise<Outline> {
 
 const longestTurnMs = 10;
 
-/** Thousands of scripts take seconds, and the window needs the host meanwhile. */
-export async function inTurns<T>(all: Iterable<T>, work: (one: T) => void): Promise<void> {
+/** Thousands of scripts take seconds, and the window needs the host meanwhile. Await the result between two of them. */
+export function turnTaker(): () => Promise<void> {
   let startMs = performance.now();
-  for (const one of all) {
-    work(one);
-    if (performance.now() - startMs < longestTurnMs) continue;
+  return async () => {
+    if (performance.now() - startMs < longestTurnMs) return;
     await nextTurn();
     startMs = performance.now();
+  };
+}
+
+export async function inTurns<T>(all: Iterable<T>, work: (one: T) => void): Promise<void> {
+  const giveWay = turnTaker();
+  for (const one of all) {
+    work(one);
+    await giveWay();
   }
 }

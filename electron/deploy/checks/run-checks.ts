@@ -15,11 +15,13 @@ import { Outlines } from '../routes/outlines.ts';
 import { RouteChanges } from '../routes/route-changes.ts';
 import { tasksAfter } from './stranded.ts';
 import { affectedTasks } from '../definition.ts';
-import { withChecks, withDependentsBlocked, type Change, type Step } from '../change.ts';
+import { withChecks, withDependentsBlocked, type Change, type Member, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
 import { healthOf } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
-import { hiddenRefusal, type Definitions } from '../server/definitions.ts';
+import { hiddenRefusal } from '../server/definitions.ts';
+import { withTaskSharing } from '../server/task-sharing.ts';
+import { withSharedWrites } from '../shared-writes.ts';
 import type { Programs } from '../../system/programs.ts';
 
 export interface CheckedRollout {
@@ -34,7 +36,7 @@ interface CheckOrder extends TrialOrder {
   readonly version?: number;
 }
 
-export type ReadMember = ReachedMember & { readonly before: Definitions };
+export type ReadMember = ReachedMember & Member;
 
 export async function readMembers(
   reached: readonly ReachedMember[],
@@ -49,7 +51,7 @@ export async function readMembers(
     if (refusal !== null) return err(`${name}: ${refusal}`);
     read.push({ name, api, before: before.value });
   }
-  return read.length === 0 ? err('no member of this cluster is responding') : ok(read);
+  return read.length === 0 ? err('no member of this cluster is responding') : withTaskSharing(read);
 }
 
 /** Checks the changes, and notes how the members are doing without them. */
@@ -60,7 +62,8 @@ export async function checkedRollout(
   order: CheckOrder = {},
   outlines = new Outlines(),
 ): Promise<Result<CheckedRollout, string>> {
-  const checked = await checkChanges(await withReplacements(changes, read), read, programs, order, outlines);
+  const planned = withSharedWrites(await withReplacements(changes, read), read);
+  const checked = await checkChanges(planned, read, programs, order, outlines);
   if (!checked.ok) return checked;
   const steps = checked.value.flatMap((change) => change.steps);
   const [alerts, routes] = [new OpenAlerts(read, outlines), new RouteChanges(read, outlines)];

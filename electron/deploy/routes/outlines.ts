@@ -1,22 +1,18 @@
 /** The outlines of the scripts that one plan looks at. Members mostly have the same ones, so each is compiled once. */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { digests } from '../../../member/api/hidden.ts';
 import type { Outline } from '../../../member/base/routes/outline.ts';
 import type { WireValue } from '../../../member/base/wire-value.ts';
 import { wiringOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
-import { outlined } from '../../watch/outlines.ts';
+import { outlined, turnTaker } from '../../watch/outlines.ts';
 import { notShown } from '../folder/digests.ts';
 import type { HandlerDefinition, TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
-
-/** How long compiling may hold up the app. */
-const turnMs = 10;
 
 /** A login that may only plan gets a hidden line as a comment, so its script may compile, and mean something else. */
 export const hasHiddenPart = (text: string): boolean => text.includes(notShown) || text.search(digests) >= 0;
 
 export class Outlines {
   readonly #known = new Map<string, Outline>();
-  #turnStartMs = performance.now();
+  readonly #giveWay = turnTaker();
 
   async of(definition: TaskDefinition | TemplateDefinition): Promise<Outline> {
     const { id, script } = definition;
@@ -25,10 +21,7 @@ export class Outlines {
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     if (hasHiddenPart(key)) return { known: 'nothing', why: 'hidden' };
-    if (performance.now() - this.#turnStartMs > turnMs) {
-      await nextTurn();
-      this.#turnStartMs = performance.now();
-    }
+    await this.#giveWay();
     const outline = await outlined({ id, script, vars, isTemplate: vars === undefined });
     this.#known.set(key, outline);
     return outline;

@@ -23,7 +23,36 @@ export interface FakeKapacitor {
   }[];
   /** Called before each response. If it returns a string, the request is rejected with status 500. */
   onRequest: (method: string, path: string, body: Json) => string | null;
+  /** The servers that get the tasks and templates that are saved on this one. */
+  sharers: readonly FakeKapacitor[];
   close(): Promise<void>;
+}
+
+/** Makes these servers one cluster with `[cluster] share-tasks`. */
+export function shareTasks(members: readonly FakeKapacitor[], lists: Json = {}): void {
+  const none = { tasks: [], templates: [] };
+  for (const member of members) {
+    member.sharers = members;
+    member.definitions.set('/cluster', { 'cluster-id': members[0]?.url });
+    member.definitions.set('/cluster/shared-tasks', {
+      enabled: true,
+      active: true,
+      shared: none,
+      loaded: none,
+      ...lists,
+    });
+  }
+}
+
+const isPlaced = (task: Json | undefined): boolean => Array.isArray(task?.['members']) && task['members'].length > 0;
+
+function spread({ definitions, sharers }: FakeKapacitor, path: string): void {
+  const saved = definitions.get(path);
+  if (!/^\/(tasks|templates)\//.test(path) || isPlaced(saved)) return;
+  for (const other of sharers)
+    if (isPlaced(other.definitions.get(path))) continue;
+    else if (saved === undefined) other.definitions.delete(path);
+    else other.definitions.set(path, saved);
 }
 
 export async function fakeKapacitor(definitions: Readonly<Record<string, Json>> = {}): Promise<FakeKapacitor> {
@@ -35,6 +64,7 @@ export async function fakeKapacitor(definitions: Readonly<Record<string, Json>> 
     definitions: new Map(Object.entries(definitions)),
     asked: [],
     onRequest: () => null,
+    sharers: [],
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
@@ -62,6 +92,7 @@ async function serve(fake: FakeKapacitor, request: IncomingMessage, response: Se
   const refusal = fake.onRequest(method, path, body);
   if (response.destroyed) return;
   const [status, answer] = refusal === null ? answerTo(fake, method, path, url, body) : [500, { error: refusal }];
+  if (method !== 'GET' && status < 300) spread(fake, method === 'POST' ? `${path}/${String(body['id'])}` : path);
   response.writeHead(status).end(answer === null ? '' : JSON.stringify(answer));
 }
 
@@ -82,9 +113,11 @@ function answerTo(fake: FakeKapacitor, method: string, path: string, url: URL, b
     case 'POST':
       definitions.set(`${path}/${String(body['id'])}`, path === '/tasks' ? wholeTask(fake, body) : body);
       return [200, body];
-    default:
-      definitions.set(path, { ...definitions.get(path), ...body });
+    default: {
+      const { members, ...rest }: Json = { ...definitions.get(path), ...body };
+      definitions.set(path, isPlaced({ members }) ? { ...rest, members } : rest);
       return [200, body];
+    }
   }
 }
 

@@ -4,10 +4,13 @@
  */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { changeOf, type Policy, type Wanted } from '../compare.ts';
+import { nameOfStep, type Member, type Step } from '../change.ts';
+import { changeOf, type Place, type Policy, type Wanted } from '../compare.ts';
 import { definitionsOf, isHandler, isSame, isTask, nameOf, type Definition } from '../definition.ts';
 import { hiddenRefusal, type Definitions, type ItemName } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import { withTaskSharing } from '../server/task-sharing.ts';
+import { spreads, withSharedWrite } from '../shared-writes.ts';
 import { lookAt, withReplacement, Writer } from './writer.ts';
 
 export interface Target {
@@ -42,27 +45,35 @@ export interface Copied {
 }
 
 export type CopiedItem = ItemName & Copied;
+type Sharer = Target & Pick<Member, 'sharing'>;
 type CopyAt = Copied & { readonly target: string };
 
 /** Returns an error if copying had to stop early. By then, every item processed so far has been passed to `onItem`. */
 export async function copyDefinitions(definitions: Definitions, options: CopyOptions): Promise<Result<void, string>> {
-  const { targets, isLab, signal, onItem } = options;
-  const [first] = targets;
+  const { isLab, signal, onItem } = options;
+  const [first] = options.targets;
   const refusal = hiddenRefusal(definitions);
   if (refusal !== null) return err(refusal);
   const busy = isLab ? ok(new Set<string>()) : await busyTopics(first.api);
   if (!busy.ok) return busy;
+  const targets = options.targets.length === 1 ? ok([first]) : await withTaskSharing(options.targets);
+  if (!targets.ok) return targets;
   for (const { reason, ...name } of definitions.unreadable) onItem({ ...name, outcome: 'failed', reason });
   const policy = copyPolicy(options, busy.value);
   // Handlers come before tasks, so that they already exist when a task sends its first alert.
   for (const one of [...definitions.templates, ...definitions.handlers, ...definitions.tasks]) {
     if (signal.aborted) return err('interrupted');
-    const where = isHandler(one) ? [first] : targets;
-    const copies = await Promise.all(where.map((target) => copyOne(one, target, policy)));
+    const where: readonly Sharer[] = isHandler(one) ? [first] : targets.value;
+    // Members that share it get one write between them, because their writes and undos would overwrite each other.
+    const sharers = where.filter((target) => spreads(one, target));
+    const groups = [sharers, ...where.filter((target) => !sharers.includes(target)).map((target) => [target])];
+    const copies = await Promise.all(
+      groups.filter(({ length }) => length > 0).map((group) => copyOne(one, group, policy)),
+    );
     const copied: CopyAt[] = [];
-    for (const [i, copy] of copies.entries()) {
+    for (const copy of copies) {
       if (!copy.ok) return copy;
-      copied.push({ ...copy.value, target: where[i]?.name ?? '' });
+      copied.push(...copy.value);
     }
     onItem({ ...nameOf(one), ...together(copied) });
   }
@@ -76,11 +87,17 @@ const taken = (): string => 'the target has a different one with this name; use 
 function copyPolicy({ replaces, isLab }: CopyOptions, busy: ReadonlySet<string | null>): Policy<Wanted> {
   return {
     repairs: false,
-    resolve({ name, own }, { had }) {
-      const wanted = isTask(own) && !isLab ? { ...own, status: 'disabled' as const } : own;
+    resolve({ name, own }, { had }, all) {
+      const isEqual = (one: Definition | null): boolean =>
+        isSame(one, isTask(one) && isTask(own) ? { ...own, status: one.status } : own);
+      // Among members that share it, a disabled copy would switch off the task that already runs on one of them.
+      const equal = all.map((place) => place.had).filter(isEqual);
+      const kept =
+        replaces && isLab ? undefined : (equal.find((one) => isTask(one) && one.status === 'enabled') ?? equal[0]);
+      const wanted = kept ?? (isTask(own) && !isLab ? { ...own, status: 'disabled' as const } : own);
       if (had === null) return busy.has(name.topic) ? err(inUse) : ok(wanted);
       if (replaces && isLab) return ok(wanted);
-      if (isSame(had, isTask(had) && isTask(own) ? { ...own, status: had.status } : own)) return ok(had);
+      if (isEqual(had)) return ok(had);
       return replaces ? ok(wanted) : err(taken);
     },
   };
@@ -116,21 +133,48 @@ export function together(copies: readonly CopyAt[]): Copied {
 
 export const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
 
-/** Connection problems are returned as errors. A rejection by the target is returned as a normal outcome. */
-async function copyOne(own: Definition, target: Target, policy: Policy<Wanted>): Promise<Result<Copied, string>> {
-  const { api } = target;
-  const had = await lookAt(api, nameOf(own));
-  if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : ok(failed(had.error.text));
-  const place = { member: { name: target.name, before: definitionsOf([]) }, had: had.value };
-  const { steps: [step] = [], checks: [conflict] = [] } = changeOf({ name: nameOf(own), own }, [place], policy) ?? {};
-  if (conflict !== undefined) return ok(failed(conflict.text));
-  if (step === undefined) return ok({ outcome: 'unchanged', reason: null });
-  const writer = new Writer(api);
+/**
+ * Copies to one target, or to several that share tasks. Connection problems are returned as errors. A rejection by a
+ * target is returned as a normal outcome.
+ */
+async function copyOne(
+  own: Definition,
+  group: readonly Sharer[],
+  policy: Policy<Wanted>,
+): Promise<Result<readonly CopyAt[], string>> {
+  const onAll = (copied: Copied) => ok(group.map(({ name }) => ({ ...copied, target: name })));
+  const places: Place[] = [];
+  for (const { api, ...member } of group) {
+    const had = await lookAt(api, nameOf(own));
+    if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : onAll(failed(had.error.text));
+    places.push({ member: { ...member, before: definitionsOf([]) }, had: had.value });
+  }
+  const found = changeOf({ name: nameOf(own), own }, places, policy);
+  if (found === null) return onAll({ outcome: 'unchanged', reason: null });
+  const { steps, shared, checks } = withSharedWrite(found, places);
+  const conflict = checks.find(({ result }) => result === 'error');
+  if (conflict !== undefined) return onAll(failed(conflict.text));
+  const rest = steps.filter(({ member }) => shared?.members.includes(member) !== true);
+  for (const step of shared === undefined ? rest : new Set([shared.step, ...shared.joining, ...rest])) {
+    const target = group.find(({ name }) => name === step.member);
+    const refusal = target === undefined ? ok(null) : await write(target.api, step);
+    if (!refusal.ok) return refusal;
+    if (refusal.value !== null) return onAll(failed(refusal.value));
+  }
+  return onAll({ outcome: steps.every(({ had }) => had === null) ? 'copied' : 'replaced', reason: null });
+}
+
+/** Returns why the target has refused the step, or null. */
+async function write(api: KapacitorApi, step: Step): Promise<Result<string | null, string>> {
+  const writer = new Writer(() => api);
   const written = await writer.write([await withReplacement(api, step)]);
-  if (written.ok) return ok({ outcome: had.value === null ? 'copied' : 'replaced', reason: null });
-  const { text, refused, isStored } = written.error;
+  if (written.ok) return ok(null);
+  const { text, refused, isStored, isNotCreated } = written.error;
   if (refused === undefined) return err(text);
-  if (isStored === true) return ok(failed(`copied, but it does not run: ${text}`));
+  if (isStored === true) return ok(`copied, but it does not run: ${text}`);
+  // A lab gives a project's files to each member, and another member may have shared this one a moment ago.
+  const now = isNotCreated === true ? await lookAt(api, nameOfStep(step)) : null;
+  if (now?.ok === true && isSame(now.value, step.wanted)) return ok(null);
   const { stuck } = await writer.undo();
-  return ok(failed(stuck.length === 0 ? text : `${text}; the old one could not be restored`));
+  return ok(stuck.length === 0 ? text : `${text}; the old one could not be restored`);
 }

@@ -36,10 +36,16 @@ export function requestsOf(steps: readonly Step[]): readonly (StepRequest & { re
 }
 
 /** `stopsFirst` is true if the task's template changes too. */
-export function requestsFor({ had, wanted, canReplace = false }: Step, stopsFirst: boolean): readonly StepRequest[] {
+export function requestsFor(step: Step, stopsFirst: boolean): readonly StepRequest[] {
+  const { had, wanted, canReplace = false, isResave = false } = step;
   if (wanted === null) return had === null ? [] : [deletion(had)];
   if (!isTask(wanted)) return [definition(wanted, had === null)];
   const { id } = wanted;
+  // Saving a template saves its tasks too, so this must come first, or another member's version could win.
+  if (isResave)
+    return [
+      { method: 'PATCH', path: pathOf(nameOf(wanted)), json: {}, command: ['define', id, '-no-reload'], phase: 'stop' },
+    ];
   const old = isTask(had) ? had : null;
   const stop = stopsFirst && old?.status === 'enabled' ? [switchRequest(id, 'disabled')] : [];
   const rest = updateRequests(

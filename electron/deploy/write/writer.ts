@@ -1,4 +1,4 @@
-/** The one writer. It sends steps to one member, and remembers what it has written, so that it can take that back. */
+/** The one writer. It sends steps to their members, and remembers what it has written, so that it can take that back. */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
 import { isBeyondPatch, wholeTaskPath } from '../../contract/task-requests.ts';
@@ -14,6 +14,8 @@ export interface Failure {
   readonly refused?: string;
   /** True if the member has stored the task, and only refuses to start it. */
   readonly isStored?: boolean;
+  /** True if the member has refused to create it, so that it has stored nothing. */
+  readonly isNotCreated?: boolean;
 }
 
 export const failureText = ({ text, refused }: Failure): string =>
@@ -50,17 +52,27 @@ export interface Undone {
 }
 
 export class Writer {
-  private readonly api: KapacitorApi;
+  private readonly apiOf: (step: Step) => KapacitorApi;
   /** For each step that has been begun: the versions that this writer may have left on the member. */
   private readonly written = new Map<Step, (Definition | null)[]>();
 
-  constructor(api: KapacitorApi) {
-    this.api = api;
+  constructor(apiOf: (step: Step) => KapacitorApi) {
+    this.apiOf = apiOf;
   }
 
   /** The steps that have been begun. */
   get steps(): readonly Step[] {
     return [...this.written.keys()];
+  }
+
+  /** Counts these steps as begun, because another one may carry them out. */
+  expect(steps: readonly Step[]): void {
+    for (const step of steps) this.written.set(step, halfway(step));
+  }
+
+  /** The form in which the member has stored a step that has been written. */
+  storedBy(step: Step): Definition | null {
+    return this.written.get(step)?.at(-1) ?? null;
   }
 
   /**
@@ -72,7 +84,7 @@ export class Writer {
     const open: Step[] = [];
     for (const step of steps) {
       const name = nameOfStep(step);
-      const now = await lookAt(this.api, name);
+      const now = await lookAt(this.apiOf(step), name);
       if (!now.ok) return err(failureText(now.error));
       if (isSame(now.value, step.had)) open.push(step);
       else if (!isSame(now.value, step.wanted))
@@ -82,40 +94,46 @@ export class Writer {
   }
 
   /** Stops at the first request that fails. */
-  async write(steps: readonly Step[]): Promise<Result<void, Failure>> {
+  async write(steps: readonly Step[], onProgress?: (text: string) => void): Promise<Result<void, Failure>> {
     const requests = requestsOf(steps);
     const lastOf = new Map(requests.map((request) => [request.step, request]));
-    for (const request of requests) {
+    for (const [at, request] of requests.entries()) {
       const { step } = request;
+      onProgress?.(`Sent ${at} of ${requests.length} requests`);
       this.written.set(step, halfway(step));
-      const failure = await this.send(request);
+      const failure = await send(this.apiOf(step), request);
+      // What has this name now is somebody else's, even if it is equal. Deleting it could delete it on all members.
+      if (failure?.isNotCreated === true && step.had === null) this.written.delete(step);
       if (failure !== null) return err(failure);
       if (lastOf.get(step) !== request) continue;
       // A server may store a definition in another form than it was sent in.
-      const stored = await lookAt(this.api, nameOfStep(step));
+      const stored = await lookAt(this.apiOf(step), nameOfStep(step));
       this.written.set(step, [step.wanted, ...(stored.ok ? [stored.value] : [])]);
     }
     return ok(undefined);
   }
 
   /** Takes back what still is as this writer left it. It goes on after a refusal, to restore as much as possible. */
-  async undo(): Promise<Undone> {
+  async undo({ steps = this.steps, apiOf = this.apiOf } = {}): Promise<Undone> {
     const [kept, stuck, errors] = [[] as Step[], new Set<Step>(), new Set<string>()];
     const back = new Map<Step, Step>();
     const theirTemplates = new Set<string>();
-    let isSilent = false;
+    const silent = new Set<KapacitorApi>();
     const fail = (step: Step, failure: Failure): void => {
       stuck.add(step);
       errors.add(failureText(failure));
-      isSilent = failure.refused === undefined;
+      if (failure.refused === undefined) silent.add(apiOf(step));
     };
     // Tasks come first, because restoring a template would also change a task that somebody else has defined since.
-    for (const step of this.steps.toSorted((a, b) => Number(isTemplate(a)) - Number(isTemplate(b)))) {
+    for (const step of steps
+      .filter((one) => this.written.has(one))
+      .toSorted((a, b) => Number(isTemplate(a)) - Number(isTemplate(b)))) {
       const name = nameOfStep(step);
-      const now = isSilent ? null : await lookAt(this.api, name);
+      const now = silent.has(apiOf(step)) ? null : await lookAt(apiOf(step), name);
       if (now === null) stuck.add(step);
       else if (!now.ok) fail(step, now.error);
       else if (isSame(now.value, step.had)) continue;
+      else if (step.isResave === true) kept.push(step);
       else if (this.isOwn(step, now.value) && !(isTemplate(step) && theirTemplates.has(name.id)))
         back.set({ ...step, had: withSecretsOf(step, now.value), wanted: step.had }, step);
       else {
@@ -125,7 +143,8 @@ export class Writer {
     }
     for (const request of requestsOf([...back.keys()])) {
       const step = back.get(request.step) ?? request.step;
-      const failure = isSilent ? null : await this.send(request);
+      const isSilent = silent.has(apiOf(step));
+      const failure = isSilent ? null : await send(apiOf(step), request);
       if (failure !== null) fail(step, failure);
       else if (isSilent) stuck.add(step);
     }
@@ -135,15 +154,16 @@ export class Writer {
   private isOwn(step: Step, now: Definition | null): boolean {
     return this.written.get(step)?.some((version) => isSame(version, now)) === true;
   }
+}
 
-  private async send(request: ReturnType<typeof requestsOf>[number]): Promise<Failure | null> {
-    const { method, path, json, step, command } = request;
-    const answer = await this.api.call(method, path, { json, hidden: hiddenIn(step) });
-    if (!answer.ok) return { text: answer.error };
-    const { status, body } = answer.value;
-    if (body.ok || (method === 'DELETE' && status === 404)) return null;
-    return { text: body.error, refused: nameOfStep(step).id, isStored: command[0] === 'enable' };
-  }
+async function send(api: KapacitorApi, request: ReturnType<typeof requestsOf>[number]): Promise<Failure | null> {
+  const { method, path, json, step, command } = request;
+  const answer = await api.call(method, path, { json, hidden: hiddenIn(step) });
+  if (!answer.ok) return { text: answer.error };
+  const { status, body } = answer.value;
+  if (body.ok || (method === 'DELETE' && status === 404)) return null;
+  const isNotCreated = method === 'POST' && (status < 500 || status === 503 || body.error.includes('already exists'));
+  return { text: body.error, refused: nameOfStep(step).id, isStored: command[0] === 'enable', isNotCreated };
 }
 
 const isTemplate = (step: Step): boolean => nameOfStep(step).kind === 'template';
