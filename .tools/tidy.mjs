@@ -28,9 +28,9 @@ const banned = [
     /^(member\/(?!cli|sim)|electron\/(?!cli|watchdog|start|browser)|renderer)\//,
     'return an observation, or use the logger of the shell',
   ],
-  // The exceptions print no alert's text: a flush, typed keys, the line of progress, and a script on its way to a file.
+  // The exceptions print no alert's text: a flush, typed keys, and a script on its way to a file.
   [
-    /\bstd(out|err)\.write\((?!''|chunk|`\\r|formatted)/,
+    /\bstd(out|err)\.write\((?!''|chunk|formatted)/,
     /^electron\/(cli\.ts|command\/)|^member\/cli\/(client\/|kapacitor-|key-|member-|replay-|script-)/,
     'print() from base/terminal-text.ts, which escapes control characters',
   ],

@@ -45,13 +45,15 @@ async function main(): Promise<number> {
   }
   const { command, isJson, run } = line.value;
   if (!command.handsOver) readFromConsole();
-  return run({
+  const output = outputTo(process.stdout, process.stderr, isJson);
+  const running = run({
     home: labHome(),
     programs: findPrograms(fileURLToPath(import.meta.url)),
     variables: process.env,
-    output: outputTo(process.stdout, process.stderr, isJson),
+    output,
     interrupted: command.handsOver ? new Promise(() => undefined) : interruption(),
   });
+  return Promise.resolve(running).finally(() => output.progress(''));
 }
 
 // Ignore write errors, so that the lab keeps running if the program reading its output exits (as with `| head`).

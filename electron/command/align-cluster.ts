@@ -7,7 +7,7 @@ import { checkedRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
 import type { NamedCluster } from './cluster-argument.ts';
 import { targetOf } from './cluster-target.ts';
-import type { Context } from './command.ts';
+import { longWork, type Context } from './command.ts';
 import { refuse } from './output.ts';
 import { planText } from './plan-text.ts';
 import { shownChanges } from './shown-plan.ts';
@@ -39,7 +39,7 @@ async function align(
   context: Context,
 ): Promise<Result<string, string>> {
   const { output, programs, variables, interrupted } = context;
-  const members = await readMembers(reached, undefined);
+  const members = await readMembers(reached, longWork(context));
   if (!members.ok) return members;
   const plan = planLike(members.value, order);
   if (!plan.ok) return plan;
@@ -50,6 +50,7 @@ async function align(
   const kept =
     extras.length === 0 ? '' : ` Only other members have ${named(namesOf(extras))}, which --prune would delete.`;
   if (plan.value.changes.length === 0) return ok(`${model} has nothing to give to the other members.${kept}`);
+  output.progress('Checking the changes');
   const checked = await checkedRollout(plan.value.changes, members.value, programs, {
     variables,
     skipVerify: order.skipVerify,

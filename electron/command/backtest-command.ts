@@ -45,7 +45,7 @@ import { readGivenFile } from './given-file.ts';
 import { table } from './human.ts';
 import { failureSummary, fenced, withinSummary } from './markdown.ts';
 import { orNull, quoted, repeated, valued } from './options.ts';
-import { refuse, showProgress } from './output.ts';
+import { refuse } from './output.ts';
 import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
 import { outcomesOf } from './sent-comparison.ts';
 
@@ -271,13 +271,13 @@ function follow(
         output.event({ event: 'alert', ...change, at: new Date(change.at).toISOString() });
       if (notice.kind === 'progress') onProgress(notice);
       const percent = Math.floor((100 * (report.reachedMs - job.fromMs)) / (job.toMs - job.fromMs));
-      showProgress(
+      output.progress(
         `${percent} %, at ${timeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
       );
       if (report.status !== 'running') resolve(report);
     });
     void interrupted.then(() => (cancel(), resolve({ ...report, status: 'cancelled' })));
-  }).finally(() => showProgress(''));
+  }).finally(() => output.progress(''));
 }
 
 function reportText(report: BacktestReport, summary: BacktestSummary, isCompared: boolean): string {

@@ -1,6 +1,7 @@
 /** How a command of `kapacitor-lab` is defined. `commands.ts` lists them. */
 import type { CommandHelp } from '../../member/base/command-help.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import type { LongWork } from '../deploy/server/reached-member.ts';
 import type { Programs } from '../system/programs.ts';
 import { quoted, type Given, type Option, type Variables } from './options.ts';
 import type { Output } from './output.ts';
@@ -12,6 +13,13 @@ export interface Context {
   readonly output: Output;
   /** Resolves on the first SIGINT or SIGTERM. A second signal terminates the process immediately. */
   readonly interrupted: Promise<void>;
+}
+
+/** Work whose progress the command shows, and which Ctrl C cancels. */
+export function longWork({ output, interrupted }: Context): LongWork {
+  const interruption = new AbortController();
+  void interrupted.then(() => interruption.abort());
+  return { signal: interruption.signal, onProgress: (text) => output.progress(text) };
 }
 
 export type Options = Readonly<Record<string, Option<unknown>>>;

@@ -6,10 +6,11 @@ import { exportProject } from '../deploy/folder/export-project.ts';
 import { readDefinitions } from '../deploy/server/definitions.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import type { LongWork } from '../deploy/server/reached-member.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf, targetOf } from './cluster-target.ts';
-import { command } from './command.ts';
+import { command, longWork } from './command.ts';
 import { clusterHelp, forOption, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { orNull, valued } from './options.ts';
@@ -50,12 +51,13 @@ export const exportCommand = command({
         ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
         : ownTargetOf(cluster, false, home));
       const definitions = target.ok
-        ? await fromAnyMember(target.value.settings, target.value.secrets, readAll)
+        ? await fromAnyMember(target.value.settings, target.value.secrets, (api) => readAll(api, longWork(context)))
         : target;
       return tellExport(definitions.ok ? await exportProject(definitions.value, folder, null) : definitions, output);
     }
     const client = await connectLab(order, context);
     if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
+    output.progress("Reading the lab's definitions");
     const answer = await client.value.bridge.request('project.export', {
       dir: folder,
       withTests: order.original === undefined,
@@ -65,7 +67,8 @@ export const exportCommand = command({
   },
 });
 
-const readAll = async (api: KapacitorApi) => withSilences(await withFluxTasks(await readDefinitions(api), api), api);
+const readAll = async (api: KapacitorApi, { signal, onProgress }: LongWork) =>
+  withSilences(await withFluxTasks(await readDefinitions(api, signal, onProgress), api), api);
 
 function tellExport(exported: Result<ExportResult, string>, output: Output): number {
   if (!exported.ok) return refuse(exported.error, output);

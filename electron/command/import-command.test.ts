@@ -75,6 +75,7 @@ async function run(
       event: (event) => void events.push(event),
       text: (text) => void texts.push(text),
       trouble: (text) => void trouble.push(text),
+      progress: () => undefined,
     },
   });
   return { code, events, text: texts.join('\n'), trouble };

@@ -18,7 +18,7 @@ import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { readInfluxSections } from '../connections/used-influx.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { table } from './human.ts';
 import { carriedText, carryAlerts, inlineTasks } from '../deploy/write/import-alerts.ts';
@@ -113,14 +113,12 @@ export async function runImport(command: ImportCommand, surroundings: Context): 
 }
 
 async function importInto(to: Import['to'], command: ImportCommand, surroundings: Context): Promise<number> {
-  const { home, output, interrupted } = surroundings;
+  const { home, output } = surroundings;
   const source = await ownTargetOf(command.from, command.skipVerify, home);
   if (!source.ok) return refuse(source.error, output);
-  const interruption = new AbortController();
-  void interrupted.then(() => interruption.abort());
-  const { signal } = interruption;
+  const { signal, onProgress } = longWork(surroundings);
   const code = await fromAnyMember(source.value.settings, source.value.secrets, async (from) => {
-    const read = await withFluxTasks(await readDefinitions(from, signal), from);
+    const read = await withFluxTasks(await readDefinitions(from, signal, onProgress), from);
     return read.ok ? ok(await importAll(read.value, { ...command, from, to }, surroundings, signal)) : read;
   });
   return code.ok ? code.value : refuse(`${code.error}; nothing was copied`, output);
@@ -153,6 +151,7 @@ async function importAll(
   const onItem = (item: CopiedItem): void => {
     items.push(item);
     output.event({ event: 'import', ...item });
+    output.progress(`Copied ${items.length} definitions`);
   };
   // When a task is defined, it looks up its endpoints and the services with `global = true`.
   const configured = await importServices(services, targets.value, to === null);
@@ -276,6 +275,7 @@ async function prepareTakeover(
   const [texts, commands] = [new Set<string>(), new Array<string>()];
   const ids = copied.map(({ id }) => id);
   for (const { api } of to) {
+    output.progress(`Carrying the open alerts to ${api.shown}`);
     const carried = await carryAlerts(from, api, ids);
     if (!carried.ok) return err(`the open alerts were not carried: ${carried.error}; run the same command again`);
     output.event({ event: 'carried', ...carried.value, member: api.shown });

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { flushed } from '../../member/base/terminal-text.ts';
 import { outputTo } from './output.ts';
 
@@ -11,4 +11,38 @@ test('the output counts as flushed only once a late reader has taken it', async 
   await once(pipe, 'readable');
   pipe.resume();
   expect(await unwritten).toBe(0);
+});
+
+/** What both outputs get while a command works for so long, and then prints a line. */
+function written(ms, isTTY, isJson) {
+  vi.useFakeTimers();
+  const [stdout, stderr] = [[], []];
+  const output = outputTo(
+    { write: (text) => stdout.push(text) },
+    { write: (text) => stderr.push(text), isTTY, columns: 20 },
+    isJson,
+  );
+  output.progress('Read 100 tasks');
+  vi.advanceTimersByTime(ms);
+  output.text('done');
+  output.event({ event: 'failed', message: 'done' });
+  vi.advanceTimersByTime(120_000);
+  vi.useRealTimers();
+  expect(stdout).toEqual([expect.stringContaining('done')]);
+  return stderr;
+}
+
+test.each([
+  ['a terminal gets none for short work', 900, true, false, []],
+  ['a terminal gets one line that fits, and is erased', 1_100, true, true, ['\r\x1b[KRead 100 tasks (1 s', '\r\x1b[K']],
+  [
+    'a log gets a plain line each minute',
+    130_000,
+    false,
+    false,
+    [60, 120].map((s) => `kapacitor-lab: Read 100 tasks (${s} s)\n`),
+  ],
+  ['a log gets none with --json', 130_000, false, true, []],
+])('progress: %s', (_, ms, isTTY, isJson, expected) => {
+  expect(written(ms, isTTY, isJson)).toEqual(expected);
 });

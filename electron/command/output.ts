@@ -1,6 +1,7 @@
 /** Prints a command's output: JSON lines or text on standard output, and errors on standard error. */
 import type { EventLine } from './event-lines.ts';
-import { print, printable } from '../../member/base/terminal-text.ts';
+import { ProgressLine, type ProgressStream } from '../../member/base/progress-line.ts';
+import { print } from '../../member/base/terminal-text.ts';
 
 export interface Output {
   /** Prints one JSON line. Prints nothing in text mode. */
@@ -8,20 +9,34 @@ export interface Output {
   /** Prints human-readable text. Prints nothing in JSON mode. */
   text(text: string): void;
   trouble(text: string): void;
+  /** Says what the command is doing, if that takes long. It ends with any other output, or with an empty text. */
+  progress(text: string): void;
 }
 
-export function outputTo(stdout: NodeJS.WritableStream, stderr: NodeJS.WritableStream, isJson: boolean): Output {
+const redrawMs = 250;
+
+export function outputTo(stdout: NodeJS.WritableStream, stderr: ProgressStream, isJson: boolean): Output {
+  const line = new ProgressLine(stderr, isJson);
+  let timer: NodeJS.Timeout | undefined;
+  const progress = (text: string): void => {
+    clearInterval(timer);
+    if (text === '') return line.end();
+    line.show(text, performance.now());
+    timer = setInterval(() => line.show(text, performance.now()), redrawMs).unref();
+  };
+  const say = (stream: ProgressStream, text: string): void => {
+    progress('');
+    print(stream, `${text}\n`);
+  };
   return {
-    event(line) {
-      const { event, ...rest } = line;
-      if (isJson) print(stdout, `${JSON.stringify({ event, time: new Date().toISOString(), ...rest })}\n`);
+    event({ event, ...rest }) {
+      if (isJson) say(stdout, JSON.stringify({ event, time: new Date().toISOString(), ...rest }));
     },
     text(text) {
-      if (!isJson) print(stdout, `${text}\n`);
+      if (!isJson) say(stdout, text);
     },
-    trouble(text) {
-      print(stderr, `kapacitor-lab: ${text}\n`);
-    },
+    trouble: (text) => say(stderr, `kapacitor-lab: ${text}`),
+    progress,
   };
 }
 
@@ -30,9 +45,4 @@ export function refuse(message: string, output: Output): number {
   output.trouble(message);
   output.event({ event: 'failed', message });
   return 1;
-}
-
-/** Replaces the line of progress in a terminal. An empty text removes it. */
-export function showProgress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${printable(text)}`);
 }

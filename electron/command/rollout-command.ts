@@ -19,7 +19,7 @@ import { openConnection } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { envOption, jsonFlag, pauseOption, savedClusterHelp } from './common-options.ts';
 import { flag, oneOf, repeated, valued } from './options.ts';
-import { refuse, showProgress, type Output } from './output.ts';
+import { refuse, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { chosenChanges, tellChange } from './rollout-review.ts';
 
@@ -29,6 +29,7 @@ const syntax = syntaxOf({
   text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
   more: [
     savedClusterHelp,
+    'A shared task changes everywhere at once, and all members are watched together.',
     'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
     'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
     'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
@@ -171,16 +172,18 @@ async function rollOut(command: RolloutCommand, parts: RolloutParts): Promise<nu
   return status === 'done' && isWhole ? 0 : 1;
 }
 
-async function compare(source: RequestInput<'rollout.compare'>, { bridge, interrupted }: RolloutParts) {
+async function compare(source: RequestInput<'rollout.compare'>, { bridge, interrupted, output }: RolloutParts) {
   const of = 'rollout.compare';
   void interrupted.then(() => bridge.request('connection.cancel', { of }));
+  let isOver = false;
   const timer = setInterval(() => {
     void bridge.request('connection.progress', { of }).then((answer) => {
-      if (answer.ok && answer.value !== null) showProgress(`${answer.value}. Ctrl C cancels.`);
+      if (!isOver && answer.ok && answer.value !== null) output.progress(`${answer.value}. Ctrl C cancels.`);
     });
   }, 500);
   const compared = await bridge.request(of, source);
   clearInterval(timer);
-  showProgress('');
+  isOver = true;
+  output.progress('');
   return compared;
 }

@@ -110,6 +110,7 @@ async function clusterStatus(
 ): Promise<Verdict | null> {
   const linger = () => Promise.race([pause(watchMs, undefined, { ref: false }), interrupted]);
   const notes = new Set<string>();
+  output.progress(watchMs === undefined ? 'Asking the members' : 'Watching the members');
   const watched = await watchCluster(cluster, skipVerify, home, {
     linger: watchMs === undefined ? undefined : linger,
     accessTo(given, used) {

@@ -78,6 +78,7 @@ export async function runRollout(
     wait: pause,
     // The way back is to deploy the earlier version.
     record: async () => ok(undefined),
+    onProgress: (text) => output.progress(text),
     onState({ log }) {
       for (const { at, text } of log.slice(told)) {
         output.event({ event: 'rollout', at, text });

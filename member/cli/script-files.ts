@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { createConnection } from 'vscode-languageserver/node';
 import { errorText } from '../base/error-text.ts';
+import { ProgressLine } from '../base/progress-line.ts';
 import { readTextFile } from '../base/text-file.ts';
 import { print } from '../base/terminal-text.ts';
 import type { CheckOptions } from '../pipeline/check/finding.ts';
@@ -48,7 +49,10 @@ function wantedFiles(named: RegExp): readonly FoundFile[] {
 }
 
 function check(): number {
-  const checked = checkFiles(wantedFiles(/./), target);
+  const progress = new ProgressLine(process.stderr, values['json'] === true);
+  const onProgress = (line: string): void => progress.show(line, performance.now());
+  const checked = checkFiles(wantedFiles(/./), { ...target, onProgress });
+  progress.end();
   const found = checked.flatMap(({ file, text: script, findings }) =>
     findings.map(({ from, severity, rule, message, fix }) => ({
       file,
