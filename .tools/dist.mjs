@@ -76,7 +76,7 @@ function makeServer() {
   rmSync(folder, { recursive: true, force: true });
   // The server archive leaves out node-pty and ws, which only a lab needs.
   const needed = packages().filter((path) => !/node-pty|[\\/]ws$/.test(path));
-  const resources = ['resources/server', 'resources/monitoring', 'resources/rules/tasks'];
+  const resources = ['resources/server', 'resources/host-sets', 'resources/monitoring', 'resources/rules/tasks'];
   const parts = ['LICENSE', 'dist/package.json', 'dist/member', ...resources, ...needed];
   copyParts(parts, folder, (file) => !file.endsWith('.map'));
   if (makes('server')) {

@@ -101,3 +101,21 @@ influxdb() {
   influx=http://$(kubectl get pod influxdb -o 'jsonpath={.status.podIP}'):8086
   within 30 curl -f "$influx/query" --data-urlencode 'q=CREATE DATABASE telegraf'
 }
+
+# Starts all of that, and puts the manifests into the folder server, with the test's image and one more handler.
+cluster_for_members() {
+  control_plane
+  one_node
+  influxdb
+  for n in 0 1 2 3 4 5; do volume data-$n; done
+  ctr -n k8s.io images tag localhost/kapacitor-member:{latest,test}
+  kubectl create secret generic kapacitor --from-literal=join-secret="$(openssl rand -hex 16)"
+  cp -r "$checkout/resources/server" .
+  sed -i -e 's|image: .*/kapacitor-member.*|image: localhost/kapacitor-member:test|' \
+    -e "/^  cpu-log.yaml:/i\\  post.yaml: |\\n    $post_handler" server/kubernetes.yml
+}
+
+ctl() { kubectl exec kapacitor-0 -- kapacitorctl "$@"; }
+alive() { [ "$(ctl member list | grep -c '^[0-9a-f-]\{36\} ')" = "$1" ] && [ "$(ctl member list | grep -c alive)" = "$1" ]; }
+rolled() { kubectl rollout status statefulset "${1:-kapacitor}" --timeout 400s > /dev/null; }
+ask_pod() { curl -sm 2 "http://$(kubectl get pod "$1" -o 'jsonpath={.status.podIP}'):9092/$2"; }

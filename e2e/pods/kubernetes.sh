@@ -4,17 +4,9 @@
 isolate --user --net
 . "$here/kubelet.sh"
 . "$here/traffic.sh"
-control_plane
-one_node
-influxdb
+cluster_for_members
 start_traffic "$influx"
-for n in 0 1 2 3 4 5; do volume data-$n; done
-ctr -n k8s.io images tag localhost/kapacitor-member:{latest,test}
 
-ctl() { kubectl exec kapacitor-0 -- kapacitorctl "$@"; }
-alive() { [ "$(ctl member list | grep -c '^[0-9a-f-]\{36\} ')" = "$1" ] && [ "$(ctl member list | grep -c alive)" = "$1" ]; }
-rolled() { kubectl rollout status statefulset kapacitor --timeout 400s > /dev/null; }
-ask_pod() { curl -sm 2 "http://$(kubectl get pod "$1" -o 'jsonpath={.status.podIP}'):9092/$2"; }
 # InfluxDB finds a new pod only when DNS does.
 gets_points() { ask_pod "$1" kapacitor/v1/tasks/cpu | jq -e '.stats["task-stats"].throughput > 0'; }
 settled() { within 120 gets_points "$1" && within 60 alive "$2" && rolled; }
@@ -36,10 +28,7 @@ regrow() {
   [ "$(kubectl get pod kapacitor-3 -o 'jsonpath={.status.containerStatuses[0].ready}')" = false ]
 }
 
-kubectl create secret generic kapacitor --from-literal=join-secret="$(openssl rand -hex 16)"
-sed -e 's|image: .*/kapacitor-member.*|image: localhost/kapacitor-member:test|' \
-  -e "/^  cpu-log.yaml:/i\\  post.yaml: |\\n    $post_handler" \
-  "$checkout/resources/server/kubernetes.yml" | kubectl apply --validate=strict --warnings-as-errors -f -
+kubectl apply --validate=strict --warnings-as-errors -f server/kubernetes.yml
 settled kapacitor-0 3
 counted "rolling restart" "$flawless and $prompt" restart
 counted "lost volume" "$flawless" lose_volume kapacitor-1 3

@@ -1,4 +1,5 @@
-// A writer and a receiver. Every second it writes the CPU of all hosts to InfluxDB, whose address is the argument.
+// A writer and a receiver. Every second it writes the CPU of all hosts. Each argument has the addresses that get one
+// share of the hosts, with commas between them: InfluxDB's, or those of a set of members.
 //
 //   /on      one new host fails each second, recovers 5 s later, and keeps reporting; /off ends that
 //   /alert   takes an alert
@@ -6,7 +7,7 @@
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-const [influx] = process.argv.slice(2);
+const sets = process.argv.slice(2).map((set) => set.split(','));
 const failingSeconds = 5;
 let isOn = false;
 let nextHost = 0;
@@ -15,15 +16,20 @@ let hosts = [];
 let written = new Map();
 let heard = [];
 
+async function send(address, points, now) {
+  const body = [{ name: 'calm', level: 'OK' }, ...points]
+    .map(({ name, level }) => `cpu,host=${name} usage_idle=${level === 'OK' ? 90 : 1} ${now}`)
+    .join('\n');
+  const answer = await fetch(`${address}/write?db=telegraf&rp=autogen&precision=ms`, { method: 'POST', body });
+  if (!answer.ok) throw new Error(`${address} answered ${answer.status}`);
+}
+
 async function write() {
   const now = Date.now();
   if (isOn) hosts.push({ name: `host-${nextHost++}`, age: 0 });
   const batch = hosts.map((host) => ({ name: host.name, level: host.age++ < failingSeconds ? 'CRITICAL' : 'OK' }));
-  const body = [{ name: 'calm', level: 'OK' }, ...batch]
-    .map(({ name, level }) => `cpu,host=${name} usage_idle=${level === 'OK' ? 90 : 1} ${now}`)
-    .join('\n');
-  const answer = await fetch(`${influx}/write?db=telegraf&precision=ms`, { method: 'POST', body });
-  if (!answer.ok) throw new Error(`InfluxDB answered ${answer.status}`);
+  const shareOf = (set) => batch.filter((_, at) => at % sets.length === set);
+  await Promise.all(sets.flatMap((addresses, set) => addresses.map((address) => send(address, shareOf(set), now))));
   for (const change of batch.map(({ name, level }) => `cpu:host=${name} ${level}`))
     if (!written.has(change)) written.set(change, now);
 }

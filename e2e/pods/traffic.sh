@@ -2,9 +2,11 @@
 post_handler='{ id: post, topic: cpu, kind: post, options: { url: "http://10.99.0.1:8080/alert" } }'
 traffic() { curl -s "http://10.99.0.1:8080/$1"; }
 start_traffic() {
-  node "$here/traffic.mjs" "$1" > heard.log &
+  node "$here/traffic.mjs" "$@" > heard.log &
+  traffic_pid=$!
   within 10 traffic count
 }
+stop_traffic() { kill "$traffic_pid"; }
 holds() { traffic count | jq -e "$1" > /dev/null; }
 
 # A second copy may come two delays later, so the receiver must have been quiet for longer than that.
