@@ -84,7 +84,7 @@ function missedReload(request: SaveRequest, outcome: SavesOutcome): string | und
   return isOld ? `a member still runs what was there before ${describe(request)}` : undefined;
 }
 
-/** A member that returns must not start a deleted task, unless the others are out of reach. */
+/** A member that starts must not run a deleted task, unless the others are out of reach. One that thaws gets the saves in order. */
 function runAfterDeletion({ faults }: Plan, request: SaveRequest, outcome: SavesOutcome): string | undefined {
   const { kind, at, before, askedMs } = request;
   if (kind !== 'delete' || before === null || isSavedAgain(request, outcome, askedMs)) return undefined;
@@ -93,7 +93,7 @@ function runAfterDeletion({ faults }: Plan, request: SaveRequest, outcome: Saves
     const isHindered = faults.some(
       (one) =>
         outages.includes(one.kind) &&
-        (one.member !== member || one.kind === 'split') &&
+        (one.member !== member || one.kind === 'split' || one.kind === 'freeze') &&
         one.from <= second + 1 &&
         second <= one.to + recoverySeconds,
     );

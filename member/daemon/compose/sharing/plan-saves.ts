@@ -39,7 +39,7 @@ export function* planSaves(own: Holdings, change: CatalogChange, run: string): G
     yield;
   }
   const held = own.catalog.tasks.get(change.subject);
-  const isEnabling = task?.status === 'enabled' && held?.status === 'disabled' && digestOf(task) === digestOf(held);
+  const isEnabling = task?.status === 'enabled' && digestOf(task) === digestOf(held);
   return { kind: 'tasks', saves, isEnabling };
 }
 
