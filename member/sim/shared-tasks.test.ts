@@ -3,12 +3,13 @@ import { expect, test } from 'vitest';
 import { spareScript } from './oracle/saver.ts';
 import { isolate } from './silence-run.ts';
 import { source } from './sim-tasks.ts';
-import { delayPerMemberMs, TaskCluster } from './task-cluster.ts';
+import { TaskCluster } from './task-cluster.ts';
 
 const all = [0, 1, 2];
+const delayPerMemberMs = 10_000;
 
 async function open() {
-  const cluster = await TaskCluster.open(3, 1, { sharesTasks: true });
+  const cluster = await TaskCluster.open(3, 1, { sharesTasks: true, delayPerMemberMs });
   await cluster.world.run(1_000);
   const api = (member: number) => cluster.catalog(member).shared.api;
   const save = (member: number, script: string, status = 'enabled') =>
@@ -54,7 +55,11 @@ test('a member from a backup never starts what was deleted or replaced since, an
   cluster.crash(2);
   restore();
   cluster.catalogEvents.length = 0;
-  await cluster.start(2);
+  // The others are slow to answer.
+  for (const other of [0, 1]) cluster.process(other).freeze();
+  await cluster.boot(2);
+  await cluster.world.run(4_000);
+  for (const other of [0, 1]) cluster.process(other).thaw();
   await cluster.world.run(30_000);
   expect(cluster.catalogEvents).toMatchObject([{ member: 2, script: null }]);
   expect(cluster.world.setAside).toEqual([]);
@@ -65,14 +70,14 @@ test('members that start together wait only for each other, and one alone waits 
   await save(0, spareScript('a'));
   for (const member of all) cluster.crash(member);
   let startMs = cluster.world.nowMs;
-  await cluster.start(0);
-  // A member waits 2.5 s for the others' silences anyway.
-  expect(cluster.world.nowMs - startMs).toBeLessThan(Math.max(delayPerMemberMs, 2_500) + 100);
+  await cluster.boot(0);
+  await cluster.world.run(20_000, () => cluster.isReady(0));
+  expect(cluster.world.nowMs - startMs).toBeCloseTo(delayPerMemberMs, -2);
   cluster.crash(0);
   startMs = cluster.world.nowMs;
   for (const member of all) await cluster.boot(member);
   await cluster.world.run(10_000, () => all.every((member) => cluster.isReady(member)));
-  expect(cluster.world.nowMs - startMs).toBeLessThan(delayPerMemberMs);
+  expect(cluster.world.nowMs - startMs).toBeLessThan(2_000);
   expect(running()).toEqual(all.map(() => spareScript('a')));
 });
 
