@@ -53,6 +53,7 @@ async function align(
   output.progress('Checking the changes');
   const checked = await checkedRollout(plan.value.changes, members.value, programs, {
     variables,
+    skipsFigures: true,
     skipVerify: order.skipVerify,
   });
   if (!checked.ok) return checked;

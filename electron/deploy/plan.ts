@@ -63,7 +63,7 @@ export async function preparePlan(
   // The files show what most digests stand for, so routes can be followed with such a login too.
   const revealed = source.isBlind === true ? comparable(source.entries, members).members : members;
   const read = members.map((member, at) => ({ ...member, before: revealed[at]?.before ?? member.before }));
-  const order = { ...influx, project: source.dir, isRequired, version };
+  const order = { ...influx, project: source.dir, isRequired, version, skipsFigures: source.skipsFigures === true };
   const checked = await checkedRollout(changes, read, programs, order, outlines);
   if (!checked.ok) return checked;
   const sideload = await compareSideloads(source.project.sideloads ?? [], reached);

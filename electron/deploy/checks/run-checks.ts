@@ -34,6 +34,8 @@ export interface CheckedRollout {
 interface CheckOrder extends TrialOrder {
   /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
   readonly version?: number;
+  /** Only the window shows the members' load. With thousands of tasks, each reading of it costs a member a second. */
+  readonly skipsFigures?: boolean;
 }
 
 export type ReadMember = ReachedMember & Member;
@@ -79,7 +81,8 @@ export async function checkedRollout(
         steps.filter((step) => step.member === member.name),
       );
       const changed = await outlines.ofAll(after.filter(({ id }) => affected.has(id)));
-      const health = healthOf(member.name, member.api, Date.now, new Map(changed.map((one) => [one.id, one.outline])));
+      const own = healthOf(member.name, member.api, Date.now, new Map(changed.map((one) => [one.id, one.outline])));
+      const health = order.skipsFigures === true ? { ...own, counts: async () => null } : own;
       const earlierTasks = (await health.tasks(affected)) ?? new Map();
       return { ...member, health, earlier: await health.counts(), earlierTasks };
     }),
@@ -117,8 +120,12 @@ async function checkChanges(
   if (!compiled.ok) return compiled;
   const differences = await checkForOriginal(versions, members, program);
   if (!differences.ok) return differences;
-  const received = await receivedBy(members);
   const read = placesReadBy(members.map(({ before }) => before));
+  // The statistics are long, and matter only for a database that no task reads yet.
+  const isNews = versions.some((version) =>
+    databaseChecks(version, read, null).some(({ result }) => result !== 'good'),
+  );
+  const received = isNews ? await receivedBy(members) : null;
   const found = new Map(changes.map((change): [Change, RolloutCheck[]] => [change, []]));
   for (const [index, version] of versions.entries())
     found

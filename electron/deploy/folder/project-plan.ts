@@ -21,6 +21,8 @@ export interface PlanSource {
   readonly isBlind?: boolean;
   readonly isOldRollout?: boolean;
   readonly away?: readonly string[];
+  /** See `CheckOrder`. */
+  readonly skipsFigures?: boolean;
 }
 
 export interface ProjectPlan {
