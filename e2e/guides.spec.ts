@@ -232,6 +232,8 @@ test('operating.md and monitoring.md set up three servers that page once, and ra
   await expect.poll(scraped, { timeout: 60_000 }).toEqual(['up', 'up', 'up']);
   const heartbeats = () => new Set(site.received('/switch').map((body) => JSON.parse(body).id)).size;
   await expect.poll(heartbeats, { timeout: 60_000 }).toBe(3);
+  const reader = `prometheus:${(await shell.prepare('cat kapacitor-password')).trim()}@`;
+  shell.variables['KAPACITOR_URL'] = site.apis[0].replace(/admin:.*@/, reader);
   await expect(() => site.run('monitoring.md#the-verdict')).toPass({ timeout: 60_000 });
   expect(pages()).toEqual(['trigger', 'resolve', 'trigger']);
   expect(site.received('/chat')).toEqual([expect.stringContaining('/var on db-01 is 97% full')]);
