@@ -9,8 +9,11 @@ export type Get = <T>(path: string, schema: z.ZodType<T>) => Promise<Result<T, H
 
 export function checkedAnswer<T>(answer: ApiAnswer, path: string, schema: z.ZodType<T>): Result<T, HostError> {
   const json = jsonOf(answer);
-  if (!json.ok) return json;
-  const parsed = schema.safeParse(json.value);
+  return json.ok ? checkedJson(json.value, path, schema) : json;
+}
+
+export function checkedJson<T>(json: unknown, path: string, schema: z.ZodType<T>): Result<T, HostError> {
+  const parsed = schema.safeParse(json);
   if (parsed.success) return ok(parsed.data);
   const [issue] = parsed.error.issues;
   const details = issue === undefined ? null : `${issue.path.map(String).join('.')}: ${issue.message}`;

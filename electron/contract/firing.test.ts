@@ -76,3 +76,16 @@ it('gives the new levels of a storm after one portion, and reads the rest in lat
   expect(await round()).toEqual([5, []]);
   expect(await round()).toEqual([1, []]);
 });
+
+it('reads the shown topics of a storm first, but not only those', async () => {
+  const counts = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`t${index}`, 0]));
+  const levels = {};
+  const { asked, reading } = original(counts, '', levels);
+  const calm = (await readFiring(reading, null, Infinity)).value;
+  for (const id of Object.keys(counts)) levels[id] = 'CRITICAL';
+  asked.length = 0;
+  await readFiring(reading, calm, undefined, new Set(Object.keys(counts).slice(20)));
+  expect(asked.flatMap((path) => /(\w+)\/events/.exec(path)?.[1] ?? []).join(' ')).toBe(
+    't20 t21 t22 t23 t24 t25 t0 t1',
+  );
+});

@@ -57,17 +57,20 @@ const concurrency = 4;
 
 const rankOf = (name: string): number => ['INFO', 'WARNING', 'CRITICAL'].indexOf(name);
 
+type Shown = Pick<ReadonlySet<string>, 'has'>;
+
 export interface Reading {
   readonly get: Get;
   readonly now: number;
   readonly onProgress: (text: string) => void;
 }
 
-/** A caller that reads only once passes an infinite `portion`. */
+/** A caller that reads only once passes an infinite `portion`. The topics that are `shown` on screen are read first. */
 export async function readFiring(
   reading: Reading,
   before: MemberFiring | null,
   portion = topicsPerRound,
+  shown: Shown = new Set(),
 ): Promise<Result<MemberFiring, HostError>> {
   if (before === null || before.topics === null) {
     const own = await reading.get(firingPath, firingList);
@@ -78,10 +81,15 @@ export async function readFiring(
     }
     if (own.error.code !== 'not-found') return own;
   }
-  return readTopics(reading, before, portion);
+  return readTopics(reading, before, portion, shown);
 }
 
-async function readTopics({ get, now, onProgress }: Reading, before: MemberFiring | null, portion: number) {
+async function readTopics(
+  { get, now, onProgress }: Reading,
+  before: MemberFiring | null,
+  portion: number,
+  shown: Shown,
+) {
   const list = await get('/alerts/topics', topicList);
   if (!list.ok) return list;
   const topics = new Map<string, TopicRead>();
@@ -108,7 +116,12 @@ async function readTopics({ get, now, onProgress }: Reading, before: MemberFirin
     (a, b) => failedAt(a.id) - failedAt(b.id) || rankOf(b.level) - rankOf(a.level) || b.collected - a.collected,
   );
   const busyPortion = unread.length > portion ? portion / 4 : portion;
-  const due = [...urgent.slice(0, portion), ...unread.slice(0, portion), ...busy.slice(0, busyPortion)];
+  const next = (waiting: typeof urgent, count: number): typeof urgent => {
+    // A quarter of each portion is left for the others, or shown topics that keep changing would hold them up.
+    const first = waiting.filter(({ id }) => shown.has(id) && failedAt(id) === 0).slice(0, count * 0.75);
+    return [...new Set([...first, ...waiting])].slice(0, count);
+  };
+  const due = [...next(urgent, portion), ...next(unread, portion), ...next(busy, busyPortion)];
   if (due.length === 0 && before?.topics?.size === topics.size) return ok(before);
   for (let at = 0; at < due.length; at += concurrency) {
     onProgress(`Read ${at} of ${due.length} topics`);

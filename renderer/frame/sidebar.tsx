@@ -31,8 +31,8 @@ import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
-  const { alerts, isWhole } = useFiring();
-  const open = alerts?.length ?? 0;
+  const { alerts, unreadOpen, isWhole } = useFiring();
+  const open = (alerts?.length ?? 0) + unreadOpen.length;
   const isLab = useIsLab();
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
@@ -41,8 +41,8 @@ export function Sidebar(): ReactElement {
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(open > 0 ? { alerts: `${figure(open)}${isWhole ? '' : '+'} open` } : {}),
-    ...(tasks > 0 ? { tasks: String(tasks) } : {}),
-    ...(topics > 0 && !isNarrow ? { topics: String(topics) } : {}),
+    ...(tasks > 0 ? { tasks: figure(tasks) } : {}),
+    ...(topics > 0 && !isNarrow ? { topics: figure(topics) } : {}),
   };
   return (
     <nav

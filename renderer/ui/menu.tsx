@@ -5,12 +5,14 @@
 import { Check, type LucideIcon } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { classes } from './class-names.ts';
 import { copyText } from './clipboard.ts';
 import { Kbd } from './chip.tsx';
 import { Icon } from './icon.tsx';
 import { useOverlayPlace } from './overlays.tsx';
 import { useRefusal, type Need } from './refusals.ts';
+import { longestWhole, VisibleRows, type RowPlace } from './visible-rows.tsx';
 
 export interface MenuItem {
   readonly name: string;
@@ -94,7 +96,7 @@ export function ButtonMenu({
 
 function MenuContent({
   label,
-  groups,
+  groups: all,
   head,
   width = 216,
   isLong = false,
@@ -103,6 +105,7 @@ function MenuContent({
   onClose,
 }: MenuProps & { readonly side?: 'bottom' | 'right'; readonly onClose: () => void }): ReactElement {
   const place = useOverlayPlace();
+  const { groups, search } = useSearch(all);
   const byKey = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const item = groups.flat().find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase());
@@ -114,6 +117,7 @@ function MenuContent({
     item.run();
   };
   const giveBack = (event: Event): void => {
+    search?.clear();
     if (returnFocus === undefined || returnFocus === null) return;
     event.preventDefault();
     returnFocus.focus({ preventScroll: true });
@@ -129,9 +133,13 @@ function MenuContent({
         collisionPadding={8}
         loop
         onKeyDown={byKey}
+        onKeyDownCapture={search?.onKey}
         onCloseAutoFocus={giveBack}
         className={panel}
-        style={{ width, maxHeight: isLong ? `min(320px, ${room})` : room }}
+        style={{
+          width: search === null ? width : Math.max(width, 320),
+          maxHeight: isLong || search !== null ? `min(320px, ${room})` : room,
+        }}
       >
         {head !== undefined && (
           <>
@@ -139,10 +147,44 @@ function MenuContent({
             <Line />
           </>
         )}
+        {search !== null && (
+          <DropdownMenu.Label
+            aria-live="polite"
+            className="sticky -top-[5px] z-10 truncate bg-overlay px-2 py-1.5 text-xs text-ink-2"
+          >
+            {search.words}
+          </DropdownMenu.Label>
+        )}
         <MenuList groups={groups} />
       </DropdownMenu.Content>
     </DropdownMenu.Portal>
   );
+}
+
+/** In a long menu, typing leaves only the items that contain the text. `search` is null for any other menu. */
+function useSearch(all: MenuProps['groups']) {
+  const [text, setText] = useState('');
+  const count = all.flat().length;
+  if (count <= longestWhole) return { groups: all, search: null };
+  const groups = all
+    .map((group) => group.filter(({ name }) => name.toLowerCase().includes(text.toLowerCase())))
+    .filter((group) => group.length > 0);
+  const onKey = (event: KeyboardEvent<HTMLElement>): void => {
+    const { key, currentTarget: menu } = event;
+    if (key === 'Enter' && event.target === menu && text !== '')
+      menu.querySelector<HTMLElement>('[role=menuitem]')?.click();
+    const isText = key.length === 1 && (key !== ' ' || text !== '') && !event.ctrlKey && !event.metaKey;
+    if (!isText && key !== 'Backspace') return;
+    event.preventDefault();
+    event.stopPropagation();
+    flushSync(() => setText(isText ? text + key : text.slice(0, -1)));
+    // The item that had the focus may be gone.
+    menu.scrollTop = 0;
+    menu.focus();
+  };
+  const [found, of] = [groups.flat().length, count].map((number) => number.toLocaleString('en-US'));
+  const words = text === '' ? `Type to search ${of} items` : `${found} of ${of} contain “${text}”`;
+  return { groups, search: { words, onKey, clear: () => setText('') } };
 }
 
 function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
@@ -157,9 +199,9 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
       {groups.map((group, index) => (
         <Fragment key={group[0]?.name ?? index}>
           {index > 0 && <Line />}
-          {group.map((item) => (
-            <Item key={item.name} item={item} onCopied={setCopied} />
-          ))}
+          <VisibleRows rows={group} keyOf={({ name }) => name} rowPx={28}>
+            {(item, place) => <Item item={item} place={place} onCopied={setCopied} />}
+          </VisibleRows>
         </Fragment>
       ))}
       {!isEnlarged && groups.flat().some(({ command }) => command !== undefined) && (
@@ -175,13 +217,15 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
 }
 
 const row =
-  'flex h-7 w-full items-center gap-[9px] rounded-sm px-2 whitespace-nowrap outline-none data-[disabled]:opacity-55 [&_svg]:text-ink-2';
+  'flex h-7 w-full scroll-mt-8 items-center gap-[9px] rounded-sm px-2 whitespace-nowrap outline-none data-[disabled]:opacity-55 [&_svg]:text-ink-2';
 
 function Item({
   item,
+  place,
   onCopied,
 }: {
   readonly item: MenuItem;
+  readonly place: RowPlace;
   readonly onCopied: (isCopied: boolean) => void;
 }): ReactElement {
   const refusal = useRefusal(item.needs);
@@ -191,6 +235,7 @@ function Item({
       : 'data-[highlighted]:bg-press';
   return (
     <DropdownMenu.Item
+      {...place}
       disabled={item.isOff === true || refusal !== undefined}
       title={refusal}
       onSelect={() => item.run()}

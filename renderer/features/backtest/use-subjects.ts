@@ -35,8 +35,9 @@ export function useSubjects(): readonly Subject[] | null {
   const tasks = useCatalog(member)?.tasks;
   const [project, drafts, { given, unsaved }] = [useProject(), useDrafts(), useBacktest()];
   const subjects = new Map<string, Subject>();
+  const byId = new Map(tasks?.map((task) => [task.id, task]));
   const add = (saved: ScriptVersion, text: string | undefined, path: string): void => {
-    const running = tasks?.find(({ id }) => id === saved.task);
+    const running = byId.get(saved.task);
     const draft = { ...saved, script: text ?? saved.script };
     subjects.set(saved.task, {
       draft,
@@ -47,8 +48,7 @@ export function useSubjects(): readonly Subject[] | null {
   for (const task of tasks ?? []) add(versionOf(task), drafts.get(task.id)?.text, `${task.id}.tick`);
   for (const file of project?.files.filter(({ kind }) => kind === 'task') ?? []) {
     const [id, isScript] = [idOfFile(file.path), file.path.endsWith('.tick')];
-    const task = taskOfFile(file) ??
-      tasks?.find((one) => one.id === id) ?? { id, script: file.text, dbrps: [], vars: {} };
+    const task = taskOfFile(file) ?? byId.get(id) ?? { id, script: file.text, dbrps: [], vars: {} };
     if (isScript || !subjects.get(id)?.path.includes('/'))
       add(
         versionOf(task),

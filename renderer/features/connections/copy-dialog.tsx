@@ -16,6 +16,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { CopyCards } from './copy-cards.tsx';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 type Item = ClusterContents['items'][number];
 
@@ -227,24 +228,26 @@ function Group({ title, items, chosen, onChoose }: GroupProps): ReactElement | n
         </span>
       </CheckField>
       <ul className="max-h-44 overflow-y-auto pl-6">
-        {items.map((item) => (
-          <li key={keyOf(item)}>
-            <CheckField
-              label={item.name ?? item.id}
-              isOn={chosen.has(keyOf(item))}
-              isOff={item.problem !== null}
-              onChange={(isOn) => onChoose([item], isOn)}
-            >
-              <span className="w-40 shrink-0 overflow-hidden font-[550] text-ellipsis" title={item.id}>
-                {item.name ?? item.id}
-              </span>
-              <span className="text-xs text-ink-3">
-                {item.problem !== null && <span className="text-suspect">cannot be copied: </span>}
-                {item.problem ?? [item.detail, ...(item.topic === null ? [] : [`topic ${item.topic}`])].join(', ')}
-              </span>
-            </CheckField>
-          </li>
-        ))}
+        <VisibleRows as="li" rows={items} keyOf={keyOf} rowPx={26}>
+          {(item, place, index) => (
+            <li {...place} {...positionIn(items, index)}>
+              <CheckField
+                label={item.name ?? item.id}
+                isOn={chosen.has(keyOf(item))}
+                isOff={item.problem !== null}
+                onChange={(isOn) => onChoose([item], isOn)}
+              >
+                <span className="w-40 shrink-0 overflow-hidden font-[550] text-ellipsis" title={item.id}>
+                  {item.name ?? item.id}
+                </span>
+                <span className="text-xs text-ink-3">
+                  {item.problem !== null && <span className="text-suspect">cannot be copied: </span>}
+                  {item.problem ?? [item.detail, ...(item.topic === null ? [] : [`topic ${item.topic}`])].join(', ')}
+                </span>
+              </CheckField>
+            </li>
+          )}
+        </VisibleRows>
       </ul>
     </fieldset>
   );
@@ -334,14 +337,16 @@ function DoneDialog({ nameOf, from, lab, result, onClose }: DoneProps): ReactEle
               </span>
             </li>
           ))}
-          {failed.map((item) => (
-            <li key={keyOf(item)} className="flex min-h-9 items-center gap-2.5 border-t border-line-2 px-3.5 py-2">
-              <Icon of={Minus} size={14} className="shrink-0 text-suspect" />
-              <span>
-                <b className="font-[550]">{nameOf(item)}</b> was not copied from {from}: {item.reason}
-              </span>
-            </li>
-          ))}
+          <VisibleRows as="li" rows={failed} keyOf={keyOf} rowPx={56}>
+            {(item, place) => (
+              <li {...place} className="flex min-h-9 items-center gap-2.5 border-t border-line-2 px-3.5 py-2">
+                <Icon of={Minus} size={14} className="shrink-0 text-suspect" />
+                <span>
+                  <b className="font-[550]">{nameOf(item)}</b> was not copied from {from}: {item.reason}
+                </span>
+              </li>
+            )}
+          </VisibleRows>
         </ul>
       </div>
     </Dialog>

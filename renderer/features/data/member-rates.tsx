@@ -1,13 +1,17 @@
 /** For the sample data: how many points each member receives, where they are written, and which tasks read them. */
 import type { ReactElement } from 'react';
-import { z } from 'zod';
 import { hosts, inputs, inputSeconds, pointsPerSecond, seriesPerHost } from '../../../electron/contract/sample-data.ts';
-import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { catalogs } from '../../shared/api/catalog.ts';
+import { nothingYet } from '../../shared/api/poll.ts';
+import { taskFigures } from '../../shared/api/task-figures.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
+import { useLives, useValues } from '../../shared/api/use-source.ts';
 import { useHost, useIsLost } from '../../shared/app/lab-context.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { SideSection } from './side-section.tsx';
 import { useReceivers, type Taken } from './use-taken.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 const meanSeconds = 5;
 
@@ -89,26 +93,19 @@ function Sparkline({
   );
 }
 
-const taskRates = z.object({
-  tasks: z.array(
-    z.object({
-      id: z.string(),
-      status: z.string(),
-      dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
-      // Absent if the task is not running.
-      stats: z.object({ 'task-stats': z.object({ throughput: z.number().optional() }).nullish() }).nullish(),
-    }),
-  ),
-});
-const taskRatesPath = '/tasks?limit=-1&fields=status&fields=dbrps&fields=stats';
-
 export function Readers(): ReactElement {
   const [member = null] = useAnswering();
   const written = useHost((host) => host.data.pointsPerSecond);
-  const { value, error } = useLive(member, taskRatesPath, taskRates);
+  const asked = member === null ? [] : [member];
+  const [{ value, error } = nothingYet] = useLives(catalogs, asked).values();
+  const [figures] = useValues(taskFigures, asked).values();
   const readers = (value?.tasks ?? []).filter(
     ({ status, dbrps }) => status === 'enabled' && dbrps.some(({ db, rp }) => db === 'telegraf' && rp === 'autogen'),
   );
+  const rateOf = (id: string): string => {
+    const recent = figures?.get(id)?.recent;
+    return recent ? ((1_000 * recent.input) / recent.ms).toFixed(1) : '–';
+  };
   return (
     <SideSection title="Read by" note={<span className="text-ink-3">of {written} points/s</span>}>
       {readers.length === 0 ? (
@@ -116,17 +113,17 @@ export function Readers(): ReactElement {
           {value !== null ? 'No enabled task reads this data.' : (error?.message ?? 'Reading tasks')}
         </p>
       ) : (
-        <ul className="flex flex-col gap-1.5 text-xs">
-          {readers.map(({ id, stats }) => (
-            <li key={id} className="flex items-center">
-              <span className="truncate">
-                <Named text={id} />
-              </span>
-              <span className="num ml-auto shrink-0 pl-2 text-ink-2">
-                {stats?.['task-stats']?.throughput?.toFixed(1) ?? '–'} /s
-              </span>
-            </li>
-          ))}
+        <ul aria-label="Tasks that read this data" tabIndex={0} className="max-h-64 overflow-y-auto text-xs">
+          <VisibleRows as="li" rows={readers} keyOf={({ id }) => id} rowPx={24}>
+            {({ id }, place, index) => (
+              <li {...place} {...positionIn(readers, index)} className="flex h-6 items-center">
+                <span className="truncate">
+                  <Named text={id} />
+                </span>
+                <span className="num ml-auto shrink-0 pl-2 text-ink-2">{rateOf(id)} /s</span>
+              </li>
+            )}
+          </VisibleRows>
         </ul>
       )}
     </SideSection>

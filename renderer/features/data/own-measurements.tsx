@@ -20,6 +20,7 @@ import { useNow } from '../../ui/use-now.ts';
 import { card, columns, details, LatestPoints, ListTitle, RowToggle, Sparkline } from './data-parts.tsx';
 import { SideSection } from './side-section.tsx';
 import { nameOfTask, useEnabledTasks } from './unfed-tasks.tsx';
+import { VisibleRows } from '../../ui/visible-rows.tsx';
 
 interface OwnData {
   /** Points that were written straight to a member have no `latest`. */
@@ -211,11 +212,15 @@ function Details({ arrival, latest, readers }: MeasurementProps): ReactElement {
         ))}
       </SideSection>
       <SideSection title="Read by">
-        <div className="grid justify-items-start text-ink-2">
+        <div className="max-h-48 overflow-y-auto text-ink-2">
           {readers === null ? 'Reading tasks' : readers.length === 0 && 'No enabled task reads this data.'}
-          {readers?.map((task) => (
-            <ReaderLink key={task.id} task={task} />
-          ))}
+          <VisibleRows rows={readers ?? []} keyOf={({ id }) => id} rowPx={24}>
+            {(task, place) => (
+              <div {...place} className="flex">
+                <ReaderLink task={task} />
+              </div>
+            )}
+          </VisibleRows>
         </div>
       </SideSection>
       <SideSection title="Written as">

@@ -21,6 +21,7 @@ import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { isDifference, type Row } from './rows.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { VisibleRows } from '../../ui/visible-rows.tsx';
 
 const groups: readonly { readonly kind: ComparedItem['kind']; readonly name: string; readonly icon: LucideIcon }[] = [
   { kind: 'task', name: 'Tasks', icon: FileCode2 },
@@ -106,28 +107,36 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
                       </span>
                     </th>
                   </tr>
-                  {own.map((row) => (
-                    <tr
-                      key={row.item.id}
-                      aria-selected={row === chosen}
-                      onClick={() => onChoose(row)}
-                      className={classes(
-                        'h-[33px] border-b border-line-1',
-                        row === chosen ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
-                      )}
-                    >
-                      <th
-                        scope="row"
-                        title={row.item.id}
-                        className="mono overflow-hidden pl-5 text-ellipsis whitespace-nowrap"
+                  <VisibleRows
+                    as="tr"
+                    rows={own}
+                    keyOf={({ item }) => item.id}
+                    rowPx={33}
+                    chosen={own.findIndex((row) => row === chosen)}
+                  >
+                    {(row, place) => (
+                      <tr
+                        {...place}
+                        aria-selected={row === chosen}
+                        onClick={() => onChoose(row)}
+                        className={classes(
+                          'h-[33px] border-b border-line-1',
+                          row === chosen ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
+                        )}
                       >
-                        <Named text={row.item.id} />
-                      </th>
-                      {cells((member) => (
-                        <CellMark member={member} cell={row.cells[member]} isWide={isWide} />
-                      ))}
-                    </tr>
-                  ))}
+                        <th
+                          scope="row"
+                          title={row.item.id}
+                          className="mono overflow-hidden pl-5 text-ellipsis whitespace-nowrap"
+                        >
+                          <Named text={row.item.id} />
+                        </th>
+                        {cells((member) => (
+                          <CellMark member={member} cell={row.cells[member]} isWide={isWide} />
+                        ))}
+                      </tr>
+                    )}
+                  </VisibleRows>
                 </Fragment>
               );
             })}

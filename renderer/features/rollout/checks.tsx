@@ -9,22 +9,26 @@ import { download } from '../../shared/files/download.ts';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { checkSummary } from './check-summary.ts';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] }): ReactElement {
   const away = useHost((host) => host.members.find(({ process }) => process !== 'running')?.name ?? null);
+  const lines = checkSummary(changes, away);
   return (
     <section>
       <h2 className="mb-2 text-ink-3">Checks</h2>
-      <ul aria-label="Checks" className="grid gap-2">
-        {checkSummary(changes, away).map(({ isGood, text }) => (
-          <li key={text} className="flex gap-2">
-            <Icon
-              of={isGood ? Check : TriangleAlert}
-              className={isGood ? 'shrink-0 text-alive' : 'shrink-0 text-suspect'}
-            />
-            <span className="min-w-0 break-words">{text}</span>
-          </li>
-        ))}
+      <ul aria-label="Checks" className="-my-1">
+        <VisibleRows as="li" rows={lines} keyOf={({ text }) => text} rowPx={48}>
+          {({ isGood, text }, place, index) => (
+            <li {...place} {...positionIn(lines, index)} className="flex gap-2 py-1">
+              <Icon
+                of={isGood ? Check : TriangleAlert}
+                className={isGood ? 'shrink-0 text-alive' : 'shrink-0 text-suspect'}
+              />
+              <span className="min-w-0 break-words">{text}</span>
+            </li>
+          )}
+        </VisibleRows>
       </ul>
     </section>
   );

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react';
 import type { DefinitionName, RolloutState } from '../../../electron/contract/connections.ts';
 import { useLacks } from '../../shared/app/lab-context.tsx';
 import { Icon } from '../../ui/icon.tsx';
+import { VisibleRows } from '../../ui/visible-rows.tsx';
 
 type MemberState = RolloutState['members'][number]['state'];
 
@@ -47,9 +48,13 @@ export function RolledOut({
   if (members.length > 5) return null;
   const cell = 'px-2 first:pl-5 last:pr-5';
   return (
-    <table aria-label="Changes" className="w-full shrink-0 border-t border-line-1 text-xs">
+    <table
+      aria-label="Changes"
+      aria-rowcount={items.length + 1}
+      className="w-full shrink-0 border-t border-line-1 text-xs"
+    >
       <thead className="text-2xs text-ink-3">
-        <tr className="h-7 border-b border-line-1">
+        <tr aria-rowindex={1} className="h-7 border-b border-line-1">
           <th className={cell}>Changes from {lab}</th>
           {members.map(({ name }) => (
             <th key={name} className={cell}>
@@ -59,28 +64,30 @@ export function RolledOut({
         </tr>
       </thead>
       <tbody>
-        {items.map(({ kind, id, topic, skipped }) => (
-          <tr key={`${kind} ${topic ?? ''} ${id}`} className="h-(--kl-h-row) border-b border-line-1 last:border-0">
-            <th className={cell}>
-              <span className="flex items-center gap-2">
-                <Icon of={kinds[kind]} size={14} className="text-ink-3" />
-                <b className="font-[550] text-ink-1">{id}</b>
-                <span className="text-ink-2">{kind}</span>
-              </span>
-            </th>
-            {kind === 'handler' && !areOriginals ? (
-              <td colSpan={members.length} className={`${cell} text-ink-2`}>
-                {sharedMarks[status]}
-              </td>
-            ) : (
-              members.map(({ name, state }) => (
-                <td key={name} className={cell}>
-                  <Mark of={skipped.includes(name) ? 'skipped' : state} />
+        <VisibleRows as="tr" rows={items} keyOf={({ kind, id, topic }) => `${kind} ${topic ?? ''} ${id}`} rowPx={32}>
+          {({ kind, id, skipped }, place, index) => (
+            <tr {...place} aria-rowindex={index + 2} className="h-(--kl-h-row) border-b border-line-1 last:border-0">
+              <th className={cell}>
+                <span className="flex items-center gap-2">
+                  <Icon of={kinds[kind]} size={14} className="text-ink-3" />
+                  <b className="font-[550] text-ink-1">{id}</b>
+                  <span className="text-ink-2">{kind}</span>
+                </span>
+              </th>
+              {kind === 'handler' && !areOriginals ? (
+                <td colSpan={members.length} className={`${cell} text-ink-2`}>
+                  {sharedMarks[status]}
                 </td>
-              ))
-            )}
-          </tr>
-        ))}
+              ) : (
+                members.map(({ name, state }) => (
+                  <td key={name} className={cell}>
+                    <Mark of={skipped.includes(name) ? 'skipped' : state} />
+                  </td>
+                ))
+              )}
+            </tr>
+          )}
+        </VisibleRows>
       </tbody>
     </table>
   );

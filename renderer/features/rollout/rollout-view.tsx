@@ -26,6 +26,7 @@ import { ProjectChoices, ProjectRemarks } from './project-plan.tsx';
 import { keyOf, useRollout, type Rollout, type Source } from './use-rollout.ts';
 import { WhatHappens } from './what-happens.tsx';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 /** The start times of the finished rollouts whose result the user has closed. */
 const closed = createStore<readonly number[]>(() => []);
@@ -163,26 +164,29 @@ function Changes({
           </span>
         </h2>
         <ul aria-label="Changes" className="shrink-0">
-          {changes.map((each) => (
-            <li
-              key={keyOf(each)}
-              className={classes('border-b border-line-1 px-5 py-2.5', each === change && 'bg-focus-soft')}
-            >
-              <CheckField
-                label={each.id}
-                isOn={chosen.has(keyOf(each))}
-                isOff={!canRollOut(each)}
-                onChange={(isOn) => choose(each, isOn)}
+          <VisibleRows as="li" rows={changes} keyOf={keyOf} rowPx={59}>
+            {(each, place, index) => (
+              <li
+                {...place}
+                {...positionIn(changes, index)}
+                className={classes('border-b border-line-1 px-5 py-2.5', each === change && 'bg-focus-soft')}
               >
-                <button type="button" className="min-w-0 text-start" onClick={() => setShown(keyOf(each))}>
-                  <span className="block font-[550]">
-                    <ChangeName id={each.id} diffs={each.diffs} />
-                  </span>
-                  <Fact of={each} />
-                </button>
-              </CheckField>
-            </li>
-          ))}
+                <CheckField
+                  label={each.id}
+                  isOn={chosen.has(keyOf(each))}
+                  isOff={!canRollOut(each)}
+                  onChange={(isOn) => choose(each, isOn)}
+                >
+                  <button type="button" className="min-w-0 text-start" onClick={() => setShown(keyOf(each))}>
+                    <span className="block font-[550]">
+                      <ChangeName id={each.id} diffs={each.diffs} />
+                    </span>
+                    <Fact of={each} />
+                  </button>
+                </CheckField>
+              </li>
+            )}
+          </VisibleRows>
         </ul>
         {isNarrow && !isSlim && <WhatHappens changes={changes} />}
       </div>

@@ -1,6 +1,6 @@
-import { useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { type KeyboardEvent, type ReactElement } from 'react';
 import { counted, numberOf } from '../../state/selectors/words.ts';
-import { taskFigures } from './task-figures.ts';
+import { taskFigures } from '../../shared/api/task-figures.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useValues } from '../../shared/api/use-source.ts';
 import { templateKey } from '../../shared/app/session.ts';
@@ -11,6 +11,7 @@ import { isProblem, isWorthNotice, problems } from './health/diagnosis.ts';
 import { lookOf } from './health/health-table.tsx';
 import type { HealthRow } from './health/use-health.ts';
 import type { Row, TemplateRow } from './task-rows.ts';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 interface TaskListProps {
   readonly tasks: readonly HealthRow[];
@@ -35,7 +36,6 @@ interface Item {
 }
 
 export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskListProps): ReactElement {
-  const list = useRef<HTMLDivElement>(null);
   const figures = [...useValues(taskFigures, useAnswering()).values()];
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
@@ -61,11 +61,9 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
     if (next === undefined) return;
     event.preventDefault();
     onChoose(next.key);
-    list.current?.querySelectorAll('[role=option]')[to ?? 0]?.scrollIntoView({ block: 'nearest' });
   };
   return (
     <div
-      ref={list}
       role="listbox"
       aria-label="Task list"
       tabIndex={0}
@@ -73,26 +71,25 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
       onKeyDown={move}
       className="min-h-0 flex-1 overflow-y-auto"
     >
-      {items.map((item, index) => (
-        <div
-          key={item.key}
-          role="presentation"
-          className="[contain-intrinsic-size:auto_77px] [content-visibility:auto]"
-        >
-          {item.group !== null && (
-            <div role="presentation" className="px-5 pt-3 pb-1 text-2xs font-medium text-ink-3">
-              {item.group}
-            </div>
-          )}
-          <ItemRow
-            id={`task-${index}`}
-            item={item}
-            members={members}
-            isChosen={index === at}
-            onChoose={() => onChoose(item.key)}
-          />
-        </div>
-      ))}
+      <VisibleRows rows={items} keyOf={({ key }) => key} rowPx={77} chosen={at}>
+        {(item, place, index) => (
+          <div role="presentation" {...place}>
+            {item.group !== null && (
+              <div role="presentation" className="px-5 pt-3 pb-1 text-2xs font-medium text-ink-3">
+                {item.group}
+              </div>
+            )}
+            <ItemRow
+              id={`task-${index}`}
+              item={item}
+              position={positionIn(items, index)}
+              members={members}
+              isChosen={index === at}
+              onChoose={() => onChoose(item.key)}
+            />
+          </div>
+        )}
+      </VisibleRows>
     </div>
   );
 }
@@ -104,18 +101,20 @@ function prefixOf(row: HealthRow | undefined): string {
 interface ItemRowProps {
   readonly id: string;
   readonly item: Item;
+  readonly position: ReturnType<typeof positionIn>;
   readonly members: readonly string[];
   readonly isChosen: boolean;
   readonly onChoose: () => void;
 }
 
-function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): ReactElement {
+function ItemRow({ id, item, position, members, isChosen, onChoose }: ItemRowProps): ReactElement {
   const { name: title, row, kind, state } = item;
   const { holders, differing } = row;
   return (
     <div
       role="option"
       id={id}
+      {...position}
       aria-selected={isChosen}
       onClick={onChoose}
       className={classes(

@@ -5,6 +5,7 @@ import { useLacks } from '../../shared/app/lab-context.tsx';
 import { age, counted, listed } from '../../state/selectors/words.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { positionIn, VisibleRows, type RowPlace } from '../../ui/visible-rows.tsx';
 
 /** The handlers that are behind or have had a failure, inline ones too. Nothing is shown while there are none. */
 export function BacklogList(): ReactElement | null {
@@ -17,9 +18,9 @@ export function BacklogList(): ReactElement | null {
   return (
     <section aria-label="Backlogs" tabIndex={0} className="max-h-1/3 shrink-0 overflow-y-auto border-b border-line-1">
       <ul className="divide-y divide-line-1">
-        {rows.map((row) => (
-          <Backlog key={JSON.stringify([row.topic, row.handler])} row={row} />
-        ))}
+        <VisibleRows as="li" rows={rows} keyOf={({ topic, handler }) => `${topic}\n${handler}`} rowPx={56}>
+          {(row, place, index) => <Backlog row={row} place={{ ...place, ...positionIn(rows, index) }} />}
+        </VisibleRows>
       </ul>
       {stale.length > 0 && (
         <p className="px-5 pb-2 text-xs text-ink-2">No answer from {listed(stale)}, so this may be out of date.</p>
@@ -28,11 +29,11 @@ export function BacklogList(): ReactElement | null {
   );
 }
 
-function Backlog({ row }: { readonly row: BacklogRow }): ReactElement {
+function Backlog({ row, place }: { readonly row: BacklogRow; readonly place: RowPlace }): ReactElement {
   const now = useNow(1000);
   const { handler, topic, isInline, state, waiting, oldest, lastError, givenUp } = row;
   return (
-    <li className="px-5 py-2 text-xs text-ink-2 [overflow-wrap:anywhere]">
+    <li {...place} className="px-5 py-2 text-xs text-ink-2 [overflow-wrap:anywhere]">
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
         <span>
           <b className="text-sm font-[550] text-ink-1">{handler}</b> {isInline ? 'inline in' : 'on topic'} {topic}

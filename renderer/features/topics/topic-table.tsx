@@ -1,5 +1,6 @@
 import { Split } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { useReadFirst } from '../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
@@ -14,6 +15,7 @@ import { moveInRows } from './row-keys.ts';
 import type { Source, TopicRow } from './use-topic-data.ts';
 import { isInlineTopic } from './who-gets-it.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { VisibleRows, type RowPlace } from '../../ui/visible-rows.tsx';
 
 interface TopicTableProps {
   readonly rows: readonly TopicRow[];
@@ -27,6 +29,7 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
   return (
     <table
       aria-label="Topics"
+      aria-rowcount={rows.length + 1}
       onKeyDown={moveInRows}
       className={classes(
         'w-full table-fixed border-collapse [&_td]:h-8 [&_th]:h-8 [&_td,&_th]:border-b [&_td,&_th]:border-line-1',
@@ -34,7 +37,7 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
       )}
     >
       <thead className="sticky top-0 z-10 bg-canvas text-xs text-ink-3">
-        <tr>
+        <tr aria-rowindex={1}>
           <th scope="col" className="w-[26%]">
             Topic
           </th>
@@ -58,9 +61,17 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
         </tr>
       </thead>
       <tbody>
-        {rows.map((row) => (
-          <Row key={row.topic} row={row} isShown={row.topic === shown} onShow={() => onShow(row.topic)} />
-        ))}
+        <VisibleRows
+          as="tr"
+          rows={rows}
+          keyOf={({ topic }) => topic}
+          rowPx={32}
+          chosen={rows.findIndex(({ topic }) => topic === shown)}
+        >
+          {(row, place) => (
+            <Row row={row} place={place} isShown={row.topic === shown} onShow={() => onShow(row.topic)} />
+          )}
+        </VisibleRows>
       </tbody>
     </table>
   );
@@ -68,30 +79,33 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
 
 function Row({
   row,
+  place,
   isShown,
   onShow,
 }: {
   readonly row: TopicRow;
+  readonly place: RowPlace;
   readonly isShown: boolean;
   readonly onShow: () => void;
 }): ReactElement {
   const { isNarrow } = useFrame();
+  useReadFirst(row.topic);
   // Only our members count a topic's handlers, and name its owners.
   const areOurs = !useLacks('alerts');
   const handlers = row.state.handlers?.length ?? (areOurs ? row.handlers : null);
   return (
     <tr
+      {...place}
+      aria-rowindex={place['data-index'] + 2}
       aria-current={isShown || undefined}
       onClick={onShow}
-      className={isShown ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover'}
+      className={classes(
+        'scroll-mt-8',
+        isShown ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
+      )}
     >
       <td>
-        <button
-          type="button"
-          data-row
-          tabIndex={isShown ? 0 : -1}
-          className="block w-full overflow-hidden font-[550] text-ellipsis"
-        >
+        <button type="button" data-row tabIndex={isShown ? 0 : -1} className="block w-full truncate font-[550]">
           <Named text={row.topic} />
         </button>
       </td>

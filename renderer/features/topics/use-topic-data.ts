@@ -8,7 +8,7 @@ import { isUnchecked, useFiring, useTopics } from '../../shared/alerts/use-firin
 import { useCatalog } from '../../shared/api/catalog.ts';
 import { topicList, topicsPath, useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
-import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
+import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { mentionsRule } from '../../../member/base/rule-name.ts';
@@ -38,10 +38,10 @@ export interface TopicData {
   readonly member: string | null;
 }
 
-/** For a topic that only a handler names. If it had handlers, the members would list it. */
+/** For a topic that the members list without handlers, or don't list. */
 const noHandlers: TopicHandlers = { handlers: [], readAt: null, error: null };
-/** A connection with more topics reads their handlers within its budget. */
-const mostReadAtOnce = 12;
+/** With more topics, their handlers are read one by one. A connection does that within its budget. */
+const mostReadAtOnce = { connection: 12, lab: 100 };
 
 /**
  * The members know a topic only once it has had an event or a handler. The rows also have the topics that a task or a
@@ -68,8 +68,15 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
     () => named.map(({ topic }) => topic).sort((a, b) => Number(isInlineTopic(a)) - Number(isInlineTopic(b))),
     [named],
   );
-  const isPaced = !useIsLab() && names.length > mostReadAtOnce;
-  const states = useHandlers(member, names, isPaced ? { urgent: shown.filter((name) => names.includes(name)) } : {});
+  const [isLab, areOurs] = [useIsLab(), !useLacks('alerts')];
+  // Our members count each topic's handlers, so there is no need to ask for those of thousands that have none.
+  const asked = useMemo(() => {
+    if (!areOurs || names.length <= mostReadAtOnce.lab) return names;
+    const empty = new Set(named.flatMap(({ topic, handlers }) => (handlers === 0 ? topic : [])));
+    return names.filter((name) => !empty.has(name) || shown.includes(name));
+  }, [areOurs, named, names, shown]);
+  const isPaced = asked.length > mostReadAtOnce[isLab ? 'lab' : 'connection'];
+  const states = useHandlers(member, asked, isPaced ? { urgent: shown.filter((name) => names.includes(name)) } : {});
   const [nameOf, firing] = [useRuleNames(names.some(mentionsRule)), useFiring().lists];
   return useMemo(() => {
     const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
@@ -87,8 +94,14 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
       links.filter(({ from, to }) => from !== to),
       ({ to }) => to,
     );
+    const byTopic = grouped(alerts, ({ topic }) => topic);
     const rows = withNames(named, [...feeders.keys()]).map((topic) => {
-      const sources = sourcesOf(topic.topic, alerts, publishers.get(topic.topic) ?? [], feeders.get(topic.topic) ?? []);
+      const sources = sourcesOf(
+        topic.topic,
+        byTopic.get(topic.topic) ?? [],
+        publishers.get(topic.topic) ?? [],
+        feeders.get(topic.topic) ?? [],
+      );
       return {
         ...topic,
         name: nameOf(topic.topic).toLowerCase(),
@@ -123,7 +136,7 @@ function sourcesOf(
   const through = [...new Set(feeding.map(({ from }) => from))];
   // If another topic forwards to this one, don't infer sources from events. A forwarded event still names its original
   // task, which would wrongly appear to publish here directly.
-  const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.topic === topic && alert.task !== '');
+  const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.task !== '');
   const inline = [taskOfTopic(topic) ?? []].flat();
   const names = new Set([...inline, ...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
   return [

@@ -34,6 +34,8 @@ import { OutlookButton } from './failover/outlook-menu.tsx';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
 import { MemberProblems } from './status-sections.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
@@ -154,24 +156,30 @@ function OwnerSection({ name }: { readonly name: string }): ReactElement | null 
       {owned.length === 0 ? (
         <p className="text-xs text-ink-3">This member owns no topics. It forwards its alerts to the owners.</p>
       ) : (
-        <ul className="flex flex-col gap-1.5">
-          {owned.map(({ topic, rank, duty }) => {
-            const silent = isUp ? 0 : waits.filter((wait) => wait.topic === topic && wait.before.includes(name)).length;
-            const held = waits.filter((wait) => wait.topic === topic && wait.member === name).length;
-            const note =
-              silent > 0
-                ? `silent on ${counted(silent, 'event')}`
-                : held > 0
-                  ? `holds ${counted(held, 'event')}`
-                  : duty;
-            return (
-              <li key={topic} className="flex items-center gap-2 text-xs">
-                <RoundFigure>{rankWord(rank)}</RoundFigure>
-                <span className="font-[550]">{topic}</span>
-                <span className={`ml-auto ${silent > 0 ? 'text-suspect' : 'text-ink-2'}`}>{note}</span>
-              </li>
-            );
-          })}
+        <ul aria-label="Owned topics" tabIndex={0} className="max-h-64 overflow-y-auto">
+          <VisibleRows as="li" rows={owned} keyOf={({ topic }) => topic} rowPx={24}>
+            {({ topic, rank, duty }, place, index) => {
+              const silent = isUp
+                ? 0
+                : waits.filter((wait) => wait.topic === topic && wait.before.includes(name)).length;
+              const held = waits.filter((wait) => wait.topic === topic && wait.member === name).length;
+              const note =
+                silent > 0
+                  ? `silent on ${counted(silent, 'event')}`
+                  : held > 0
+                    ? `holds ${counted(held, 'event')}`
+                    : duty;
+              return (
+                <li {...place} {...positionIn(owned, index)} className="flex h-6 items-center gap-2 text-xs">
+                  <RoundFigure>{rankWord(rank)}</RoundFigure>
+                  <span className="truncate font-[550]">
+                    <Named text={topic} />
+                  </span>
+                  <span className={`ml-auto shrink-0 ${silent > 0 ? 'text-suspect' : 'text-ink-2'}`}>{note}</span>
+                </li>
+              );
+            }}
+          </VisibleRows>
         </ul>
       )}
     </Section>

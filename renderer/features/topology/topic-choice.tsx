@@ -3,7 +3,8 @@
  * there are many members.
  */
 import { ChevronDown, Split } from 'lucide-react';
-import { use, useEffect, type ReactElement } from 'react';
+import { use, useEffect, useState, type ReactElement } from 'react';
+import { grouped } from '../../../member/base/grouped.ts';
 import { mentionsRule } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { useWorld } from '../../shared/app/lab-context.tsx';
@@ -90,11 +91,11 @@ function useSteadyTopic(): void {
   }, [steady]);
 }
 
-/** A script's own topic is called after its rule, unless that rule has several among `all`. */
-function labelOf(topic: string, all: readonly string[] = []): string {
+/** A script's own topic is called after its rule, unless that rule has several in `byTask`. */
+function labelOf(topic: string, byTask?: ReadonlyMap<string, readonly string[]>): string {
   const task = taskOfTopic(topic);
   if (task === undefined) return topic;
-  const hasSeveral = all.some((other) => other !== topic && taskOfTopic(other) === task);
+  const hasSeveral = byTask?.get(task)?.some((other) => other !== topic) === true;
   return `rule ${task}${hasSeveral ? `, ${topic.slice(topic.lastIndexOf(':') + 1)}` : ''}`;
 }
 
@@ -102,12 +103,16 @@ function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger:
   const shared = useWorld((world) => world.host?.topics ?? []);
   const topics = [...shared.map(({ topic }) => topic), ...(use(ShownReceivers)?.scripts ?? [])];
   const named = useRuleNames(topics.some(mentionsRule));
-  const items = topics
+  const [isOpen, setOpen] = useState(false);
+  // There may be thousands, and the map renders often.
+  const listed = isOpen ? topics : [];
+  const byTask = grouped(listed, (topic) => taskOfTopic(topic) ?? '');
+  const items = listed
     .map((topic) => ({
-      name: named(labelOf(topic, topics)),
+      name: named(labelOf(topic, byTask)),
       isChecked: topic === name,
       run: () => session.setState({ topic }),
     }))
     .sort((a, b) => a.name.localeCompare(b.name));
-  return <ButtonMenu label="Topic shown" groups={[items]} trigger={trigger} />;
+  return <ButtonMenu label="Topic shown" groups={[items]} trigger={trigger} isOpen={isOpen} onOpenChange={setOpen} />;
 }

@@ -15,7 +15,7 @@ import { session, useSession } from '../../shared/app/session.ts';
 import { groupOrder, matchEntries, paletteEntries, paletteSources, type PaletteEntry } from './palette-entries.ts';
 import { useTaskEntries } from './use-task-entries.ts';
 
-/** A cluster may have thousands of tasks, and hundreds of faults. Drawing them all would slow down typing. */
+/** A cluster may have thousands of tasks and topics, and hundreds of faults. Drawing them all would slow down typing. */
 const rowLimit = 50;
 
 export function Palette(): ReactElement {
@@ -90,7 +90,7 @@ function PaletteBody(): ReactElement {
         {groupOrder.map((group) => {
           const rows = found
             .filter((each) => each.group === group)
-            .slice(0, group === 'Tasks' || group === 'Faults' ? rowLimit : undefined);
+            .slice(0, ['Tasks', 'Topics', 'Faults'].includes(group) ? rowLimit : undefined);
           return (
             rows.length > 0 && (
               <Command.Group

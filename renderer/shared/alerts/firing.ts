@@ -20,11 +20,13 @@ export function withWorstLevels(
   return topics.map((one) => ({ ...one, level: worst.get(one.topic) ?? one.level }));
 }
 
+export type UnreadTopic = Pick<Firing, 'topic' | 'level'>;
+
 /** The topics that a server lists with open alerts, and of which no server's alerts have been read. Each has at least one. */
 export function unreadOpenTopics(
   lists: Iterable<MemberFiring>,
   alerts: readonly Pick<Firing, 'topic'>[],
-): readonly Pick<Firing, 'topic' | 'level'>[] {
+): readonly UnreadTopic[] {
   const shown = new Set(alerts.map(({ topic }) => topic));
   const worst = new Map<string, FiringLevel>();
   for (const { topics } of lists)

@@ -1,5 +1,5 @@
 /** What is firing in the cluster, and its silences. The sidebar and all screens share one reading of each. */
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { isRead, readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
@@ -10,12 +10,28 @@ import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
 import { useHost, useIsPast, useLacks, useMemberNames } from '../app/lab-context.tsx';
-import { withWorstLevels } from './firing.ts';
+import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
+
+/** How many rows on screen show each topic. */
+const shownTopics = new Map<string, number>();
+
+/** An original is read topic by topic. While the component is drawn, this topic comes before the others. */
+export function useReadFirst(topic: string): void {
+  useEffect(() => {
+    const count = (by: number): void => {
+      const rows = (shownTopics.get(topic) ?? 0) + by;
+      if (rows > 0) shownTopics.set(topic, rows);
+      else shownTopics.delete(topic);
+    };
+    count(1);
+    return () => count(-1);
+  }, [topic]);
+}
 
 export const firingLists = new SharedSource<SeenFiring>({
   async read(reading, before) {
-    const read = await readFiring(reading, before);
+    const read = await readFiring(reading, before, undefined, shownTopics);
     return read.ok ? ok(withSeenLevels(before, read.value, reading.now)) : read;
   },
   // A long list costs the member and the page more, so it is read less often.
@@ -30,6 +46,8 @@ export const silenceLists = new SharedSource<z.infer<typeof silenceList>>({
 export interface ClusterFiring {
   /** Null until a member has been read. */
   readonly alerts: readonly Firing[] | null;
+  /** Each has at least one alert besides `alerts`. */
+  readonly unreadOpen: readonly UnreadTopic[];
   /** The members whose lists count: those that respond, or the last ones that did. */
   readonly members: readonly string[];
   readonly lists: ReadonlyMap<string, SeenFiring>;
@@ -69,8 +87,10 @@ export function useFiring(): ClusterFiring {
     const topics = { all: read.length, failed, unread: read.filter((one) => !isRead(one)).length };
     // A cluster's members share their topics. Separate servers each have their own.
     const unread = (areApart ? all : members).filter((member) => !lists.has(member));
+    const alerts = lists.size === 0 ? null : merged(lists);
     return {
-      alerts: lists.size === 0 ? null : merged(lists),
+      alerts,
+      unreadOpen: unreadOpenTopics(lists.values(), alerts ?? []),
       members,
       lists,
       capable: [...lists].flatMap(([member, list]) => (list.topics === null ? [member] : [])),

@@ -16,15 +16,24 @@ interface Count {
 /** A writer may send only once a minute. */
 const rateMs = 65_000;
 
-/** `earlier` has the counts of the last minute, oldest first. */
-const source = new SharedSource<Count & { readonly bytes: number; readonly earlier: readonly Count[] }>({
+interface Counted extends Count {
+  /** All points that the member has received. Null if it doesn't say. */
+  readonly points: number | null;
+  readonly bytes: number;
+  /** The counts of the last minute, oldest first. */
+  readonly earlier: readonly Count[];
+}
+
+export const memberCounts = new SharedSource<Counted>({
   async read({ get, now }, before) {
     const answer = await get('/debug/vars', z.unknown());
     if (!answer.ok) return answer;
     const earlier = before === null ? [] : [...before.earlier, { at: before.at, arrivals: before.arrivals }];
+    const counts = countsIn(answer.value);
     return ok({
       at: now,
-      arrivals: countsIn(answer.value)?.arrivals ?? [],
+      points: counts?.points ?? null,
+      arrivals: counts?.arrivals ?? [],
       bytes: JSON.stringify(answer.value).length,
       earlier: earlier.filter(({ at }) => at < now && at > now - rateMs),
     });
@@ -37,7 +46,7 @@ export const arrivalKey = ({ db, rp, measurement }: Arrival): string => JSON.str
 /** Each count is that of the member that got most. Empty on a connection. */
 export function useArrivals(): readonly Arrival[] {
   const [members, isLab] = [useAnswering(), useIsLab()];
-  const counted = useValues(source, isLab ? members : []);
+  const counted = useValues(memberCounts, isLab ? members : []);
   return useMemo(() => {
     const all = [...counted.values()]
       .flatMap(({ arrivals }) => arrivals)
@@ -50,7 +59,7 @@ export function useArrivals(): readonly Arrival[] {
 
 /** Points per second, by member and `arrivalKey`. A member is missing until it has been read twice. */
 export function useArrivalRates(): ReadonlyMap<string, ReadonlyMap<string, number>> {
-  const counted = useValues(source, useAnswering());
+  const counted = useValues(memberCounts, useAnswering());
   return useMemo(() => {
     const rates = new Map<string, ReadonlyMap<string, number>>();
     for (const [

@@ -26,46 +26,53 @@ export function isUnread({ value, error }: Live<unknown> = nothingYet): boolean 
 
 /** Something that is read from a member, with one request or with several. */
 export interface Source<T> {
-  /** Returns `before` itself if nothing has changed. */
-  readonly read: (reading: Reading, before: T | null) => Promise<Result<T, HostError>>;
+  /** Returns `before` itself if nothing has changed. `part` says what to read, if the source has several. */
+  readonly read: (reading: Reading, before: T | null, part: string) => Promise<Result<T, HostError>>;
   /** The pause between two readings. For a remote cluster, the host adds to it what the member's budget needs. */
   readonly everyMs: (value: T | null) => number;
 }
 
-export interface Poll<T> {
-  readonly bridge: LabBridge;
-  readonly member: string;
-  readonly source: Source<T>;
-  readonly first?: Live<T>;
-  readonly show: (live: Live<T>) => void;
+/** What the components that show a source need of it. */
+export interface Needs {
+  /** Replaces the source's own pause. */
+  readonly everyMs?: number | undefined;
   /** Polls that share this take turns, so that many of them don't crowd out the others. */
   readonly line?: { last: Promise<unknown> } | undefined;
   /** Nobody waits for it, so even its first reading waits for its turn, and a change doesn't hurry it. */
   readonly isBackground?: boolean;
 }
 
+interface Poll<T> {
+  readonly bridge: LabBridge;
+  readonly member: string;
+  readonly part: string;
+  readonly source: Source<T>;
+  readonly first: Live<T>;
+  readonly show: (live: Live<T>) => void;
+  readonly needs: () => Needs;
+}
+
+export interface Polling {
+  /** Reads at once, unless such a reading is under way. */
+  readonly hurry: () => void;
+  /** Also ends a reading that is under way. */
+  readonly stop: () => void;
+}
+
 const cancelled = err<HostError>({ code: 'wrong-state', message: 'The answer is no longer needed.', details: null });
 
-/** Returns a function that stops the polling, and with it a reading that is under way. */
-export function poll<T>({
-  bridge,
-  member,
-  source,
-  first = nothingYet,
-  show,
-  line,
-  isBackground = false,
-}: Poll<T>): () => void {
+export function poll<T>({ bridge, member, part, source, first, show, needs }: Poll<T>): Polling {
   const bodies = new Map<string, { readonly body: string; readonly value: unknown }>();
   let live = first;
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** The reading whose result counts. A routine one may wait long for its turn, so a change replaces it. */
   let current: { readonly isRoutine: boolean; isOutdated: boolean } | null = null;
+  const pauseMs = (): number => needs().everyMs ?? source.everyMs(live.value);
   const read = async (isRoutine: boolean): Promise<void> => {
     clearTimeout(timer);
     // Its response may predate the latest change, so read again once it has finished.
     if (current?.isRoutine === false) return void (current.isOutdated = true);
-    if (document.hidden) return void (timer = setTimeout(() => void read(isRoutine), source.everyMs(live.value)));
+    if (document.hidden) return void (timer = setTimeout(() => void read(isRoutine), pauseMs()));
     const own = { isRoutine, isOutdated: false };
     current = own;
     const get: Get = async (path, schema) => {
@@ -82,20 +89,24 @@ export function poll<T>({
     const onProgress = (progress: string): void => {
       if (current === own && live.value === null) show({ ...live, progress });
     };
-    const run = () => source.read({ get, now: wallNow(), onProgress }, live.value);
+    const run = () => source.read({ get, now: wallNow(), onProgress }, live.value, part);
+    const { line } = needs();
     const result = await (isRoutine && line !== undefined ? queued(line, run) : run());
     if (current !== own) return;
     current = null;
     live = result.ok ? { value: result.value, readAt: wallNow(), error: null } : { ...live, error: result.error };
     show(live);
-    timer = setTimeout(() => void read(!own.isOutdated), own.isOutdated ? 0 : source.everyMs(live.value));
+    timer = setTimeout(() => void read(!own.isOutdated), own.isOutdated ? 0 : pauseMs());
   };
-  const stop = isBackground ? null : onChange(() => void read(false));
-  void read(isBackground);
-  return () => {
-    current = null;
-    clearTimeout(timer);
-    stop?.();
+  const stop = onChange(() => void (needs().isBackground !== true && read(false)));
+  void read(needs().isBackground === true);
+  return {
+    hurry: () => void (current?.isRoutine !== false && read(false)),
+    stop() {
+      current = null;
+      clearTimeout(timer);
+      stop();
+    },
   };
 }
 

@@ -9,7 +9,7 @@ import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
-import { useEachLive, useLivePaths } from './use-live.ts';
+import { useEachLive, useLive, useLivePaths } from './use-live.ts';
 import { readAgain } from './read-again.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -69,4 +69,30 @@ test('reads all paths, but only the urgent one outside the budget, also after a 
   expect(paths.map((path) => result.current.get(path).value.count)).toEqual([0, 1, 2]);
   const hurried = request.mock.calls.filter(([name, input]) => name === 'api.read' && !input.isRoutine);
   expect(hurried.map(([, { path }]) => path)).toEqual(['/b', '/b']);
+});
+
+test('polls a path once for all components, at the pace of the most demanding one that is shown', async () => {
+  const asked = vi.fn(() => ({ count: 1, name: 'a' }));
+  const { bridge } = new FakeHost({ state: aHost(), api: { 'GET /things': asked } });
+  const handle = { bridge, feed: feedWorld(bridge, wallNow) };
+  const show = (schema, everyMs: number) =>
+    renderHook(() => useLive('kapacitor-1', '/things', schema, { everyMs }), {
+      wrapper: ({ children }) => <LabProvider handle={handle}>{children}</LabProvider>,
+    });
+  const readsIn = async (ms: number) => {
+    asked.mockClear();
+    await act(() => vi.advanceTimersByTimeAsync(ms));
+    return asked.mock.calls.length;
+  };
+  const [slow, quick] = [show(z.object({ name: z.string() }), 5_000), show(counted, 1_000)];
+  const wrong = show(z.object({ size: z.number() }), 5_000);
+  await readsIn(100);
+  expect(await readsIn(10_000)).toBe(10);
+  expect([slow, quick, wrong].map(({ result }) => result.current.value)).toEqual([{ name: 'a' }, { count: 1 }, null]);
+  expect(wrong.result.current.error.message).toBe('GET /things returned an unexpected response');
+  quick.unmount();
+  await readsIn(1_000);
+  expect(await readsIn(10_000)).toBe(2);
+  cleanup();
+  expect(await readsIn(10_000)).toBe(0);
 });

@@ -1,16 +1,28 @@
 /**
- * Polls a path on the members' HTTP API while a component is shown. After a failure, the last value is kept, along with
- * its age and the error.
+ * The shared source for single paths of the members' HTTP API. A path is polled once, as often as the most demanding
+ * component needs it. After a failure, the last value is kept, along with its age and the error.
  */
-import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { z } from 'zod';
+import { useEffect, useMemo } from 'react';
+import { z } from 'zod';
+import { checkedJson } from '../../../electron/contract/api-answers.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
-import { nothingYet, poll, type Live, type Source as PolledSource } from './poll.ts';
+import { nothingYet, type Live } from './poll.ts';
+import { keyOf, SharedSource, usePicked } from './use-source.ts';
 
 export type { Live };
 
 const pollMs = 1_500;
+
+/** Each component checks an answer with its own schema, once. */
+const answer = z.unknown().transform((json) => ({ json, checked: new WeakMap<z.ZodType, Checked<unknown>>() }));
+type Answer = z.infer<typeof answer>;
+type Checked<T> = ReturnType<typeof checkedJson<T>>;
+
+const answers = new SharedSource<Answer>({
+  read: ({ get }, _before, path) => get(path, answer),
+  everyMs: () => pollMs,
+});
 
 interface LiveOptions {
   readonly everyMs?: number;
@@ -27,10 +39,7 @@ export function useLive<T>(
   return useEachLive(members, path, schema, options).get(member ?? '') ?? nothingYet;
 }
 
-/**
- * Reads the same path from several members. The result is keyed by member name. Pass the same `schema` object on every
- * render, because a new one restarts the polling.
- */
+/** Reads the same path from several members. The result is keyed by member name. */
 export function useEachLive<T>(
   members: readonly string[],
   path: string,
@@ -46,8 +55,8 @@ export function useEachLive<T>(
 }
 
 /**
- * Reads several paths from one member. The result is keyed by path. Pass the same `schema` object on every render,
- * because a new one restarts the polling. If `urgent` is given, the other paths are read one by one in the background.
+ * Reads several paths from one member. The result is keyed by path. If `urgent` is given, the other paths are read one by
+ * one in the background.
  */
 export function useLivePaths<T>(
   member: string | null,
@@ -64,44 +73,48 @@ export function useLivePaths<T>(
 /** A member's name and a path. */
 type Source = readonly [member: string, path: string];
 
+/** Has only the sources that have been read, or have failed. */
 function useSources<T>(
   sources: readonly Source[],
   schema: z.ZodType<T>,
   everyMs: number,
   urgent?: readonly Source[],
 ): readonly (readonly [Source, Live<T>])[] {
-  const { bridge } = useLab();
   const wanted = useStable(sources);
-  const [foreground, background] = [useStable(urgent ?? sources), useStable(urgent === undefined ? [] : sources)];
-  const [lives, setLives] = useState<ReadonlyMap<string, Live<T>>>(new Map());
-  const follow = useCallback(
-    (some: readonly Source[], isBackground: boolean) => {
-      const keys = new Set(wanted.map((source) => source.join('\n')));
-      const lines = new Map(wanted.map(([member]) => [member, { last: Promise.resolve() }]));
-      const stops = some.map(([member, path]) => {
-        const key = `${member}\n${path}`;
-        const show = (live: Live<T>): void =>
-          setLives((known) => {
-            const kept = new Map([...known].filter(([one]) => keys.has(one)));
-            return kept.set(key, live.value === null ? { ...(known.get(key) ?? live), error: live.error } : live);
-          });
-        const source: PolledSource<T> = { read: ({ get }) => get(path, schema), everyMs: () => everyMs };
-        return poll({ bridge, member, source, show, line: lines.get(member), isBackground });
-      });
-      return () => stops.forEach((stop) => stop());
-    },
-    [bridge, wanted, schema, everyMs],
-  );
-  useEffect(() => follow(foreground, false), [follow, foreground]);
-  useEffect(() => follow(background, true), [follow, background]);
+  usePaths(useStable(urgent ?? null) ?? wanted, urgent === undefined ? everyMs : pollMs, false);
+  usePaths(urgent === undefined ? none : wanted, everyMs, true);
+  const keys = useMemo(() => wanted.map((source) => keyOf(...source)), [wanted]);
+  const lives = usePicked(answers, (all) => keys.map((key) => all.get(key)));
   return useMemo(
     () =>
-      wanted.flatMap((source) => {
-        const live = lives.get(source.join('\n'));
-        return live === undefined ? [] : [[source, live] as const];
+      wanted.flatMap((source, at) => {
+        const live = lives[at];
+        return live === undefined ? [] : [[source, withSchema(live, source[1], schema)] as const];
       }),
-    [lives, wanted],
+    [lives, wanted, schema],
   );
+}
+
+const none: readonly Source[] = [];
+
+function usePaths(sources: readonly Source[], everyMs: number, isBackground: boolean): void {
+  const { bridge } = useLab();
+  useEffect(() => {
+    const lines = new Map(sources.map(([member]) => [member, { last: Promise.resolve() }]));
+    const stops = sources.map(([member, path]) =>
+      answers.of(bridge).follow(member, path, { everyMs, isBackground, line: lines.get(member) }),
+    );
+    // The next effect runs first, so that a path that is still wanted keeps its value.
+    return () => queueMicrotask(() => stops.forEach((stop) => stop()));
+  }, [bridge, sources, everyMs, isBackground]);
+}
+
+function withSchema<T>({ value, ...live }: Live<Answer>, path: string, schema: z.ZodType<T>): Live<T> {
+  if (value === null) return { ...live, value };
+  // The cast is safe, because the result was stored under this schema.
+  const result = (value.checked.get(schema) as Checked<T> | undefined) ?? checkedJson(value.json, path, schema);
+  value.checked.set(schema, result);
+  return result.ok ? { ...live, value: result.value } : { ...nothingYet, error: result.error };
 }
 
 /** The names of the members that can respond, in the order they appear on the map. */

@@ -1,43 +1,34 @@
 import { useEffect, useState } from 'react';
-import { z } from 'zod';
-import { countsIn } from '../../../electron/contract/member-counts.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { useMemberApi } from './member-api.ts';
+import { useLab } from '../app/lab-context.tsx';
+import { memberCounts } from './arrivals.ts';
 import { pauseAfter, type Sample } from './rates.ts';
 import { useAnswering } from './use-live.ts';
+import { useFollowed } from './use-source.ts';
 
 export const longestMs = 15 * 60_000;
 
-/** Polls how many points each member has received from all sources, while the component is shown. */
+/** How many points each member has received from all sources, at each reading since the component was shown. */
 export function useSamples(): readonly Sample[] {
-  const api = useMemberApi();
-  const members = useAnswering();
+  const { lives, changes } = memberCounts.of(useLab().bridge);
+  useFollowed(memberCounts, useAnswering());
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   useEffect(() => {
-    const timers = new Map<string, ReturnType<typeof setTimeout>>();
-    let isOver = false;
-    const read = async (member: string): Promise<void> => {
-      const answer = document.hidden ? null : await api.read(member, '/debug/vars', z.unknown());
-      if (isOver) return;
-      const pauseMs = pauseAfter(answer?.ok === true ? JSON.stringify(answer.value).length : 0);
-      timers.set(
-        member,
-        setTimeout(() => void read(member), pauseMs),
-      );
-      if (answer === null) return;
-      const sample = {
-        member,
-        at: wallNow(),
-        pauseMs,
-        total: answer.ok ? (countsIn(answer.value)?.points ?? null) : null,
-      };
-      setSamples((known) => [...known.filter(({ at }) => at > sample.at - longestMs), sample]);
-    };
-    for (const member of members) void read(member);
-    return () => {
-      isOver = true;
-      for (const timer of timers.values()) clearTimeout(timer);
-    };
-  }, [api, members]);
+    const seen = new Map(lives);
+    return changes.subscribe(() => {
+      for (const [member, live] of lives) {
+        if (seen.get(member) === live) continue;
+        seen.set(member, live);
+        const counted = live.error === null ? live.value : null;
+        const sample = {
+          member,
+          at: wallNow(),
+          pauseMs: pauseAfter(counted?.bytes ?? 0),
+          total: counted?.points ?? null,
+        };
+        setSamples((known) => [...known.filter(({ at }) => at > sample.at - longestMs), sample]);
+      }
+    });
+  }, [lives, changes]);
   return samples;
 }

@@ -9,78 +9,124 @@ import { createStore } from 'zustand/vanilla';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useLab } from '../app/lab-context.tsx';
-import { isUnread, nothingYet, poll, type Live, type Source } from './poll.ts';
+import { isUnread, nothingYet, poll, type Live, type Needs, type Polling, type Source } from './poll.ts';
+
+/** Names one member's reading of a source, or of one of its parts. */
+export const keyOf = (member: string, part = ''): string => (part === '' ? member : `${member}\n${part}`);
+
+/** With more polls than this, the readings in the background are shown together, because each would cost a render. */
+const manyPolls = 100;
+const togetherMs = 500;
+
+/** The readings of one source in one cluster. */
+class Readings<T> {
+  readonly lives = new Map<string, Live<T>>();
+  /** Counts the changes to `lives`. */
+  readonly changes = createStore(() => 0);
+  private readonly polls = new Map<string, Polling & { readonly users: Needs[] }>();
+  private readonly bridge: LabBridge;
+  private readonly source: Source<T>;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(bridge: LabBridge, source: Source<T>) {
+    this.bridge = bridge;
+    this.source = source;
+  }
+
+  /** Returns a function that gives up this interest. A source may have any number of parts, so those are not kept. */
+  follow(member: string, part = '', needs: Needs = {}): () => void {
+    const key = keyOf(member, part);
+    const known = this.polls.get(key);
+    const polled = known ?? this.start(member, part, [needs]);
+    this.polls.set(key, polled);
+    known?.users.push(needs);
+    if (part !== '' && needs.isBackground !== true) known?.hurry();
+    return () => {
+      polled.users.splice(polled.users.indexOf(needs), 1);
+      if (polled.users.length > 0) return;
+      polled.stop();
+      this.polls.delete(key);
+      if (part !== '') this.lives.delete(key);
+    };
+  }
+
+  private start(member: string, part: string, users: Needs[]) {
+    const { bridge, source, lives } = this;
+    const key = keyOf(member, part);
+    const needs = (): Needs => users.toSorted(byUrgency)[0] ?? {};
+    const show = (live: Live<T>): void => {
+      lives.set(key, live);
+      if (needs().isBackground !== true || this.polls.size <= manyPolls) this.announce();
+      else this.timer ??= setTimeout(() => this.announce(), togetherMs);
+    };
+    return { users, ...poll({ bridge, member, part, source, first: lives.get(key) ?? nothingYet, show, needs }) };
+  }
+
+  private announce(): void {
+    clearTimeout(this.timer);
+    this.timer = undefined;
+    this.changes.setState((count) => count + 1, true);
+  }
+}
+
+const byUrgency = (a: Needs, b: Needs): number =>
+  Number(a.isBackground === true) - Number(b.isBackground === true) || (a.everyMs ?? 0) - (b.everyMs ?? 0);
 
 export class SharedSource<T> {
   private readonly source: Source<T>;
-  private readonly clusters = new WeakMap<LabBridge, ReturnType<typeof newCluster<T>>>();
+  private readonly clusters = new WeakMap<LabBridge, Readings<T>>();
 
   constructor(source: Source<T>) {
     this.source = source;
   }
 
-  of(bridge: LabBridge) {
-    const cluster = this.clusters.get(bridge) ?? newCluster<T>();
-    this.clusters.set(bridge, cluster);
-    return cluster;
-  }
-
-  /** Returns a function that gives up this interest in the member. */
-  follow(bridge: LabBridge, member: string): () => void {
-    const { lives, polls } = this.of(bridge);
-    const show = (live: Live<T>): void => lives.setState((known) => new Map(known).set(member, live), true);
-    const first = lives.getState().get(member) ?? nothingYet;
-    const polled = polls.get(member) ?? { users: 0, stop: poll({ bridge, member, source: this.source, first, show }) };
-    polls.set(member, polled);
-    polled.users++;
-    return () => {
-      if (--polled.users > 0) return;
-      polled.stop();
-      polls.delete(member);
-    };
+  of(bridge: LabBridge): Readings<T> {
+    const readings = this.clusters.get(bridge) ?? new Readings(bridge, this.source);
+    this.clusters.set(bridge, readings);
+    return readings;
   }
 }
 
-function newCluster<T>() {
-  return {
-    lives: createStore<ReadonlyMap<string, Live<T>>>(() => new Map()),
-    polls: new Map<string, { users: number; readonly stop: () => void }>(),
-  };
+/** The component renders when an item of the list that `pick` returns has changed. */
+export function usePicked<T, Item>(
+  source: SharedSource<T>,
+  pick: (lives: ReadonlyMap<string, Live<T>>) => readonly Item[],
+): readonly Item[] {
+  const { changes, lives } = source.of(useLab().bridge);
+  return useStore(
+    changes,
+    useShallow(() => pick(lives)),
+  );
 }
 
-function useFollowed<T>(source: SharedSource<T>, members: readonly string[]) {
+/** Keeps the members polled while the component is shown. */
+export function useFollowed<T>(source: SharedSource<T>, members: readonly string[]): readonly string[] {
   const { bridge } = useLab();
   const wanted = useStable(members);
   useEffect(() => {
-    const stops = wanted.map((member) => source.follow(bridge, member));
+    const stops = wanted.map((member) => source.of(bridge).follow(member));
     return () => stops.forEach((stop) => stop());
   }, [bridge, source, wanted]);
-  return { store: source.of(bridge).lives, wanted };
+  return wanted;
 }
 
 /** The members' readings with their age and errors. The component renders after each reading. */
 export function useLives<T>(source: SharedSource<T>, members: readonly string[]): ReadonlyMap<string, Live<T>> {
-  const { store, wanted } = useFollowed(source, members);
-  const lives = useStore(store);
-  return useMemo(() => new Map(wanted.map((member) => [member, lives.get(member) ?? nothingYet])), [lives, wanted]);
+  const wanted = useFollowed(source, members);
+  const lives = usePicked(source, (all) => wanted.map((member) => all.get(member)));
+  return useMemo(() => new Map(wanted.map((member, at) => [member, lives[at] ?? nothingYet])), [lives, wanted]);
 }
 
 /** The members whose first reading has neither come nor failed. Nothing may be claimed about them yet. */
 export function useUnread<T>(source: SharedSource<T>, members: readonly string[]): readonly string[] {
-  const { store, wanted } = useFollowed(source, members);
-  return useStore(
-    store,
-    useShallow((lives) => wanted.filter((member) => isUnread(lives.get(member)))),
-  );
+  const wanted = useFollowed(source, members);
+  return usePicked(source, (lives) => wanted.filter((member) => isUnread(lives.get(member))));
 }
 
 /** The values of the members that have been read. The component renders only when one of them has changed. */
 export function useValues<T>(source: SharedSource<T>, members: readonly string[]): ReadonlyMap<string, T> {
-  const { store, wanted } = useFollowed(source, members);
-  const values = useStore(
-    store,
-    useShallow((lives) => wanted.map((member) => lives.get(member)?.value ?? null)),
-  );
+  const wanted = useFollowed(source, members);
+  const values = usePicked(source, (lives) => wanted.map((member) => lives.get(member)?.value ?? null));
   return useMemo(
     () =>
       new Map(

@@ -6,6 +6,15 @@ import { useAnswering } from '../api/use-live.ts';
 import { useWorldParts } from '../app/lab-context.tsx';
 import { factsOf } from './task-facts.ts';
 
+const indexes = new WeakMap<readonly unknown[], ReadonlyMap<string, unknown>>();
+
+function byId<T extends { readonly id: string }>(tasks: readonly T[]): ReadonlyMap<string, T> {
+  const index = indexes.get(tasks) ?? new Map(tasks.map((task) => [task.id, task]));
+  indexes.set(tasks, index);
+  // The cast is safe, because the index was made from this list.
+  return index as ReadonlyMap<string, T>;
+}
+
 /** Only its script knows such a name. So the scripts of a server that is not surveyed are read, if `isNeeded`. */
 export function useRuleNames(isNeeded: boolean): (text: string) => string {
   const surveyed = useWorldParts(({ host }) => host?.members.flatMap(({ name, survey }) => (survey ? name : [])) ?? []);
@@ -15,9 +24,8 @@ export function useRuleNames(isNeeded: boolean): (text: string) => string {
   return useCallback(
     (text) =>
       withRuleNames(text, (id) => {
-        const isIt = (task: { readonly id: string }): boolean => task.id === id;
-        const listed = lists.map((tasks) => tasks.find(isIt)).find(Boolean);
-        return listed ? factsOf(listed).name : surveys.map(({ tasks }) => tasks.find(isIt)).find(Boolean)?.name;
+        const listed = lists.map((tasks) => byId(tasks).get(id)).find(Boolean);
+        return listed ? factsOf(listed).name : surveys.map(({ tasks }) => byId(tasks).get(id)).find(Boolean)?.name;
       }),
     [lists, surveys],
   );

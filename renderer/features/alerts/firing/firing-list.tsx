@@ -1,7 +1,9 @@
 import { ArrowUp, ChevronDown, ChevronRight, SquareCheck } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
+import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
+import { useReadFirst } from '../../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { age, counted, figure } from '../../../state/selectors/words.ts';
@@ -24,6 +26,7 @@ export interface Selection {
 
 interface FiringListProps {
   readonly alerts: readonly Firing[];
+  readonly unread: readonly UnreadTopic[];
   readonly grouping: Grouping;
   readonly isSearching: boolean;
   readonly hasStates: boolean;
@@ -37,25 +40,30 @@ interface FiringListProps {
 }
 
 export function FiringList(props: FiringListProps): ReactElement {
-  const { alerts, grouping, isSearching, hasStates, nameOf, selection, onSelect, onOpen, actions } = props;
+  const { alerts, unread, grouping, isSearching, hasStates, nameOf, selection, onSelect, onOpen, actions } = props;
   const { chosen, marked } = selection;
   const { isSlim } = useFrame();
   const [openings, setOpenings] = useState<ReadonlyMap<string, Opening>>(new Map());
   /** The places of the rows while the pointer is over the list. */
   const [places, setPlaces] = useState<ReadonlyMap<string, number> | null>(null);
-  const hold = (): void => setPlaces(new Map(alerts.map(({ key }, at) => [key, at])));
+  const hold = (): void =>
+    setPlaces(
+      new Map(
+        [...alerts.map(({ key }) => key), ...unread.map(({ topic }) => groupKey(topic))].map((key, at) => [key, at]),
+      ),
+    );
   const shown = useMemo(
     () => (places === null || isSearching ? alerts : inHeldOrder(alerts, places)),
     [alerts, places, isSearching],
   );
   const rows = useMemo(
-    () => firingRows(shown, grouping, openings, isSearching),
-    [shown, grouping, openings, isSearching],
+    () => firingRows(shown, grouping, openings, isSearching, unread),
+    [shown, grouping, openings, isSearching, unread],
   );
   const open = (group: string, opening: Opening): void => setOpenings(new Map(openings).set(group, opening));
   const activate = (row: FiringRow): void => {
     if (row.kind === 'alert') onOpen();
-    else open(row.group, row.kind === 'more' ? 'all' : row.isOpen ? 'closed' : 'some');
+    else if (row.kind !== 'unread') open(row.group, row.kind === 'more' ? 'all' : row.isOpen ? 'closed' : 'some');
   };
   const choose = (row: FiringRow, { shiftKey }: { readonly shiftKey: boolean }): void => {
     const passed = shiftKey ? rows.filter((one) => one.kind === 'alert' && (one === row || one.key === chosen)) : [];
@@ -120,6 +128,8 @@ export function FiringList(props: FiringListProps): ReactElement {
         {(row) =>
           row.kind === 'more' ? (
             <Cell className="col-span-full pl-11 text-xs text-ink-2">Show {figure(row.count)} more</Cell>
+          ) : row.kind === 'unread' ? (
+            <UnreadCells of={row} name={nameOf(row.topic)} />
           ) : row.kind === 'group' ? (
             <GroupCells row={row} name={nameOf(row.group)} {...layout} />
           ) : (
@@ -171,6 +181,24 @@ function GroupCells({
   );
 }
 
+function UnreadCells({
+  of: { topic, level },
+  name,
+}: {
+  readonly of: UnreadTopic;
+  readonly name: string;
+}): ReactElement {
+  useReadFirst(topic);
+  return (
+    <Cell title={topic} className="col-span-full flex items-center gap-2">
+      <SeverityGlyph of={level} size={14} />
+      <span className="sr-only">{level} </span>
+      <span className="truncate font-semibold">{name}</span>
+      <span className="shrink-0 text-xs text-ink-2">Its alerts have not been read yet.</span>
+    </Cell>
+  );
+}
+
 function Age({ since, isMost = false }: { readonly since: number; readonly isMost?: boolean }): string {
   const text = age(useNow(1000) - since);
   return isMost ? `up to ${text.split(' ').slice(0, 2).join(' ')}` : text;
@@ -184,6 +212,7 @@ function AlertCells({
 }: Layout & { readonly alert: Firing; readonly isMarked: boolean }): ReactElement {
   const now = useNow(1000);
   const { id, level, message, state, sinceMs } = alert;
+  useReadFirst(alert.topic);
   const [icon, ink] = stateLooks[state];
   return (
     <>

@@ -68,3 +68,20 @@ test('opens small groups with a CRITICAL alert, with five rows at first', () => 
     ]),
   ).toBe('gggaa');
 });
+
+test('gives an unread topic the place that it keeps once it has been read', () => {
+  const [a, b, c] = ['a', 'b', 'c'].map((topic) => alert(topic, 'CRITICAL', { topic }));
+  const heads = (alerts, unread) =>
+    firingRows(merged(alerts), 'topic', new Map(), false, unread).flatMap(({ kind, key }) =>
+      kind === 'alert' ? [] : `${kind}: ${key}`,
+    );
+  const mild = { topic: 'aa', level: 'WARNING' };
+  expect(heads([c, a], [mild, { topic: 'b', level: 'CRITICAL' }])).toEqual([
+    'group: group a',
+    'unread: group b',
+    'group: group c',
+    'unread: group aa',
+  ]);
+  expect(heads([c, b, a], [mild])).toEqual(['group: group a', 'group: group b', 'group: group c', 'unread: group aa']);
+  expect(idsOf(inHeldOrder(merged([a, b]), new Map([['group b', 0]])))).toEqual(['b']);
+});

@@ -1,6 +1,7 @@
 /** Groups the firing alerts. This module has no side effects. */
-import type { Firing } from '../../../../member/api/firing-account.ts';
+import { severity, type Firing, type FiringFilter } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
+import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 
 /** `task`, `topic`, `none`, or `tag:` and a tag's name. */
 export type Grouping = string;
@@ -14,6 +15,7 @@ export type FiringRow =
       readonly isOpen: boolean;
     }
   | { readonly kind: 'alert'; readonly key: string; readonly group: string | null; readonly alert: Firing }
+  | ({ readonly kind: 'unread'; readonly key: string; readonly group: null } & UnreadTopic)
   | { readonly kind: 'more'; readonly key: string; readonly group: string; readonly count: number };
 
 /** How much of a group is shown. */
@@ -30,17 +32,22 @@ export function groupOf({ task, topic, tags }: Firing, grouping: Grouping): stri
   return Object.hasOwn(tags, name) ? `${name}=${tags[name]}` : `No ${name}`;
 }
 
-/** Groups are in the order of their worst alert. While `isSearching`, all of them start open. */
+/**
+ * Groups are in the order of their worst alert. While `isSearching`, all of them start open. Each `unread` topic has a
+ * row. While there are any, topics are sorted by level and name, so that one stays in its place when it has been read.
+ */
 export function firingRows(
   alerts: readonly Firing[],
   grouping: Grouping,
   openings: ReadonlyMap<string, Opening>,
   isSearching: boolean,
+  unread: readonly UnreadTopic[] = [],
 ): readonly FiringRow[] {
   const rowOf = (alert: Firing, group: string | null): FiringRow => ({ kind: 'alert', key: alert.key, group, alert });
-  if (grouping === 'none') return alerts.map((alert) => rowOf(alert, null));
+  const waiting = unread.map((one): FiringRow => ({ kind: 'unread', key: groupKey(one.topic), group: null, ...one }));
+  if (grouping === 'none') return [...alerts.map((alert) => rowOf(alert, null)), ...waiting];
   const groups = grouped(alerts, (alert) => groupOf(alert, grouping));
-  return [...groups].flatMap(([group, own]): readonly FiringRow[] => {
+  const read = Array.from(groups, ([group, own]): readonly FiringRow[] => {
     const isUrgent = own.length <= mostOpen && own.some(({ level }) => level === 'CRITICAL');
     const opening = openings.get(group) ?? (isUrgent || isSearching || groups.size === 1 ? 'some' : 'closed');
     const shown = opening === 'all' ? own : own.slice(0, opening === 'some' ? firstRows : 0);
@@ -51,13 +58,34 @@ export function firingRows(
       ...(count > 0 ? [{ kind: 'more', key: `more ${group}`, group, count } as const] : []),
     ];
   });
+  if (grouping !== 'topic' || unread.length === 0) return [...read.flat(), ...waiting];
+  return [...read, ...waiting.map((row) => [row])]
+    .map((rows) => ({ rows, key: rows[0]?.key ?? '', rank: rankOf(rows[0]) }))
+    .sort((a, b) => b.rank - a.rank || (a.key < b.key ? -1 : 1))
+    .flatMap(({ rows }) => rows);
+}
+
+function rankOf(row: FiringRow | undefined): number {
+  if (row?.kind === 'group') return row.alerts.reduce((worst, { level }) => Math.max(worst, severity[level]), 0);
+  return row?.kind === 'unread' ? severity[row.level] : 0;
 }
 
 export const groupKey = (group: string): string => `group ${group}`;
 
-/** Keeps the alerts in the places that they had. Those that had none are left out. */
+/** Keeps the alerts in their places, or in that of their unread topic. Those that had none are left out. */
 export function inHeldOrder(alerts: readonly Firing[], places: ReadonlyMap<string, number>): readonly Firing[] {
-  return alerts
-    .filter(({ key }) => places.has(key))
-    .sort((a, b) => (places.get(a.key) ?? 0) - (places.get(b.key) ?? 0));
+  const placeOf = ({ key, topic }: Firing): number => places.get(key) ?? places.get(groupKey(topic)) ?? -1;
+  return alerts.filter((alert) => placeOf(alert) >= 0).sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** Only the level and the name of an unread topic are known. */
+export function filterUnread(
+  unread: readonly UnreadTopic[],
+  { level, state, text }: FiringFilter,
+  nameOf: (topic: string) => string,
+): readonly UnreadTopic[] {
+  const words = text.toLowerCase().match(/\S+/g) ?? [];
+  const hasWords = (topic: string): boolean =>
+    words.every((word) => `${topic} ${nameOf(topic)}`.toLowerCase().includes(word));
+  return state === null ? unread.filter((one) => (level ?? one.level) === one.level && hasWords(one.topic)) : [];
 }

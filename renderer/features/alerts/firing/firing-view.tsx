@@ -10,7 +10,7 @@ import {
   type FiringLevel,
   type FiringFilter,
 } from '../../../../member/api/firing-account.ts';
-import { countLevels, unreadOpenTopics } from '../../../shared/alerts/firing.ts';
+import { countLevels, type UnreadTopic } from '../../../shared/alerts/firing.ts';
 import { firingLevels, LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
@@ -39,9 +39,10 @@ import { SearchField } from '../../../ui/search-field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { FiringInspector } from './firing-inspector.tsx';
 import { FiringList, type Selection } from './firing-list.tsx';
+import { filterUnread } from './firing-rows.ts';
 import { RefusedRecoveries } from './refused-recoveries.tsx';
 import { useAlertActions } from './use-alert-actions.tsx';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import { isFromChronograf, mentionsRule } from '../../../../member/base/rule-name.ts';
 import { useRuleNames } from '../../../shared/tasks/rule-names.tsx';
 
 const none: readonly Firing[] = [];
@@ -103,9 +104,9 @@ export default function FiringView(): ReactElement {
   );
 }
 
-function emptyTitle({ isWhole, lists }: ClusterFiring): string {
+function emptyTitle({ isWhole, unreadOpen }: ClusterFiring): string {
   if (isWhole) return 'Nothing is firing';
-  const isKnown = unreadOpenTopics(lists.values(), none).length > 0;
+  const isKnown = unreadOpen.length > 0;
   return isKnown ? 'The alerts that are firing have not been read' : 'It is unknown whether anything is firing';
 }
 
@@ -194,19 +195,18 @@ function Trouble({
 
 /** An original lists the levels of all topics at once, long before their alerts have been read. */
 function Incomplete({
-  firing: { topics, unread, lists },
+  firing: { topics, unread, unreadOpen: open },
   alerts,
 }: {
   readonly firing: ClusterFiring;
   readonly alerts: readonly Firing[];
 }): ReactElement {
-  const open = unreadOpenTopics(lists.values(), alerts);
   return (
     <TroubleLine isBad={false}>
       <span>
         <b className="font-semibold">
           {topics.unread > 0
-            ? `${topics.unread} of ${counted(topics.all, 'topic')} ${topics.failed === topics.unread ? 'could not' : 'must still'} be read.`
+            ? `${figure(topics.unread)} of ${counted(topics.all, 'topic')} ${topics.failed === topics.unread ? 'could not' : 'must still'} be read.`
             : `${listed(unread)} ${unread.length === 1 ? 'has' : 'have'} not been read.`}
         </b>{' '}
         At least {counted(alerts.length + open.length, 'alert is', 'alerts are')} firing.
@@ -226,7 +226,7 @@ interface FiringBodyProps {
 }
 
 function FiringBody({
-  firing: { capable, lists },
+  firing: { capable, lists, unreadOpen },
   alerts,
   tasks,
   grouping,
@@ -236,9 +236,10 @@ function FiringBody({
   const { isNarrow } = useFrame();
   const members = [...lists.keys()];
   const address = useAddress(members[0] ?? null);
-  const nameOf = useRuleNames(tasks.some(isFromChronograf));
+  const nameOf = useRuleNames(tasks.some(isFromChronograf) || unreadOpen.some(({ topic }) => mentionsRule(topic)));
   const texts = useMemo(() => searchTexts(alerts, nameOf), [alerts, nameOf]);
   const shown = useMemo(() => filterFiring(texts, filter), [texts, filter]);
+  const unread = useMemo(() => filterUnread(unreadOpen, filter, nameOf), [unreadOpen, filter, nameOf]);
   const [selection, setSelection] = useState<Selection>({ chosen: null, marked: new Set() });
   const [isDrawerOpen, setDrawerOpen] = useState(false);
   const hasStates = capable.length > 0;
@@ -253,13 +254,14 @@ function FiringBody({
       onKeyDown={({ key }) => key === 'Escape' && setDrawerOpen(false)}
     >
       <div className="flex min-h-0 min-w-0 flex-1 flex-col">
-        <Filters alerts={alerts} filter={filter} onFilter={onFilter} hasStates={hasStates} />
-        {shown.length === 0 ? (
+        <Filters alerts={alerts} unread={unreadOpen} filter={filter} onFilter={onFilter} hasStates={hasStates} />
+        {shown.length + unread.length === 0 ? (
           <NoMatches what="alerts" onClear={() => onFilter(noFilter)} />
         ) : (
           <FiringList
             key={`${grouping} ${filter.level} ${filter.state}`}
             alerts={shown}
+            unread={unread}
             grouping={grouping}
             isSearching={filter.text.trim() !== '' || filter.state !== null}
             hasStates={hasStates}
@@ -303,11 +305,15 @@ const stateNames = {
 
 function Filters({
   alerts,
+  unread,
   filter,
   onFilter,
   hasStates,
-}: Pick<FiringBodyProps, 'alerts' | 'filter' | 'onFilter'> & { readonly hasStates: boolean }): ReactElement {
-  const levels = useMemo(() => countLevels(alerts), [alerts]);
+}: Pick<FiringBodyProps, 'alerts' | 'filter' | 'onFilter'> & {
+  readonly unread: readonly UnreadTopic[];
+  readonly hasStates: boolean;
+}): ReactElement {
+  const levels = useMemo(() => countLevels([...alerts, ...unread]), [alerts, unread]);
   const states = useMemo(
     () =>
       (['failing', 'acknowledged', 'silenced', 'stale'] as const).map((state) =>
@@ -323,7 +329,7 @@ function Filters({
         onChange={(level) => onFilter({ ...filter, level: level === 'all' ? null : level })}
         className="mr-auto"
         segments={[
-          countedSegment('all', 'All', alerts.length),
+          countedSegment('all', 'All', alerts.length + unread.length),
           ...firingLevels.map((level) =>
             countedSegment(level, level, levels[level], <SeverityGlyph of={level} size={12} />),
           ),

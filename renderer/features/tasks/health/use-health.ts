@@ -7,7 +7,7 @@ import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { catalogs as catalogLists, useCatalogs, type Catalog } from '../../../shared/api/catalog.ts';
 import { useScriptSharing } from '../../../shared/api/use-script-sharing.ts';
 import { loadedDefinitions, notReported } from '../loaded-definitions.ts';
-import { taskFigures, type TaskFigures } from '../task-figures.ts';
+import { taskFigures, type TaskFigures } from '../../../shared/api/task-figures.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { useAnswering, type Live } from '../../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../../shared/api/use-source.ts';

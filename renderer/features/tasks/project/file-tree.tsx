@@ -17,9 +17,11 @@ import { Button, SwitchButton } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
+import { grouped } from '../../../../member/base/grouped.ts';
 import type { ShownFile } from './file-state.ts';
 import { useProjectActions } from './use-project-actions.ts';
 import { Spoken } from '../../../ui/spoken.tsx';
+import { positionIn, VisibleRows } from '../../../ui/visible-rows.tsx';
 
 export interface TreeRow {
   /** A file's path, or the ID of a task that has no file. */
@@ -37,7 +39,8 @@ export function treeRows(files: readonly ShownFile[], otherTasks: readonly strin
     const rank = order.indexOf(groupOf(path).split('/')[0] ?? '');
     return rank < 0 ? order.length : rank;
   };
-  const isOwned = (test: ShownFile): boolean => test.kind === 'test' && files.some(({ path }) => path === test.uses[0]);
+  const [paths, users] = [new Set(files.map(({ path }) => path)), grouped(files, ({ uses }) => uses[0] ?? '')];
+  const isOwned = (test: ShownFile): boolean => test.kind === 'test' && paths.has(test.uses[0] ?? '');
   const top = files
     .filter((file) => !isOwned(file))
     .toSorted(
@@ -45,7 +48,7 @@ export function treeRows(files: readonly ShownFile[], otherTasks: readonly strin
     );
   return [
     ...top.flatMap((file) =>
-      [file, ...files.filter(({ uses }) => uses[0] === file.path)].map((one) => ({
+      [file, ...(users.get(file.path) ?? [])].map((one) => ({
         key: one.path,
         group: groupOf(file.path),
         file: one,
@@ -72,7 +75,6 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
     if (next === undefined) return;
     event.preventDefault();
     onChoose(next.key);
-    event.currentTarget.querySelector(`#file-${to}`)?.scrollIntoView({ block: 'nearest' });
   };
   const menu = [
     [
@@ -116,22 +118,25 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
         onKeyDown={move}
         className="min-h-0 flex-1 overflow-y-auto pb-2 -outline-offset-2"
       >
-        {rows.map((row, index) => (
-          <div key={row.key} role="presentation">
-            {row.group !== rows[index - 1]?.group && (
-              <div role="presentation" className="px-5 pt-3 pb-1 font-[550]">
-                {row.group}
-              </div>
-            )}
-            <FileRow
-              id={`file-${index}`}
-              row={row}
-              isChosen={index === at}
-              hasWords={!isNarrow || isStacked}
-              onChoose={() => onChoose(row.key)}
-            />
-          </div>
-        ))}
+        <VisibleRows rows={rows} keyOf={({ key }) => key} rowPx={30} chosen={at}>
+          {(row, place, index) => (
+            <div role="presentation" {...place}>
+              {row.group !== rows[index - 1]?.group && (
+                <div role="presentation" className="px-5 pt-3 pb-1 font-[550]">
+                  {row.group}
+                </div>
+              )}
+              <FileRow
+                id={`file-${index}`}
+                row={row}
+                position={positionIn(rows, index)}
+                isChosen={index === at}
+                hasWords={!isNarrow || isStacked}
+                onChoose={() => onChoose(row.key)}
+              />
+            </div>
+          )}
+        </VisibleRows>
       </div>
       <div className="flex h-11 shrink-0 items-center gap-2 border-t border-line-1 pr-3 pl-5 text-xs text-ink-2">
         <Icon of={FolderSync} size={14} />
@@ -151,16 +156,18 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
 interface FileRowProps {
   readonly id: string;
   readonly row: TreeRow;
+  readonly position: ReturnType<typeof positionIn>;
   readonly isChosen: boolean;
   readonly hasWords: boolean;
   readonly onChoose: () => void;
 }
 
-function FileRow({ id, row: { key, file }, isChosen, hasWords, onChoose }: FileRowProps): ReactElement {
+function FileRow({ id, row: { key, file }, position, isChosen, hasWords, onChoose }: FileRowProps): ReactElement {
   const isTest = file?.kind === 'test';
   return (
     <div
       id={id}
+      {...position}
       role="option"
       aria-selected={isChosen}
       title={`${key}, ${file?.state.text ?? 'has no file'}`}

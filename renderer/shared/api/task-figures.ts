@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { taskCounts, taskStats, type TaskCounts } from '../../../electron/contract/task-counts.ts';
 import { ok } from '../../../member/base/result.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { noLimit } from '../../shared/api/tasks.ts';
-import { SharedSource } from '../../shared/api/use-source.ts';
+import { noLimit } from './tasks.ts';
+import { SharedSource } from './use-source.ts';
 
 export interface TaskFigures extends TaskCounts {
   readonly at: number;
