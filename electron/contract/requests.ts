@@ -184,6 +184,7 @@ export const requests = {
           z.object({ url: influxAddress.regex(/^https?:\/\/[^/]/) }),
         ]),
         isUnjoined: z.boolean(),
+        sharesTasks: z.boolean(),
         /** If true, the lab chooses new ports instead of using its saved ones. */
         freshPorts: z.boolean(),
       })

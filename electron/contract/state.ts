@@ -213,6 +213,8 @@ export const labPlan = z.object({
   members: z.array(z.object({ name: z.string(), api: z.number(), rpc: z.number(), gossip: z.number() })),
   /** True if the user joins the members. */
   isUnjoined: z.boolean().exactOptional(),
+  /** True if all members have `[cluster] share-tasks`. */
+  sharesTasks: z.boolean().exactOptional(),
   inboxPort: z.number(),
   /** While the lab runs, these two are the values in force: the largest that any member has (rule D6). */
   redundancy: z.number(),

@@ -16,6 +16,8 @@ import { planSchema, type Plan, type PlannedMember } from './provisioning/plan.t
 import { readEnvironment } from './processes/member-environment.ts';
 import { readMemberConfig } from './processes/member-processes.ts';
 import type { RunningLab } from './running-lab.ts';
+import { hasOption, shareTasksPath } from '../contract/script-sharing.ts';
+import { withTaskSharing } from './provisioning/member-setting.ts';
 
 const aliveLimitMs = 30_000;
 
@@ -146,22 +148,24 @@ function lists(views: readonly { readonly member: string; readonly status: strin
 }
 
 /**
- * Copies the `redundancy` and `delay-per-member` options from the members' configuration files into the lab's plan, if
- * all members have the same values.
+ * Copies the options `redundancy`, `delay-per-member` and `share-tasks` from the members' configuration files into the
+ * lab's plan, if all members have the same values.
  */
 async function followFiles(context: LabContext): Promise<void> {
   const { plan } = context;
-  const found = new Set<string>();
+  const [found, sharing] = [new Set<string>(), new Set<boolean>()];
   for (const member of plan.members) {
     const file = await readMemberConfig(plan, member.name);
     const environment = readEnvironment(plan, member).variables;
     const own = clusterSettingsIn(file, environment);
     if (own === null) return;
     found.add(JSON.stringify(own));
+    sharing.add(hasOption(explainConfig(file ?? '', environment), shareTasksPath));
   }
-  const [settings = '{}'] = found;
-  const next = planSchema.safeParse({ ...plan, ...JSON.parse(settings) });
-  if (found.size !== 1 || !next.success || JSON.stringify(next.data) === JSON.stringify(plan)) return;
+  const [owners = '{}'] = found.size === 1 ? found : [];
+  const settings = sharing.size === 1 ? withTaskSharing(plan.settings, sharing.has(true)) : plan.settings;
+  const next = planSchema.safeParse({ ...plan, ...JSON.parse(owners), settings });
+  if (!next.success || JSON.stringify(next.data) === JSON.stringify(plan)) return;
   context.plan = next.data;
   await savePlan(next.data);
   showPlan(context);

@@ -15,6 +15,7 @@ import type { Plan, PlannedMember } from './provisioning/plan.ts';
 import type { Programs } from '../system/programs.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { Supervisor } from './processes/supervisor.ts';
+import { sharesTasks } from './provisioning/member-setting.ts';
 
 export interface LabContext {
   readonly store: StateStore;
@@ -152,6 +153,7 @@ export function planShown(plan: Plan): LabPlan {
     dir,
     members: members.map(({ joinedAs: _id, ...member }) => member),
     ...(plan.isUnjoined === true && { isUnjoined: true }),
+    ...(sharesTasks(plan.settings) && { sharesTasks: true }),
     inboxPort,
     ...(plan.formerInboxPort !== undefined && { formerInboxPort: plan.formerInboxPort }),
     redundancy,

@@ -160,6 +160,8 @@ export class Lab implements LabCore {
     for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)
       result = await this.startOnce();
     if (!result.ok) await this.release();
+    // The saved plan has the settings now, and follows later changes to the members' files.
+    else this.options = { ...this.options, settings: undefined };
     return result;
   }
 

@@ -64,6 +64,7 @@ import type { StateStore } from '../watch/state-store.ts';
 import { Supervisor, type ProcessEvent } from './processes/supervisor.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import { engineSurveys } from './engine-surveys.ts';
+import { sharesTasks } from './provisioning/member-setting.ts';
 
 export interface RunningLabOptions {
   readonly plan: Plan;
@@ -248,7 +249,8 @@ export class RunningLab {
     if (!adder.ok) return adder;
     const added = await addToCluster(this.context, adder.value, member);
     if (!added.ok) return failure('refused', `${member.name} runs but did not join: ${added.error}`);
-    const defined = await this.defineSamples([member], false);
+    // A shared sample would bring back one that was deleted, or replace an edited one, on all members.
+    const defined = sharesTasks(plan.settings) ? ok('') : await this.defineSamples([member], false);
     // Topics may have new owners now that a member has joined.
     await this.watch.readNow();
     return defined.ok ? ok(member.name) : failure('refused', `${member.name} joined, but ${defined.error}`);

@@ -30,9 +30,9 @@ steps:
       We give the address of a new member to one member of the cluster. That member sends it the list, and the others
       learn of the newcomer through gossip.
     notes: >-
-      The command is "kapacitorctl member add ADDRESS". It is in the Commands tab afterwards. The newcomer has no tasks
-      of its own: tasks belong to a member, so the lab defines the sample tasks on it. In production, decide the size of
-      the cluster before you set it up.
+      The command is "kapacitorctl member add ADDRESS". It is in the Commands tab afterwards. Unless the members have
+      share-tasks, the newcomer gets no tasks from them, so the lab defines the sample tasks on it. In production,
+      decide the size of the cluster before you set it up.
     do:
       - add: member
       - wait: { is: members-agree }

@@ -7,14 +7,16 @@ import type { PlanOptions } from '../../lab/provisioning/plan.ts';
 import { saveProfile } from '../../lab/profile/save-profile.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from '../host-failure.ts';
+import { withTaskSharing } from '../../lab/provisioning/member-setting.ts';
 
 /** `home` is the folder in which new labs can be created. It is null if the user chose this lab's folder. */
 export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
   return {
-    'lab.plan': async ({ members, redundancy, delayPerMemberMs, data, isUnjoined, freshPorts }) => {
+    'lab.plan': async ({ members, redundancy, delayPerMemberMs, data, isUnjoined, sharesTasks, freshPorts }) => {
       const options: Partial<PlanOptions> = {
         ...(members === undefined ? {} : { members }),
         ...(isUnjoined === undefined ? {} : { isUnjoined }),
+        ...(sharesTasks === undefined ? {} : { settings: withTaskSharing(lab.plan.settings, sharesTasks) }),
         ...(redundancy === undefined ? {} : { redundancy }),
         ...(delayPerMemberMs === undefined ? {} : { delayPerMemberMs }),
         ...(data === undefined

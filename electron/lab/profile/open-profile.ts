@@ -17,6 +17,8 @@ import { soundPlan } from '../provisioning/sound-plan.ts';
 import { keepOwnScenario } from '../scenarios/own-scenarios.ts';
 import { inboxPlaceholder, profileText, readProfile, withCause, withReplaced } from './profile-file.ts';
 import { withOptions } from './profile-options.ts';
+import { shareTasksPath } from '../../contract/script-sharing.ts';
+import { withTaskSharing } from '../provisioning/member-setting.ts';
 
 /**
  * Names the lab after the file, avoiding names that are already in use (`taken`). Nothing is written if the profile is
@@ -39,6 +41,10 @@ export async function openProfile(
     delayPerMemberMs,
     isUnjoined: joined === false,
     isSandboxed: true,
+    settings: withTaskSharing(
+      [],
+      members.every(({ options }) => options[shareTasksPath] === true),
+    ),
   };
   const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
   if (!planned.ok) return planned;

@@ -21,6 +21,7 @@ import { readOwnScenarios } from '../scenarios/own-scenarios.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';
 import { inboxPlaceholder, profileText, withReplaced, type Profile } from './profile-file.ts';
 import { changedOptions } from './profile-options.ts';
+import { sharesTasks } from '../provisioning/member-setting.ts';
 
 /** One section of the profile, with a one-sentence note for each detail of the running lab that it can't reproduce. */
 type Described<K extends keyof Profile> = Result<{ part: Pick<Profile, K>; notes: string[] }, LabError>;
@@ -59,6 +60,8 @@ export async function saveProfile(
   };
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
   if (clusters > 1 && !isUnjoined) notes.add('The profile joins all members into one cluster.');
+  if (sharesTasks(plan.settings) && profile.tasks.some((task) => task.members.length < plan.members.length))
+    notes.add('The members share their tasks, so the new lab has one version of each task, on all members.');
   if (scenarios.length < own.length) notes.add('Scenarios that can’t be read were left out.');
   if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
   if (running.context.faults.active().some(({ kind }) => isInboxFault(kind)))

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSectionName, top } from '../../../member/config/schema.ts';
+import { shareTasksPath } from '../../contract/script-sharing.ts';
 
 export type SettingValue = string | number | boolean | string[];
 
@@ -14,6 +15,16 @@ export const memberSetting = z.object({
 });
 
 export type MemberSetting = z.infer<typeof memberSetting>;
+
+/** True if the settings give `[cluster] share-tasks` to all members, also to those that are added later. */
+export const sharesTasks = (settings: readonly MemberSetting[]): boolean =>
+  settings.findLast(({ member, key }) => member === 'all' && key === shareTasksPath)?.value === true;
+
+export function withTaskSharing(settings: readonly MemberSetting[], isOn: boolean): MemberSetting[] {
+  if (sharesTasks(settings) === isOn) return [...settings];
+  const others = settings.filter(({ key }) => key !== shareTasksPath);
+  return isOn ? [...others, { member: 'all', key: shareTasksPath, value: true }] : others;
+}
 
 export function parseMemberSetting(text: string): Result<MemberSetting, string> {
   const [, path = '', value = ''] = /^([\w.-]+)=(.*)$/s.exec(text) ?? [];

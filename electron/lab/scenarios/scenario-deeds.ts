@@ -3,12 +3,12 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
-import { withSharing } from '../../contract/script-sharing.ts';
+import { hasOption, shareTasksPath, withSharing } from '../../contract/script-sharing.ts';
 import type { ActiveFault } from '../../contract/state.ts';
 import { isIncidentRule, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
 import type { Lab } from '../lab.ts';
-import type { LabError } from '../lab-error.ts';
+import { failure, type LabError } from '../lab-error.ts';
 import { AlertDeeds, inOrder, type Done } from './alert-deeds.ts';
 import type { Deed } from './scenario-machine.ts';
 import type { Direction } from '../../contract/link-faults.ts';
@@ -65,7 +65,7 @@ export class ScenarioDeeds {
       this.redundancy ??= lab.plan.redundancy;
       return lab.config.setOwners({ redundancy: deed.redundancy });
     }
-    if ('share-script-handlers' in deed) return this.share(() => deed['share-script-handlers']);
+    if ('share-script-handlers' in deed) return this.shareHandlers(deed['share-script-handlers']);
     const { alerts } = this;
     if ('define' in deed) return alerts.define(deed.define);
     if ('silence' in deed) return alerts.silence(deed.silence);
@@ -86,6 +86,18 @@ export class ScenarioDeeds {
       () => this.alerts.putBack(),
     ];
     return inOrder(steps);
+  }
+
+  private async shareHandlers(isOn: boolean): Done {
+    for (const { name } of isOn ? [] : this.lab.store.state.members) {
+      const read = await this.lab.config.read(name);
+      if (read.ok && hasOption(read.value, shareTasksPath))
+        return failure(
+          'wrong-state',
+          `${name} has share-tasks, which also shares the handlers in scripts; switch it off in Configuration first`,
+        );
+    }
+    return this.share(() => isOn);
   }
 
   /** Leaves a member alone if `wantedOn` gives undefined for it. */

@@ -16,6 +16,7 @@ import { Chip } from '../../ui/chip.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { ConfigEditor } from './config-editor.tsx';
 import { MemberChoice } from './member-choice.tsx';
+import { ShareTasksSwitch } from './share-tasks-switch.tsx';
 import { sameChanges, useApply } from './use-apply.ts';
 import { useCheck } from './use-check.ts';
 
@@ -139,7 +140,9 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
         }
         actions={
           <>
-            {text !== config.file && (
+            {text === config.file ? (
+              <ShareTasksSwitch configs={configs} />
+            ) : (
               <Button look="ghost" onClick={() => edit(null)}>
                 Discard
               </Button>

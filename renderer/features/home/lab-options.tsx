@@ -107,13 +107,19 @@ function NewLabDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onCl
   const [size, setSize] = useState(String(plan.members.length));
   const [source, setSource] = useState(plan.data);
   const [isUnjoined, setUnjoined] = useState(plan.isUnjoined === true);
+  const [sharesTasks, setSharesTasks] = useState(plan.sharesTasks === true);
   const [url, setUrl] = useState('');
   const [error, setError] = useState<string | null>(null);
   const apply = async (): Promise<void> => {
     if (source === 'url' && !/^https?:\/\/[^/]/.test(url.trim()))
       return setError('The address must begin with http:// or https://.');
     const data = source === 'url' ? { url: url.trim() } : source;
-    const refusal = await replan(tabs, plan.name, name.trim(), { members: Number(size), data, isUnjoined });
+    const refusal = await replan(tabs, plan.name, name.trim(), {
+      members: Number(size),
+      data,
+      isUnjoined,
+      sharesTasks,
+    });
     if (refusal === null) onClose();
     else setError(refusal);
   };
@@ -134,8 +140,11 @@ function NewLabDialog({ plan, onClose }: { readonly plan: LabPlan; readonly onCl
             isMono
           />
         )}
-        <div className="col-span-2">
+        <div className="col-span-2 grid">
           <CheckField label="I join the members myself" isOn={isUnjoined} onChange={setUnjoined} />
+          {plan.isBundled && (
+            <CheckField label="The members share their tasks" isOn={sharesTasks} onChange={setSharesTasks} />
+          )}
         </div>
         {error !== null && (
           <p role="alert" className="col-span-2 text-xs text-dead">

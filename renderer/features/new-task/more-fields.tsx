@@ -11,10 +11,13 @@ import { comparisonName } from './condition-fields.tsx';
 import { MessageField } from './message-field.tsx';
 import { DurationField } from './typed-field.tsx';
 import type { RulePartProps } from './watch-fields.tsx';
+import { everywhere, useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 
 interface MoreProps extends Omit<RulePartProps, 'known'> {
   /** The message from an event that the rule would have sent. */
   readonly example: string | null;
+  /** The task's ID. */
+  readonly id: string;
   readonly leftOut: readonly string[];
 }
 
@@ -39,8 +42,7 @@ export function MoreFields(props: MoreProps): ReactElement {
   );
 }
 
-function Fields({ rule, set, example, leftOut }: MoreProps): ReactElement {
-  const members = useMemberNames();
+function Fields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
   return (
     <>
       <div className="col-span-full">
@@ -74,19 +76,7 @@ function Fields({ rule, set, example, leftOut }: MoreProps): ReactElement {
       {rule.kind !== 'deadman' && rule.expectData !== '' && (
         <DurationField label="Longest pause" value={rule.expectData} onChange={(expectData) => set({ expectData })} />
       )}
-      <div role="group" aria-label="Save on" className="col-span-full flex flex-wrap items-center gap-x-4">
-        <span className="text-xs text-ink-2">Save on</span>
-        {members.map((name) => (
-          <CheckField
-            key={name}
-            label={name}
-            isOn={!leftOut.includes(name)}
-            onChange={(isOn) =>
-              changeNewTask({ leftOut: isOn ? leftOut.filter((other) => other !== name) : [...leftOut, name] })
-            }
-          />
-        ))}
-      </div>
+      <SaveOn id={id} leftOut={leftOut} />
     </>
   );
 }
@@ -104,5 +94,25 @@ function TopicField(field: { readonly value: string; readonly onChange: (topic: 
         ))}
       </datalist>
     </>
+  );
+}
+
+function SaveOn({ id, leftOut }: Pick<MoreProps, 'id' | 'leftOut'>): ReactElement {
+  const members = useMemberNames();
+  if (useTaskSharing().isSavedOnce({ id })) return <p className="col-span-full text-xs text-ink-2">{everywhere}</p>;
+  return (
+    <div role="group" aria-label="Save on" className="col-span-full flex flex-wrap items-center gap-x-4">
+      <span className="text-xs text-ink-2">Save on</span>
+      {members.map((name) => (
+        <CheckField
+          key={name}
+          label={name}
+          isOn={!leftOut.includes(name)}
+          onChange={(isOn) =>
+            changeNewTask({ leftOut: isOn ? leftOut.filter((other) => other !== name) : [...leftOut, name] })
+          }
+        />
+      ))}
+    </div>
   );
 }

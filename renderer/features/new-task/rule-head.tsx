@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { TaskName, useSaveKey } from './task-head.tsx';
 import type { RuleSaving } from './use-save-rule.tsx';
+import { everywhere, useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 
 interface RuleHeadProps {
   readonly task: NewTask;
@@ -28,6 +29,7 @@ interface RuleHeadProps {
 export function RuleHead(props: RuleHeadProps): ReactElement {
   const { task, name, nameProblem, whyOff, save, firing, isScriptShown } = props;
   const canChange = useCanChange();
+  const isOnce = useTaskSharing().isSavedOnce({ id: name });
   useSaveKey(whyOff === null && canChange ? () => save() : null);
   const back = (): void => {
     if (task.isSaved) return discardNewTask();
@@ -77,11 +79,11 @@ export function RuleHead(props: RuleHeadProps): ReactElement {
               needs="change"
               look="primary"
               isOff={whyOff !== null}
-              title={whyOff ?? keyText('Ctrl S')}
+              title={whyOff ?? (isOnce ? everywhere : keyText('Ctrl S'))}
               className="px-3.5!"
               onClick={() => save()}
             >
-              Save
+              {isOnce ? 'Save on all' : 'Save'}
             </Button>
           )}
         </>

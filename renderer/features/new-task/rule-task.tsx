@@ -96,7 +96,7 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
             <DestinationFields of={destination} topic={topic} />
             {destination.chosen.kind !== 'inbox' && <RedirectionNote />}
             <FiringNote of={firing} className="col-span-full -mt-0.5" />
-            <MoreFields {...part} example={events.message} leftOut={task.leftOut} />
+            <MoreFields {...part} example={events.message} id={name} leftOut={task.leftOut} />
           </RuleStep>
         </div>
         {isScriptShown && <RuleScript draft={draft} name={name} />}

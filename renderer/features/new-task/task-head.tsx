@@ -18,6 +18,7 @@ import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useCatalog } from '../../shared/api/catalog.ts';
+import { everywhere } from '../../shared/tasks/task-sharing.ts';
 
 /** Validates the task name. Returns an error message, or null if the name can be used. */
 export function useNameProblem({ changes, isTemplate }: NewTask, name: string): string | null {
@@ -138,7 +139,8 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
     latest.current = content;
   });
   useSaveKey(isOff || !canChange ? null : run);
-  const where = members.length === 1 ? (members[0] ?? '') : counted(members.length, 'member');
+  const isOnce = define.isSavedOnce(content);
+  const where = isOnce ? 'all members' : members.length === 1 ? (members[0] ?? '') : counted(members.length, 'member');
   return (
     <>
       <ScreenHeader
@@ -179,24 +181,26 @@ export function TaskHead({ task, content, isOff, whyOff }: TaskHeadProps): React
                   needs="change"
                   look="primary"
                   isOff={isOff}
-                  title={whyOff}
+                  title={whyOff ?? (isOnce ? everywhere : undefined)}
                   spokenName={`Save on ${where}`}
                   onClick={run}
-                  className="rounded-r-none"
+                  className={classes(!isOnce && 'rounded-r-none')}
                 >
                   Save on {where}
                   {!isNarrow && <Kbd isHint>{keyText('Ctrl S')}</Kbd>}
                 </Button>
-                <Button
-                  needs="change"
-                  look="primary"
-                  bare
-                  isOff={isOff}
-                  icon={ChevronDown}
-                  aria-label="Choose members"
-                  onClick={() => define.choose(order, members)}
-                  className="rounded-l-none"
-                />
+                {!isOnce && (
+                  <Button
+                    needs="change"
+                    look="primary"
+                    bare
+                    isOff={isOff}
+                    icon={ChevronDown}
+                    aria-label="Choose members"
+                    onClick={() => define.choose(order, members)}
+                    className="rounded-l-none"
+                  />
+                )}
               </span>
             )}
           </>

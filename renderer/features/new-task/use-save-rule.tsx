@@ -23,7 +23,7 @@ export function useSaveRule(
   destination: RuleDestination,
 ): RuleSaving {
   const define = useDefine();
-  const members = useMemberNames().filter((name) => !task.leftOut.includes(name));
+  const members = useMemberNames().filter((name) => define.isSavedOnce(content) || !task.leftOut.includes(name));
   const canOffer = useHost(canSendForReal);
   const [error, setError] = useState<string | null>(null);
   const [question, setQuestion] = useState<ReactElement | null>(null);

@@ -151,7 +151,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
       <div className="flex flex-wrap gap-2">
         {draft !== null && canChange && (
           <Button needs="change" onClick={() => define.run(order, members)}>
-            Save on {counted(members.length, 'member')}
+            Save on {define.isSavedOnce(order.content) ? 'all members' : counted(members.length, 'member')}
           </Button>
         )}
         {isLab && (

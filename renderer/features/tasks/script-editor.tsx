@@ -13,6 +13,7 @@ import { Chip, Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import type { DraftState } from '../../shared/app/drafts.ts';
 import { useUnreadCatalogs } from '../../shared/api/catalog.ts';
+import { everywhere } from '../../shared/tasks/task-sharing.ts';
 
 type Figures = Pick<ComponentProps<typeof TickEditor>, 'notes' | 'marked' | 'vars' | 'isTemplate' | 'isReadOnly'>;
 
@@ -48,10 +49,11 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const define = useDefine();
   const order = { content, status, base, onDefined: () => onSaved(script) };
   const [unread] = useUnreadCatalogs();
-  const run = async (): Promise<void> =>
-    unread === undefined ? define.run(order, holders) : define.choose(order, holders);
-  const where = holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
-  const label = unread === undefined ? `Save on ${where}` : `Reading ${unread}…`;
+  const isOnce = define.isSavedOnce(content);
+  const isKnown = unread === undefined || isOnce;
+  const run = async (): Promise<void> => (isKnown ? define.run(order, holders) : define.choose(order, holders));
+  const where = isOnce ? 'all members' : holders.length === 1 ? (holders[0] ?? '') : `${holders.length} members`;
+  const label = isKnown ? `Save on ${where}` : `Reading ${unread}…`;
   const look = script === saved ? 'plain' : 'primary';
   return (
     <section
@@ -104,30 +106,36 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
                 needs="change"
                 look={look}
                 spokenName={label}
-                isOff={unread !== undefined}
+                isOff={!isKnown}
+                title={isOnce ? everywhere : undefined}
                 onClick={run}
-                className="rounded-r-none"
+                className={classes(!isOnce && 'rounded-r-none')}
               >
                 {label}
                 <span className="inline-flex @max-[640px]:hidden">
                   <Kbd isHint>{keyText('Ctrl S')}</Kbd>
                 </span>
               </Button>
-              <Button
-                needs="change"
-                look={look}
-                bare
-                icon={ChevronDown}
-                aria-label="Choose members"
-                onClick={() => define.choose(order, holders)}
-                className="rounded-l-none"
-              />
+              {!isOnce && (
+                <Button
+                  needs="change"
+                  look={look}
+                  bare
+                  icon={ChevronDown}
+                  aria-label="Choose members"
+                  onClick={() => define.choose(order, holders)}
+                  className="rounded-l-none"
+                />
+              )}
             </span>
           </span>
         )}
         <span className={classes('flex empty:hidden', !canChange && 'ml-auto')}>{last}</span>
       </div>
       {notice}
+      {isOnce && script !== saved && (
+        <p className="shrink-0 border-b border-line-1 px-5 py-1.5 text-xs text-ink-2">{everywhere}</p>
+      )}
       <LoadNotice content={content} holders={holders} isEdited={script !== saved} />
       <div className={classes('flex min-h-0 flex-1', !isBeside && 'flex-col')}>
         <TickEditor

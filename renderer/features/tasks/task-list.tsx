@@ -10,8 +10,9 @@ import { Spoken } from '../../ui/spoken.tsx';
 import { isProblem, isWorthNotice, problems } from './health/diagnosis.ts';
 import { lookOf } from './health/health-table.tsx';
 import type { HealthRow } from './health/use-health.ts';
-import type { Row, TemplateRow } from './task-rows.ts';
+import { isAlike, type Row, type TemplateRow } from './task-rows.ts';
 import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
+import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 
 interface TaskListProps {
   readonly tasks: readonly HealthRow[];
@@ -36,7 +37,9 @@ interface Item {
 }
 
 export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskListProps): ReactElement {
-  const figures = [...useValues(taskFigures, useAnswering()).values()];
+  const answering = useAnswering();
+  const figures = [...useValues(taskFigures, answering).values()];
+  const sharing = useTaskSharing();
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
     ...tasks.map((row, index) => {
@@ -83,7 +86,12 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
               id={`task-${index}`}
               item={item}
               position={positionIn(items, index)}
-              members={members}
+              members={
+                sharing.isShared({ id: item.row.id, isTemplate: item.kind === 'template' }) &&
+                isAlike(item.row, answering)
+                  ? null
+                  : members
+              }
               isChosen={index === at}
               onChoose={() => onChoose(item.key)}
             />
@@ -102,7 +110,8 @@ interface ItemRowProps {
   readonly id: string;
   readonly item: Item;
   readonly position: ReturnType<typeof positionIn>;
-  readonly members: readonly string[];
+  /** Null if the row is shown as shared. */
+  readonly members: readonly string[] | null;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
 }
@@ -122,14 +131,18 @@ function ItemRow({ id, item, position, members, isChosen, onChoose }: ItemRowPro
         isChosen ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
       )}
     >
-      <Spoken layout="through" name={`${title}, ${kind}, on ${holders.join(', ')}, ${state.text}`}>
+      <Spoken
+        layout="through"
+        name={`${title}, ${kind}, ${members === null ? 'shared' : `on ${holders.join(', ')}`}, ${state.text}`}
+      >
         <span title={row.id} className="block overflow-hidden font-[550] text-ellipsis whitespace-nowrap">
           {title}
         </span>
         <span className={classes('flex items-center text-xs', isChosen ? 'text-ink-2' : 'text-ink-3')}>
           <span>{kind}</span>
           <span className="ml-auto flex min-w-0 flex-wrap justify-end gap-[3px]">
-            {members.map((name) => (
+            {members === null && 'shared'}
+            {members?.map((name) => (
               <RoundFigure key={name} isHollow={!holders.includes(name) || differing.includes(name)}>
                 {numberOf(name)}
               </RoundFigure>

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { anAlert } from '../../../electron/contract/testing/states.ts';
 import { present } from '../../../member/base/assert.ts';
+import { ok } from '../../../member/base/result.ts';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
@@ -220,4 +222,62 @@ test('while one member is slow to list its tasks, nothing offers a change that w
   answer();
   await lab.pass(100);
   expect(screen.getAllByText('Save on 3 members')).not.toEqual([]);
+});
+
+/** Every member answers that it shares these tasks, and with `refusal` to each change. */
+async function withSharing(state: { refusal?: string }): Promise<RenderedLab> {
+  const lab = await tasks();
+  const shared = { tasks: ['cpu_high'], templates: [] };
+  const body = JSON.stringify({
+    enabled: true,
+    active: true,
+    shared,
+    loaded: { tasks: ['cpu_inline'], templates: [] },
+  });
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  lab.host.bridge.request = async (name, input) => {
+    if (input?.path === '/cluster/shared-tasks') return ok({ status: 200, body });
+    if (name !== 'api.change' || state.refusal === undefined) return request(name, input);
+    return ok({ status: 503, body: JSON.stringify({ error: state.refusal }) });
+  };
+  readAgain();
+  await lab.pass(200);
+  return lab;
+}
+
+test('shows a shared task once, writes it to one member, and gives the reason for a refusal', async () => {
+  const state = {};
+  const lab = await withSharing(state);
+  const sentBy = async (deed: () => unknown): Promise<readonly string[]> => {
+    const before = commands(lab).length;
+    await deed();
+    await lab.pass(200);
+    return commands(lab)
+      .slice(before)
+      .map((line) => line.replace(/^kapacitor -url \S+:(\d+) (\w+).*/, '$1 $2'));
+  };
+  expect(option(/^cpu_high/).textContent).toMatch(/^cpu_high, stream, shared, /);
+  expect(screen.queryByLabelText('Choose members')).toBeNull();
+  expect(await sentBy(() => click('Save on all members'))).toEqual(['19092 define', '19092 disable', '19092 enable']);
+  screen.getByText('cpu_high is saved on all members.');
+  expect(await sentBy(() => act(lab, 'cpu_high', 'Disable'))).toEqual(['19092 disable']);
+  expect(await sentBy(() => click('Undo'))).toEqual(['19092 enable']);
+
+  // This one is not shared yet, so the list still shows where it differs.
+  expect(option(/^deadman_hosts/).textContent).toContain('differs on 3');
+  expect(await sentBy(() => act(lab, 'deadman_hosts', 'Delete'))).toEqual(['19092 delete']);
+  screen.getByText('deadman_hosts was deleted from all members.');
+
+  // A task from [load] stays local.
+  expect(await sentBy(() => act(lab, 'cpu_inline', 'Delete'))).toEqual([
+    '19092 delete',
+    '19095 delete',
+    '19098 delete',
+  ]);
+
+  state.refusal = 'this member reaches 1 of 3 members';
+  fireEvent.click(option(/^cpu_high/));
+  await sentBy(() => click('Save on all members'));
+  screen.getByText('kapacitor-1 did not save cpu_high.');
+  screen.getByText(state.refusal);
 });

@@ -1,6 +1,6 @@
 /**
- * The screen's task actions, applied on every member that has the task. Disabling and deleting can be undone for ten
- * seconds.
+ * The screen's task actions, applied on every member that has the task, or once if it is shared. Disabling and deleting
+ * can be undone for ten seconds.
  */
 import { CircleX, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import type { HostError } from '../../../electron/contract/requests.ts';
@@ -10,7 +10,8 @@ import { taskDetail, taskPath } from '../../shared/api/tasks.ts';
 import { contentOf, useTaskChanges, type TaskChanges } from '../../shared/tasks/task-changes.ts';
 import { inWords } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import type { TaskRow, TemplateRow } from './task-rows.ts';
+import type { Row, TaskRow, TemplateRow } from './task-rows.ts';
+import { useTaskSharing, type TaskSharing } from '../../shared/tasks/task-sharing.ts';
 
 export interface TaskActions {
   readonly enable: (row: TaskRow) => Promise<void>;
@@ -22,55 +23,69 @@ export interface TaskActions {
 
 const shortNoteMs = 4_000;
 
+/** The members that an action is sent to. */
+interface Targets {
+  readonly members: readonly string[];
+  readonly isShared: boolean;
+}
+
+/** Any change shares the version of the member that takes it, so that must be the version on screen. */
+function targetsOf(sharing: TaskSharing, row: Row<unknown>, members: readonly string[], isTemplate = false): Targets {
+  const definition = { id: row.id, isTemplate };
+  if (!sharing.isSavedOnce(definition)) return { members, isShared: false };
+  const usual = members.filter((name) => sharing.isShared(definition) || !row.differing.includes(name));
+  return { members: sharing.writersOf(definition, usual.length > 0 ? usual : members), isShared: true };
+}
+
 export function useTaskActions(): TaskActions {
-  const api = useMemberApi();
-  const changes = useTaskChanges();
-  const enableOn = (id: string, members: readonly string[]): Promise<readonly string[]> =>
-    onEach(members, `Could not enable ${id} on some members.`, (member) => changes.setStatus(member, id, 'enabled'));
+  const [api, changes, sharing] = [useMemberApi(), useTaskChanges(), useTaskSharing()];
+  const enableOn = (id: string, on: Targets): Promise<Targets> =>
+    onEach(on, `enable ${id}`, 'on', (member) => changes.setStatus(member, id, 'enabled'));
   return {
-    async enable({ id, holders }) {
-      const done = await enableOn(id, holders);
-      if (done.length > 0)
-        showNote({ title: `${id} is running on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
+    async enable(row) {
+      const done = await enableOn(row.id, targetsOf(sharing, row, row.holders));
+      if (done.members.length > 0)
+        showNote({ title: `${row.id} is running on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
     },
-    async disable({ id, holders, enabledOn }) {
-      const done = await onEach(holders, `Could not disable ${id} on some members.`, (member) =>
+    async disable(row) {
+      const { id, holders, enabledOn } = row;
+      const done = await onEach(targetsOf(sharing, row, holders), `disable ${id}`, 'on', (member) =>
         changes.setStatus(member, id, 'disabled'),
       );
-      if (done.length === 0) return;
-      const stopped = done.filter((member) => enabledOn.includes(member));
+      if (done.members.length === 0) return;
+      const members = done.members.filter((member) => done.isShared || enabledOn.includes(member));
       showNote({
         title: `${id} is disabled on ${placeOf(done)}.`,
         icon: Pause,
-        actions: [{ label: 'Undo', run: () => void enableOn(id, stopped) }],
+        actions: [{ label: 'Undo', run: () => void enableOn(id, { ...done, members }) }],
       });
     },
-    async reload({ id, enabledOn }) {
-      const done = await onEach(enabledOn, `Could not reload ${id} on some members.`, (member) =>
-        changes.reload(member, id),
+    async reload(row) {
+      const done = await onEach(targetsOf(sharing, row, row.enabledOn), `reload ${row.id}`, 'on', (member) =>
+        changes.reload(member, row.id),
       );
-      if (done.length > 0)
-        showNote({ title: `${id} was reloaded on ${placeOf(done)}.`, icon: RotateCw, durationMs: shortNoteMs });
+      if (done.members.length > 0)
+        showNote({ title: `${row.id} was reloaded on ${placeOf(done)}.`, icon: RotateCw, durationMs: shortNoteMs });
     },
-    remove: (row) => remove(row, api, changes),
-    removeTemplate: (row) => removeTemplate(row, changes),
+    remove: (row) => remove(row.id, targetsOf(sharing, row, row.holders), api, changes),
+    removeTemplate: (row) => removeTemplate(row, targetsOf(sharing, row, row.holders, true), changes),
   };
 }
 
 /** Deletes the task. Members may have different versions of it, so Undo restores each member's own version. */
-async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskChanges): Promise<void> {
+async function remove(id: string, from: Targets, api: MemberApi, changes: TaskChanges): Promise<void> {
   const kept = new Map(
     await Promise.all(
-      holders.map(async (member) => [member, await api.read(member, taskPath(id), taskDetail)] as const),
+      from.members.map(async (member) => [member, await api.read(member, taskPath(id), taskDetail)] as const),
     ),
   );
-  const done = await onEach(holders, `Could not delete ${id} from some members.`, async (member) => {
+  const done = await onEach(from, `delete ${id}`, 'from', async (member) => {
     const known = kept.get(member);
     return known?.ok === false ? known : changes.remove(member, id);
   });
-  if (done.length === 0) return;
-  const restore = (): Promise<readonly string[]> =>
-    onEach(done, `Could not restore ${id} on some members.`, async (member) => {
+  if (done.members.length === 0) return;
+  const restore = (): Promise<Targets> =>
+    onEach(done, `restore ${id}`, 'on', async (member) => {
       const known = kept.get(member);
       if (known?.ok !== true) throw new Error(`${id} was not backed up before ${member} deleted it`);
       return changes.define(member, contentOf(known.value), known.value.status);
@@ -82,14 +97,12 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
   });
 }
 
-async function removeTemplate({ id, model, holders }: TemplateRow, changes: TaskChanges): Promise<void> {
-  const done = await onEach(holders, `Could not delete ${id} from some members.`, (member) =>
-    changes.removeTemplate(member, id),
-  );
-  if (done.length === 0) return;
+async function removeTemplate({ id, model }: TemplateRow, from: Targets, changes: TaskChanges): Promise<void> {
+  const done = await onEach(from, `delete ${id}`, 'from', (member) => changes.removeTemplate(member, id));
+  if (done.members.length === 0) return;
   const content = { id, isTemplate: true, script: model.script, templateId: '', dbrps: [], vars: {} };
-  const restore = (): Promise<readonly string[]> =>
-    onEach(done, `Could not restore ${id} on some members.`, (member) => changes.define(member, content, 'disabled'));
+  const restore = (): Promise<Targets> =>
+    onEach(done, `restore ${id}`, 'on', (member) => changes.define(member, content, 'disabled'));
   showNote({
     title: `The template ${id} was deleted from ${placeOf(done)}.`,
     text: 'Tasks based on it keep running, but can no longer be edited.',
@@ -100,26 +113,28 @@ async function removeTemplate({ id, model, holders }: TemplateRow, changes: Task
 
 /** Returns the members on which the action succeeded. Any failures are listed in a toast, with their errors. */
 async function onEach(
-  members: readonly string[],
-  failure: string,
+  { members, isShared }: Targets,
+  deed: string,
+  preposition: 'on' | 'from',
   change: (member: string) => Promise<Result<unknown, HostError>>,
-): Promise<readonly string[]> {
+): Promise<Targets> {
   const answers = await Promise.all(members.map(async (member) => ({ member, answer: await change(member) })));
   const failed = answers.flatMap(({ member, answer }) =>
     answer.ok || isCancelled(answer) ? [] : [`${member}: ${answer.error.message}`],
   );
   if (failed.length > 0)
     showNote({
-      title: failure,
+      title: isShared ? `Could not ${deed}.` : `Could not ${deed} ${preposition} some members.`,
       original: failed.join('\n'),
-      text: 'Start the member if it is down, then try again.',
+      ...(!isShared && { text: 'Start the member if it is down, then try again.' }),
       icon: CircleX,
       tone: 'bad',
       durationMs: 20_000,
     });
-  return answers.filter(({ answer }) => answer.ok).map(({ member }) => member);
+  return { members: answers.filter(({ answer }) => answer.ok).map(({ member }) => member), isShared };
 }
 
-function placeOf(members: readonly string[]): string {
+function placeOf({ members, isShared }: Targets): string {
+  if (isShared) return 'all members';
   return members.length === 1 ? (members[0] ?? '') : `${inWords(members.length)} members`;
 }

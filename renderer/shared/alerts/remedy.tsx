@@ -11,6 +11,7 @@ import { useActions } from '../app/use-actions.tsx';
 import { openNewTask } from '../rules/new-task.ts';
 import { useRuleNames } from '../tasks/rule-names.tsx';
 import { useTaskChanges } from '../tasks/task-changes.ts';
+import { useTaskSharing } from '../tasks/task-sharing.ts';
 
 interface Offer {
   readonly label: string;
@@ -21,8 +22,9 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
   const [actions, changes] = [useActions(), useTaskChanges()];
   const [canChange, isPast] = [useCanChange(), useIsPast()];
   const named = useRuleNames(remedy?.cause === 'task' && isFromChronograf(remedy.task.id));
+  const sharing = useTaskSharing(remedy?.cause === 'task' && canChange && !isPast);
   const enable = async ({ id, disabledOn }: LabTask): Promise<void> => {
-    for (const member of disabledOn) {
+    for (const member of sharing.writersOf({ id }, disabledOn)) {
       const done = await changes.setStatus(member, id, 'enabled');
       if (!done.ok)
         showNote({ title: `Could not enable ${named(id)} on ${member}.`, original: done.error.message, tone: 'bad' });

@@ -11,6 +11,8 @@ const courseLab = 'course';
 
 export function suits({ connection, exercise, lab: { plan }, tasks }: HostState, lesson: Lesson): boolean {
   if (connection !== null || exercise !== undefined || !plan.isBundled || plan.isUnjoined === true) return false;
+  // The lessons teach that each member has its own tasks.
+  if (plan.sharesTasks === true) return false;
   const hasSampleData = plan.data === 'generator' || plan.data === 'spawn';
   const hasSampleTask = !plan.keepsAlerts || tasks?.some(({ id }) => id === 'cpu_high') === true;
   const hasOwners = lesson.members === 1 || plan.redundancy !== 1;

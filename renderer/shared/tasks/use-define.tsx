@@ -1,13 +1,13 @@
 /**
  * Defines a task on several members at once. If all accept it, a toast confirms success. Otherwise a dialog shows each
  * member's response and lets the user retry on the members that failed. The same dialog can also be opened beforehand,
- * to choose the members.
+ * to choose the members. A shared task is written once, and has no such choice.
  */
 import { Check, CircleX, Play, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
-import { capital, duration, inWords } from '../../state/selectors/words.ts';
+import { capital, duration, inWords, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { CopyCommand } from '../../ui/copy-button.tsx';
@@ -18,10 +18,11 @@ import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { isCancelled, useMemberApi } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
-import { useHost, useIsLab } from '../app/lab-context.tsx';
+import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
 import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
 import { definedAndEnabled, defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
+import { useTaskSharing } from './task-sharing.ts';
 
 interface Order {
   readonly content: TaskContent;
@@ -52,12 +53,14 @@ export interface Define {
   readonly run: (order: Order, members: readonly string[]) => Promise<void>;
   /** Opens the dialog, with these members ticked. */
   readonly choose: (order: Order, members: readonly string[]) => void;
+  /** True if a save reaches all members by itself, so that there is nothing to choose. */
+  readonly isSavedOnce: (content: TaskContent) => boolean;
   /** The caller must render this dialog. */
   readonly dialog: ReactElement | null;
 }
 
 export function useDefine(): Define {
-  const changes = useTaskChanges();
+  const [changes, sharing, all] = [useTaskChanges(), useTaskSharing(), useMemberNames()];
   const [shown, setShown] = useState<Shown | null>(null);
   const api = useMemberApi();
   const [question, setQuestion] = useState<ReactElement | null>(null);
@@ -73,6 +76,7 @@ export function useDefine(): Define {
   };
   const send = async (order: Order, members: readonly string[], before: Outcomes): Promise<void> => {
     const { content, status, onDefined } = order;
+    if (sharing.isSavedOnce(content)) return sendOnce(order, members);
     const from = wallNow();
     const results = await Promise.all(
       members.map(async (member) => {
@@ -91,22 +95,33 @@ export function useDefine(): Define {
     const failed = [...outcomes].filter(([, { isOk }]) => !isOk).map(([member]) => member);
     if (failed.length > 0) return setShown({ order, chosen: new Set(failed), outcomes });
     setShown(null);
-    const place = outcomes.size === 1 ? members[0] : `${inWords(outcomes.size)} members`;
+    const place = outcomes.size === 1 ? (members[0] ?? '') : `${inWords(outcomes.size)} members`;
     const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
-    showNote({
-      title: `${content.id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,
-      icon: Check,
-      durationMs: 4_000,
-    });
+    showSaved(content.id, isEnabled, place);
+  };
+  const sendOnce = async (order: Order, members: readonly string[]): Promise<void> => {
+    const { content, status, onDefined } = order;
+    const [writer = ''] = sharing.writersOf(content, members.length > 0 ? members : all);
+    const answer = await changes.define(writer, content, status);
+    setShown(null);
+    if (answer.ok) {
+      onDefined?.(all);
+      showSaved(content.id, answer.value === definedAndEnabled, 'all members');
+    } else if (!isCancelled(answer)) {
+      const title = `${writer} did not save ${content.id}.`;
+      showNote({ title, original: answer.error.message, icon: CircleX, tone: 'bad', durationMs: 20_000 });
+    }
   };
   return {
     run,
+    isSavedOnce: sharing.isSavedOnce,
     choose: (order, members) => setShown({ order, chosen: new Set(members), outcomes: new Map() }),
     dialog:
       question ??
       (shown && (
         <DefineDialog
           shown={shown}
+          sharers={sharing.sharers}
           onChoose={(chosen) => setShown({ ...shown, chosen })}
           onRun={(members) => run(shown.order, members, shown.outcomes)}
           onClose={() => setShown(null)}
@@ -115,14 +130,20 @@ export function useDefine(): Define {
   };
 }
 
+function showSaved(id: string, isEnabled: boolean, place: string): void {
+  showNote({ title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`, icon: Check, durationMs: 4_000 });
+}
+
 interface DefineDialogProps {
+  /** The members that share their tasks. */
+  readonly sharers: readonly string[];
   readonly shown: Shown;
   readonly onChoose: (chosen: ReadonlySet<string>) => void;
   readonly onRun: (members: readonly string[]) => Promise<void>;
   readonly onClose: () => void;
 }
 
-function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): ReactElement {
+function DefineDialog({ shown, sharers, onChoose, onRun, onClose }: DefineDialogProps): ReactElement {
   const { order, chosen, outcomes } = shown;
   const members = useHost((host) => host.members);
   const actions = useActions();
@@ -165,7 +186,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
       }
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
-        <p className="mb-3 text-ink-2">{sentence(outcomes)}</p>
+        <p className="mb-3 text-ink-2">{sentence(outcomes, tasksOf(sharers, members.length))}</p>
         <div className="mb-3 rounded-md shadow-line">
           {members.map((member) => (
             <MemberRow
@@ -188,8 +209,13 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
   );
 }
 
-function sentence(outcomes: Outcomes): string {
-  const local = 'Each member has its own tasks.';
+function tasksOf(sharers: readonly string[], count: number): string {
+  if (sharers.length < 2) return 'Each member has its own tasks.';
+  if (sharers.length === count) return 'Tasks from [load], and those for certain members, are not shared.';
+  return `Only ${listed(sharers)} share their tasks. A save on one of them changes the others too.`;
+}
+
+function sentence(outcomes: Outcomes, local: string): string {
   if (outcomes.size === 0) return `${local} Choose where to save this task.`;
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;

@@ -29,6 +29,9 @@ import { isProblem, isSevere, isWorthNotice, needsAttention, problems, rankOf, t
 import { SendToInbox } from './send-to-inbox.tsx';
 import { IntendedButton } from '../../../shared/verdict/intended-button.tsx';
 import type { HealthRow } from './use-health.ts';
+import { useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { isAlike } from '../task-rows.ts';
 
 interface Column {
   readonly name: string;
@@ -59,6 +62,9 @@ interface HealthTableProps {
 
 export function HealthTable({ rows, members, chosen, onChoose }: HealthTableProps): ReactElement {
   const { isNarrow } = useFrame();
+  const [sharing, answering] = [useTaskSharing(), useAnswering()];
+  const isShared = (row: HealthRow): boolean =>
+    sharing.isShared(row) && isAlike(row, answering) && row.stoppedOn.length === 0;
   const [order, setOrder] = useState({ name: 'Diagnosis', sign: 1 });
   // An original doesn't say which task has raised an alert.
   const hasFiring = !useAreOriginals();
@@ -106,7 +112,7 @@ export function HealthTable({ rows, members, chosen, onChoose }: HealthTableProp
     >
       {(row, isChosen) => (
         <>
-          <HealthCells row={row} members={members} />
+          <HealthCells row={row} members={isShared(row) ? null : members} />
           {isChosen && <Evidence row={row} />}
         </>
       )}
@@ -144,7 +150,14 @@ function AddHandler({ diagnoses }: Pick<HealthRow, 'diagnoses'>): ReactElement |
   );
 }
 
-function HealthCells({ row, members }: { readonly row: HealthRow; readonly members: readonly string[] }): ReactElement {
+/** `members` is null if the task is shown as shared. */
+function HealthCells({
+  row,
+  members,
+}: {
+  readonly row: HealthRow;
+  readonly members: readonly string[] | null;
+}): ReactElement {
   const { isNarrow } = useFrame();
   const {
     id,
@@ -173,8 +186,10 @@ function HealthCells({ row, members }: { readonly row: HealthRow; readonly membe
       </Cell>
       {!isNarrow && <Cell className="text-xs text-ink-2">{source}</Cell>}
       <Cell className="text-xs">
-        <Spoken name={`on ${listed(holders)}`}>
-          {members.length > 4 ? (
+        <Spoken name={members === null ? 'shared' : `on ${listed(holders)}`}>
+          {members === null ? (
+            <span className="text-ink-2">shared</span>
+          ) : members.length > 4 ? (
             `${holders.length} of ${members.length}`
           ) : (
             <span className="flex gap-[3px]">
