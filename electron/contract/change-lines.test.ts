@@ -26,6 +26,16 @@ test.each([
     [],
     ['ops changed the task cpu (script) on a.', '!ops disabled the task cpu on a.'],
   ],
+  [
+    [task(1, 'changed', { shared: true }), task(2, 'disabled', { shared: true }), task(3, 'enabled', { shared: true })],
+    [],
+    ['ops changed the task cpu.'],
+  ],
+  [
+    [task(1, 'disabled', { shared: true })],
+    [task(60, 'enabled', { shared: true })],
+    ['ops enabled the task cpu.', 'ops disabled the task cpu.'],
+  ],
   [[pager(1, 'deleted')], [], ['!Somebody deleted the handler pager of infra.']],
   [
     [pager(1, 'deleted')],

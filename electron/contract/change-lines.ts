@@ -21,22 +21,23 @@ interface Merged {
 const togetherMs = 300_000;
 /** A reload disables a task, and enables it again. */
 const reloadMs = 5_000;
-/** A change to one of these reaches all members by itself. */
-const shared: ReadonlySet<string> = new Set(['handler', 'topic', 'silence']);
+/** Whether the change reaches all members by itself. */
+const isShared = ({ kind, shared }: MemberChange): boolean =>
+  shared === true || ['handler', 'topic', 'silence'].includes(kind);
 
 const thingOf = ({ kind, topic, subject }: MemberChange): string => JSON.stringify([kind, topic, subject]);
 
 /** `lists` are given by the name of the member that has kept them. They and the result have the newest first. */
 export function changeLines(lists: ReadonlyMap<string, readonly MemberChange[]>): readonly ChangeLine[] {
   const all = [...lists].flatMap(([member, changes]) =>
-    withReloads(changes.toReversed()).map((change) => ({ member, change, at: Date.parse(change.time) })),
+    asSaves(withReloads(changes.toReversed())).map((change) => ({ member, change, at: Date.parse(change.time) })),
   );
   const byThing = new Map<string, Merged[]>();
   for (const { member, change, at } of all.sort((a, b) => a.at - b.at)) {
     const earlier = byThing.get(thingOf(change)) ?? [];
     byThing.set(thingOf(change), earlier);
     for (const one of earlier.filter((line) => undoes(change, line.change)))
-      if (shared.has(change.kind)) one.standing.clear();
+      if (isShared(change)) one.standing.clear();
       else one.standing.delete(member);
     const same = earlier.find(
       (one) => at - one.at < togetherMs && !one.members.includes(member) && deedOf(one.change) === deedOf(change),
@@ -49,7 +50,7 @@ export function changeLines(lists: ReadonlyMap<string, readonly MemberChange[]>)
     .flat()
     .sort((a, b) => b.at - a.at)
     .map(({ at, change, members, standing }) => {
-      const where = shared.has(change.kind) || members.length === lists.size ? '' : ` on ${inList(members.sort())}`;
+      const where = isShared(change) || members.length === lists.size ? '' : ` on ${inList(members.sort())}`;
       const takesAway =
         ['handler', 'topic', 'task'].includes(change.kind) && ['deleted', 'disabled'].includes(change.act);
       return {
@@ -76,6 +77,15 @@ function withReloads(changes: readonly MemberChange[]): readonly MemberChange[] 
   return changes.flatMap((change, at) => {
     if (isReload(change, changes[at + 1])) return [];
     return isReload(changes[at - 1], change) ? { ...change, act: 'reloaded' } : change;
+  });
+}
+
+/** A save reloads its task. For a shared task, that is one line. Oldest first. */
+function asSaves(changes: readonly MemberChange[]): readonly MemberChange[] {
+  return changes.filter((change, at) => {
+    const saved = changes[at - 1];
+    if (change.act !== 'reloaded' || saved?.act !== 'changed' || saved.shared !== true) return true;
+    return thingOf(saved) !== thingOf(change) || Date.parse(change.time) - Date.parse(saved.time) >= reloadMs;
   });
 }
 

@@ -39,6 +39,8 @@ const memberChange = z.object({
   topic: z.string().exactOptional(),
   /** The names of what has changed, and never the values. */
   fields: z.array(z.string()).exactOptional(),
+  /** True if the change to a task or template has gone to all members that share their tasks. */
+  shared: z.boolean().exactOptional(),
 });
 
 /** `more` says that older ones were left out. Changes have their own list, because 0.6.0 refuses a new kind of event. */

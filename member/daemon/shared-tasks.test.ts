@@ -74,6 +74,8 @@ test('a save, a reload, a renaming and a deletion on any member reach all', asyn
   expect(await one.get('/cluster/shared-tasks')).toEqual(view);
   await two.delete('/tasks/b');
   await allHave(apis, 'b', 'none');
+  const [deletion] = (await two.get('/cluster/events')).changes;
+  expect(deletion).toMatchObject({ act: 'deleted', subject: 'b', shared: true });
   for (const api of apis) expect(await api.get('/cluster/removed')).toEqual({ removed: [] });
 });
 

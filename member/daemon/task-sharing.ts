@@ -31,6 +31,8 @@ export interface TaskSharing {
   readonly api: TaskApi;
   startEnabled(): Promise<void>;
   view(): SharedTasksView;
+  /** Whether a change that this member has just made went to the other members too. */
+  isShared(change: { readonly kind: string; readonly subject: string }): boolean;
   warnings(): readonly Warning[];
   stop(): void;
 }
@@ -52,7 +54,14 @@ export function createTaskSharing(parts: SharingParts): TaskSharing {
   if (!config.cluster['share-tasks']) {
     const shared = { tasks: [], templates: [] };
     const view = (): SharedTasksView => ({ enabled: false, active: false, shared, loaded: loadedOf(parts) });
-    return { api: tasks, startEnabled: () => tasks.startEnabled(), view, warnings: () => [], stop: () => undefined };
+    return {
+      api: tasks,
+      startEnabled: () => tasks.startEnabled(),
+      view,
+      isShared: () => false,
+      warnings: () => [],
+      stop: () => undefined,
+    };
   }
   const shared = openSharedTasks(parts);
   const setAside = setAsideWarnings(config.data_dir);
@@ -61,6 +70,7 @@ export function createTaskSharing(parts: SharingParts): TaskSharing {
     // The start is queued before the follower goes on, or a later entry could start its task twice.
     startEnabled: () => new Promise((resolve) => shared.start(() => resolve(tasks.startEnabled()))),
     view: () => ({ ...shared.view(), loaded: loadedOf(parts) }),
+    isShared: ({ kind, subject }) => (kind === 'task' || kind === 'template') && shared.isShared(`${kind}s`, subject),
     warnings: () => [...shared.warnings(), ...setAside(member.taskTable.clock.wallMs())],
     stop: () => shared.stop(),
   };

@@ -42,7 +42,8 @@ export function Sidebar(): ReactElement {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(open > 0 ? { alerts: `${figure(open)}${isWhole ? '' : '+'} open` } : {}),
     ...(tasks > 0 ? { tasks: figure(tasks) } : {}),
-    ...(topics > 0 && !isNarrow ? { topics: figure(topics) } : {}),
+    // A longer figure would cut off the screen's name.
+    ...(topics > 0 && topics < 100 && !isNarrow ? { topics: String(topics) } : {}),
   };
   return (
     <nav
@@ -163,7 +164,10 @@ function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly n
         {note !== null && !isNarrow && (
           <span
             aria-hidden="true"
-            className={classes('num ml-auto text-2xs font-normal', isOn ? 'text-ink-2' : 'text-ink-3')}
+            className={classes(
+              'num ml-auto text-2xs font-normal whitespace-nowrap',
+              isOn ? 'text-ink-2' : 'text-ink-3',
+            )}
           >
             {note}
           </span>

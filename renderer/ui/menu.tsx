@@ -15,6 +15,8 @@ import { useRefusal, type Need } from './refusals.ts';
 import { longestWhole, VisibleRows, type RowPlace } from './visible-rows.tsx';
 
 export interface MenuItem {
+  /** Only needed if several items may have the same name. */
+  readonly id?: string;
   readonly name: string;
   readonly icon?: LucideIcon;
   /** The letter or key that runs the item while the menu is open. */
@@ -182,8 +184,7 @@ function useSearch(all: MenuProps['groups']) {
     menu.scrollTop = 0;
     menu.focus();
   };
-  const [found, of] = [groups.flat().length, count].map((number) => number.toLocaleString('en-US'));
-  const words = text === '' ? `Type to search ${of} items` : `${found} of ${of} contain “${text}”`;
+  const words = text === '' ? `Type to search ${count} items` : `${groups.flat().length} of ${count} contain “${text}”`;
   return { groups, search: { words, onKey, clear: () => setText('') } };
 }
 
@@ -199,7 +200,7 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
       {groups.map((group, index) => (
         <Fragment key={group[0]?.name ?? index}>
           {index > 0 && <Line />}
-          <VisibleRows rows={group} keyOf={({ name }) => name} rowPx={28}>
+          <VisibleRows rows={group} keyOf={({ id, name }) => id ?? name} rowPx={28}>
             {(item, place) => <Item item={item} place={place} onCopied={setCopied} />}
           </VisibleRows>
         </Fragment>

@@ -53,7 +53,7 @@ test('a long menu reaches its end with End, and any item by typing', async () =>
   await vi.waitFor(() => expect(document.activeElement.textContent).toBe('row 1999'));
   expect(screen.getAllByRole('menuitem').length).toBeLessThan(40);
   await userEvent.keyboard('w 1235{Backspace}4');
-  expect(screen.getByRole('menu').textContent).toBe('1 of 2,000 contain “w 1234”row 1234');
+  expect(screen.getByRole('menu').textContent).toBe('1 of 2000 contain “w 1234”row 1234');
   await userEvent.keyboard('{Enter}');
   expect(run.mock.calls).toEqual([['row 1234']]);
 });

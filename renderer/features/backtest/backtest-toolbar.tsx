@@ -11,6 +11,7 @@ import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import type { Subject } from './use-subjects.ts';
 import { lengthText } from '../../../member/base/duration.ts';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
 
 const ranges = [1, 24, 7 * 24, 14 * 24, 30 * 24, 90 * 24];
 
@@ -31,9 +32,10 @@ export function BacktestToolbar({ subjects, subject, influx, onRun }: BacktestTo
     <div className="flex min-h-11 shrink-0 flex-wrap items-center gap-2 border-b border-line-1 py-1.5 pr-3.5 pl-5">
       <Choice
         label="Draft"
-        value={subject?.draft.task ?? 'none'}
-        items={subjects.map(({ draft: { task } }) => ({
-          name: task,
+        value={subject ? ruleNameOf(subject.draft.task, subject.draft.script) : 'none'}
+        items={subjects.map(({ draft: { task, script } }) => ({
+          id: task,
+          name: ruleNameOf(task, script),
           isChecked: task === subject?.draft.task,
           run: () => changeBacktest({ subject: task }),
         }))}

@@ -12,6 +12,7 @@ import { SideSection } from './side-section.tsx';
 import { useReceivers, type Taken } from './use-taken.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
+import { nameOfTask } from './unfed-tasks.tsx';
 
 const meanSeconds = 5;
 
@@ -99,9 +100,11 @@ export function Readers(): ReactElement {
   const asked = member === null ? [] : [member];
   const [{ value, error } = nothingYet] = useLives(catalogs, asked).values();
   const [figures] = useValues(taskFigures, asked).values();
-  const readers = (value?.tasks ?? []).filter(
-    ({ status, dbrps }) => status === 'enabled' && dbrps.some(({ db, rp }) => db === 'telegraf' && rp === 'autogen'),
-  );
+  const readers = (value?.tasks ?? [])
+    .filter(
+      ({ status, dbrps }) => status === 'enabled' && dbrps.some(({ db, rp }) => db === 'telegraf' && rp === 'autogen'),
+    )
+    .sort((a, b) => (nameOfTask(a) < nameOfTask(b) ? -1 : 1));
   const rateOf = (id: string): string => {
     const recent = figures?.get(id)?.recent;
     return recent ? ((1_000 * recent.input) / recent.ms).toFixed(1) : '–';

@@ -28,6 +28,7 @@ import { ReplayChart } from './replay-chart.tsx';
 import { outcomeSentence, singleSentence, type Compared } from './replay-words.ts';
 import { usePlayhead, useReplay, type Playhead, type Replayed, type Run, type Speed } from './use-replay.ts';
 import { VersionsPane } from './versions-pane.tsx';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
 
 export function RecordingView({ recorded }: { readonly recorded: Recorded }): ReactElement {
   const { isNarrow } = useFrame();
@@ -164,9 +165,9 @@ function ReplayBar({ recorded, tasks, task, onTask, speed, onSpeed, playhead }: 
           onChange={(event) => onTask(event.target.value)}
           className="h-7 max-w-[180px] rounded-sm bg-sunken px-[7px] text-sm text-ink-1 shadow-line-ctl [&>option]:bg-overlay"
         >
-          {tasks.map(({ id }) => (
+          {tasks.map(({ id, script }) => (
             <option key={id} value={id}>
-              {id}
+              {ruleNameOf(id, script)}
             </option>
           ))}
         </select>

@@ -7,10 +7,12 @@ import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Checks } from './checks.tsx';
 import { watchMs } from './use-rollout.ts';
+import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 
 /** Shown before a rollout starts. Explains the order in which members are updated and what triggers a rollback. */
 export function WhatHappens({ changes }: { readonly changes: readonly RolloutChange[] }): ReactElement {
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n')).split('\n');
+  const { sharers } = useTaskSharing();
   const { isNarrow } = useFrame();
   const wait = `${watchMs / 1_000} s`;
   return (
@@ -36,6 +38,9 @@ export function WhatHappens({ changes }: { readonly changes: readonly RolloutCha
           ))}
         </ol>
         <p className="mt-2 text-ink-2">Handlers change on all members at once: new ones first, the others last.</p>
+        {sharers.length > 1 && (
+          <p className="mt-2 text-suspect">Shared tasks and templates change on all members at once, too.</p>
+        )}
       </section>
       <WhenRolledBack />
     </aside>

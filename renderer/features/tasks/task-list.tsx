@@ -103,7 +103,7 @@ export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskLi
 }
 
 function prefixOf(row: HealthRow | undefined): string {
-  return row?.facts.name.split(/[_ ]/)[0] ?? '';
+  return row?.facts.name.split(/[-_ ]/)[0] ?? '';
 }
 
 interface ItemRowProps {

@@ -13,6 +13,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { eventLines } from './event-lines.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 const shapes: Readonly<Record<MemberEvent['kind'], StatusShape>> = {
   started: 'alive',
@@ -68,19 +69,25 @@ export function EventList(): ReactElement {
         <p className="text-ink-3">Nothing has happened to the members in this time.</p>
       )}
       <ol>
-        {lines.map(({ at, kind, text }) => (
-          <li key={`${at} ${text}`} className="grid grid-cols-[132px_18px_minmax(0,1fr)] items-baseline py-0.5">
-            <span className="num text-ink-3">{dayAndTime(at, now)}</span>
-            {kind === 'change' ? (
-              <Icon of={Pencil} size={10} className="text-ink-2" />
-            ) : (
-              <StatusGlyph of={shapes[kind]} size={10} />
-            )}
-            <span className="break-words select-text">
-              <Named text={text} />
-            </span>
-          </li>
-        ))}
+        <VisibleRows as="li" rows={lines} keyOf={({ at, text }) => `${at} ${text}`} rowPx={20}>
+          {({ at, kind, text }, place, index) => (
+            <li
+              {...place}
+              {...positionIn(lines, index)}
+              className="grid grid-cols-[132px_18px_minmax(0,1fr)] items-baseline py-0.5"
+            >
+              <span className="num text-ink-3">{dayAndTime(at, now)}</span>
+              {kind === 'change' ? (
+                <Icon of={Pencil} size={10} className="text-ink-2" />
+              ) : (
+                <StatusGlyph of={shapes[kind]} size={10} />
+              )}
+              <span className="break-words select-text">
+                <Named text={text} />
+              </span>
+            </li>
+          )}
+        </VisibleRows>
       </ol>
       <div className="flex gap-2 pt-1.5 empty:hidden">
         {until !== null && <Button onClick={() => setUntil(null)}>Newest</Button>}

@@ -166,7 +166,12 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
       className={classes('flex min-h-0 flex-1', isSlim && 'flex-col overflow-y-auto')}
     >
       <div className={classes('flex min-w-0 flex-1 flex-col border-line-1', isSlim ? 'shrink-0' : 'min-h-0 border-r')}>
-        <div className={classes('shrink-0 overflow-y-auto', rows.length > 12 && (isSlim ? 'max-h-56' : 'max-h-1/3'))}>
+        <div
+          className={classes(
+            'shrink-0 overflow-y-auto',
+            rows.length > 12 && (isSlim ? 'max-h-56' : rows.length > 40 ? 'max-h-1/2' : 'max-h-1/3'),
+          )}
+        >
           <TopicTable rows={rows} shown={topic.topic} onShow={(name) => session.setState({ topic: name })} />
         </div>
         <TopicHead topic={topic} />

@@ -109,6 +109,7 @@ function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger:
   const byTask = grouped(listed, (topic) => taskOfTopic(topic) ?? '');
   const items = listed
     .map((topic) => ({
+      id: topic,
       name: named(labelOf(topic, byTask)),
       isChecked: topic === name,
       run: () => session.setState({ topic }),

@@ -15,6 +15,7 @@ import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { chooseFolder } from '../../shared/project/use-project.ts';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 
 /**
  * The polling interval is deliberately long, so that tasks are effectively fetched once. Otherwise a refresh could move
@@ -57,8 +58,8 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     id: `task.show.${row.id}`,
     group: 'Tasks',
     icon: FileCode2,
-    title: row.id,
-    detail: `${row.model.type} task, ${row.model.status}`,
+    title: factsOf(row.model).name,
+    detail: `${row.model.type} task, ${row.model.status}${factsOf(row.model).name === row.id ? '' : `, ${row.id}`}`,
     command: commandFor(row)('show'),
     run: () => show(row.id),
   }));
@@ -82,7 +83,7 @@ function actionEntries(row: TaskRow, actions: TaskActions, command: Command): re
     id: `task.${verb}.${id}`,
     group: 'Tasks',
     icon,
-    title: `${verb} ${id}`,
+    title: `${verb} ${factsOf(row.model).name}`,
     detail: `enabled on ${enabledOn.length} of ${counted(holders.length, 'member')}`,
     command: line,
     run: () => void run(row),

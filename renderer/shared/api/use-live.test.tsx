@@ -1,4 +1,4 @@
-import { act, cleanup, renderHook } from '@testing-library/react';
+import { act, cleanup, render, renderHook } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -11,6 +11,7 @@ import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
 import { useEachLive, useLive, useLivePaths } from './use-live.ts';
 import { readAgain } from './read-again.ts';
+import { SharedSource, useValues } from './use-source.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -95,4 +96,23 @@ test('polls a path once for all components, at the pace of the most demanding on
   expect(await readsIn(10_000)).toBe(2);
   cleanup();
   expect(await readsIn(10_000)).toBe(0);
+});
+
+test('a component that replaces another one does not read their source again', async () => {
+  const { bridge } = new FakeHost({ state: aHost() });
+  const handle = { bridge, feed: feedWorld(bridge, wallNow) };
+  const read = vi.fn(async () => ({ ok: true, value: 'megabytes' }));
+  const source = new SharedSource({ read, everyMs: () => 60_000 });
+  const View = () => useValues(source, ['kapacitor-1']).get('kapacitor-1');
+  const page = (task: string) => (
+    <LabProvider handle={handle}>
+      <View key={task} />
+    </LabProvider>
+  );
+  const { container, rerender } = render(page('a'));
+  for (const task of ['b', 'c']) {
+    await act(() => vi.advanceTimersByTimeAsync(100));
+    rerender(page(task));
+  }
+  expect([container.textContent, read.mock.calls.length]).toEqual(['megabytes', 1]);
 });

@@ -104,8 +104,7 @@ function usePaths(sources: readonly Source[], everyMs: number, isBackground: boo
     const stops = sources.map(([member, path]) =>
       answers.of(bridge).follow(member, path, { everyMs, isBackground, line: lines.get(member) }),
     );
-    // The next effect runs first, so that a path that is still wanted keeps its value.
-    return () => queueMicrotask(() => stops.forEach((stop) => stop()));
+    return () => stops.forEach((stop) => stop());
   }, [bridge, sources, everyMs, isBackground]);
 }
 

@@ -41,13 +41,15 @@ class Readings<T> {
     this.polls.set(key, polled);
     known?.users.push(needs);
     if (part !== '' && needs.isBackground !== true) known?.hurry();
-    return () => {
+    const leave = (): void => {
       polled.users.splice(polled.users.indexOf(needs), 1);
       if (polled.users.length > 0) return;
       polled.stop();
       this.polls.delete(key);
       if (part !== '') this.lives.delete(key);
     };
+    // A component that replaces this one takes the poll over. Starting again may cost the member megabytes.
+    return () => queueMicrotask(leave);
   }
 
   private start(member: string, part: string, users: Needs[]) {

@@ -1,27 +1,24 @@
 /** Which tasks and templates a save changes on all members at once, because they have `[cluster] share-tasks`. */
 import { useMemo } from 'react';
-import { z } from 'zod';
+import { sharedTasksPath } from '../../../member/api/paths.ts';
+import { sharedTasksView, type SharedTasksView } from '../../../member/api/shared-tasks.ts';
 import { ok } from '../../../member/base/result.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
 import { presentHost, useLab, useLacks, useMemberNames } from '../app/lab-context.tsx';
 
-const ids = z.object({ tasks: z.array(z.string()), templates: z.array(z.string()) });
-const sharedTasks = z.object({ enabled: z.boolean(), active: z.boolean(), shared: ids, loaded: ids });
-type SharedTasks = z.infer<typeof sharedTasks>;
-
 /** What counts for a member before 0.8.0. */
-const unshared: SharedTasks = {
+const unshared: SharedTasksView = {
   enabled: false,
   active: false,
   shared: { tasks: [], templates: [] },
   loaded: { tasks: [], templates: [] },
 };
 
-const sharedLists = new SharedSource<SharedTasks>({
+const sharedLists = new SharedSource<SharedTasksView>({
   async read({ get }) {
-    const list = await get('/cluster/shared-tasks', sharedTasks);
+    const list = await get(sharedTasksPath, sharedTasksView);
     return !list.ok && list.error.code === 'not-found' ? ok(unshared) : list;
   },
   everyMs: (value) => (value?.enabled === false ? 30_000 : 3_000 + 5 * (value?.shared.tasks.length ?? 0)),
@@ -45,7 +42,7 @@ export interface TaskSharing {
 }
 
 const keyOf = ({ id, isTemplate }: Definition): string => `${isTemplate === true ? 'template' : 'task'} ${id}`;
-const keysIn = ({ tasks, templates }: z.infer<typeof ids>): readonly string[] => [
+const keysIn = ({ tasks, templates }: SharedTasksView['shared']): readonly string[] => [
   ...tasks.map((id) => keyOf({ id })),
   ...templates.map((id) => keyOf({ id, isTemplate: true })),
 ];

@@ -86,6 +86,13 @@ export class SharedTasks {
     return { enabled: true, active: this.#options.member.taskTable.isOpen, shared };
   }
 
+  /** Whether the present version, or the lack of one, is that of the cluster's table. */
+  isShared(kind: Kind, id: string): boolean {
+    const own = this.#follower.holdings();
+    const item = own.catalog[kind].get(id);
+    return item === undefined ? sourceOf(own, kind, id) !== undefined : isShared(own, kind, item);
+  }
+
   warnings(): readonly Warning[] {
     const { member } = this.#options;
     const version = member.clusterVersion();

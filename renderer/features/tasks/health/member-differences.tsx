@@ -6,6 +6,7 @@ import { useEachLive } from '../../../shared/api/use-live.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
 import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { listed } from '../../../state/selectors/words.ts';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 
 const clusterReport = z.object({
   members: z.array(z.object({ id: z.string(), api: z.string() })),
@@ -64,7 +65,7 @@ function Line({ text }: { readonly text: string }): ReactElement {
   return (
     <li>
       <b className="font-semibold">{problem}</b>
-      {details}
+      <Named text={details} />
     </li>
   );
 }
