@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { checkedAnswer } from './api-answers.ts';
 import { isRead, readFiring } from './firing.ts';
 
@@ -77,15 +77,24 @@ it('gives the new levels of a storm after one portion, and reads the rest in lat
   expect(await round()).toEqual([1, []]);
 });
 
-it('reads the shown topics of a storm first, but not only those', async () => {
+it('ends a round for topics that have come into view, and reads them first, but not only them', async () => {
   const counts = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`t${index}`, 0]));
   const levels = {};
   const { asked, reading } = original(counts, '', levels);
-  const calm = (await readFiring(reading, null, Infinity)).value;
+  let list = (await readFiring(reading, null, Infinity)).value;
   for (const id of Object.keys(counts)) levels[id] = 'CRITICAL';
-  asked.length = 0;
-  await readFiring(reading, calm, undefined, new Set(Object.keys(counts).slice(20)));
-  expect(asked.flatMap((path) => /(\w+)\/events/.exec(path)?.[1] ?? []).join(' ')).toBe(
-    't20 t21 t22 t23 t24 t25 t0 t1',
-  );
+  const [shown, getAtOnce] = [new Set<string>(), vi.fn(reading.get)];
+  const round = async () => {
+    asked.length = 0;
+    list = (
+      await readFiring({ ...reading, getAtOnce, onProgress: () => shown.add('t25').add('t20') }, list, undefined, shown)
+    ).value;
+    return asked.flatMap((path) => /(\w+)\/events/.exec(path)?.[1] ?? []).join(' ');
+  };
+  expect([await round(), await round(), await round()]).toEqual([
+    't0 t1 t2 t3',
+    't20 t25 t4',
+    't5 t6 t7 t8 t9 t10 t11 t12',
+  ]);
+  expect(getAtOnce).toHaveBeenCalledTimes(3);
 });

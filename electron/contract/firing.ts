@@ -61,6 +61,8 @@ type Shown = Pick<ReadonlySet<string>, 'has'>;
 
 export interface Reading {
   readonly get: Get;
+  /** For what somebody waits for. It doesn't queue behind the routine reads of a remote cluster. */
+  readonly getAtOnce?: Get;
   readonly now: number;
   readonly onProgress: (text: string) => void;
 }
@@ -85,7 +87,7 @@ export async function readFiring(
 }
 
 async function readTopics(
-  { get, now, onProgress }: Reading,
+  { get, getAtOnce = get, now, onProgress }: Reading,
   before: MemberFiring | null,
   portion: number,
   shown: Shown,
@@ -116,21 +118,27 @@ async function readTopics(
     (a, b) => failedAt(a.id) - failedAt(b.id) || rankOf(b.level) - rankOf(a.level) || b.collected - a.collected,
   );
   const busyPortion = unread.length > portion ? portion / 4 : portion;
-  const next = (waiting: typeof urgent, count: number): typeof urgent => {
-    // A quarter of each portion is left for the others, or shown topics that keep changing would hold them up.
-    const first = waiting.filter(({ id }) => shown.has(id) && failedAt(id) === 0).slice(0, count * 0.75);
-    return [...new Set([...first, ...waiting])].slice(0, count);
-  };
-  const due = [...next(urgent, portion), ...next(unread, portion), ...next(busy, busyPortion)];
+  const awaited = (): typeof urgent => [...urgent, ...unread].filter(({ id }) => shown.has(id) && failedAt(id) === 0);
+  // Somebody waits for the shown topics, so their round is short. A few others are read too, or they might never be.
+  const first = awaited().slice(0, portion);
+  const [count, busyCount] = first.length > 0 ? [portion / 8, portion / 8] : [portion, busyPortion];
+  const others = (waiting: typeof urgent): typeof urgent => waiting.filter((topic) => !first.includes(topic));
+  const due = [
+    ...first,
+    ...others(urgent).slice(0, count),
+    ...others(unread).slice(0, count),
+    ...busy.slice(0, busyCount),
+  ];
   if (due.length === 0 && before?.topics?.size === topics.size) return ok(before);
   for (let at = 0; at < due.length; at += concurrency) {
     onProgress(`Read ${at} of ${due.length} topics`);
     const reads = due.slice(at, at + concurrency).map(async ({ id, level, collected }) => {
-      const events = await openEventsOf(get, id);
+      const events = await openEventsOf(first.length > 0 ? getAtOnce : get, id);
       const found = events.ok ? { alerts: events.value.map(alertOf) } : { alerts: null, failedAt: now };
       topics.set(id, { level, collected, ...found, outdatedAt: null });
     });
     await Promise.all(reads);
+    if (first.length === 0 && awaited().length > 0) break;
   }
   return ok({ alerts: [...topics.values()].flatMap(({ alerts }) => alerts ?? []), topics });
 }

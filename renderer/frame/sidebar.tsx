@@ -19,7 +19,7 @@ import { ButtonMenu } from '../ui/menu.tsx';
 import { useOverlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
-import { useFiring } from '../shared/alerts/use-firing.ts';
+import { openWords, useFiring } from '../shared/alerts/use-firing.ts';
 import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/app/frame-context.tsx';
@@ -31,8 +31,8 @@ import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
-  const { alerts, unreadOpen, isWhole } = useFiring();
-  const open = (alerts?.length ?? 0) + unreadOpen.length;
+  const firing = useFiring();
+  const isFiring = (firing.alerts?.length ?? 0) + firing.unreadOpen.length > 0;
   const isLab = useIsLab();
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
@@ -40,7 +40,7 @@ export function Sidebar(): ReactElement {
   const problems = useVerdict((verdict) => verdict.problems.filter(isTrouble).length);
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
-    ...(open > 0 ? { alerts: `${figure(open)}${isWhole ? '' : '+'} open` } : {}),
+    ...(isFiring ? { alerts: openWords(firing) } : {}),
     ...(tasks > 0 ? { tasks: figure(tasks) } : {}),
     // A longer figure would cut off the screen's name.
     ...(topics > 0 && topics < 100 && !isNarrow ? { topics: String(topics) } : {}),

@@ -1,10 +1,11 @@
 /** A renamed task is added, and the old one stays. This finds the tasks that may then page for the same fault. */
+import { alertsIn } from '../../../member/base/routes/outline.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { namesOf } from '../../contract/connections.ts';
 import { withChecks, type Change } from '../change.ts';
 import { isTask, type Definition } from '../definition.ts';
 import type { Extra } from '../folder/extras.ts';
-import { alertsIn, type Outlined, type Outlines } from '../routes/outlines.ts';
+import type { Outlined, Outlines } from '../routes/outlines.ts';
 
 /** It adds only notes, because other teams' tasks may rightly share a topic. */
 export async function withLeftOverTasks(
@@ -31,12 +32,12 @@ export async function withLeftOverTasks(
 }
 
 export function leftOverText(task: Outlined, staying: readonly Outlined[]): string | undefined {
-  const own = alertsIn(task);
+  const own = alertsIn(task.outline);
   const sharesTopic = (other: Outlined): boolean =>
-    alertsIn(other).some(({ topic }) => topic !== '' && own.some((one) => one.topic === topic));
+    alertsIn(other.outline).some(({ topic }) => topic !== '' && own.some((one) => one.topic === topic));
   // Unrelated scripts often have the same handler, so they must also watch the same measurement.
   const sharesHandlers = (other: Outlined): boolean =>
-    alertsIn(other).some(
+    alertsIn(other.outline).some(
       ({ name, handlers }) =>
         handlers.length > 0 && own.some((one) => one.name === name && isDeepStrictEqual(one.handlers, handlers)),
     );

@@ -1,11 +1,12 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
+import { alertsIn } from '../../../member/base/routes/outline.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { FiringAlert } from '../../../member/api/firing.ts';
 import type { IdPart } from '../../../member/base/routes/outline.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Step } from '../change.ts';
 import { definitionsOf, isTask } from '../definition.ts';
-import { alertsIn, type Outlined } from '../routes/outlines.ts';
+import type { Outlined } from '../routes/outlines.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 
 type Id = readonly IdPart[];
@@ -37,10 +38,10 @@ export function strandedBy(
   const scripted = taskOfTopic(alert.topic);
   // A script without handlers has such a topic for those that the configuration adds to every alert node.
   const isGlobal = gone.some(
-    (task) => task.id === scripted && alertsIn(task).every(({ handlers }) => handlers.length === 0),
+    (task) => task.id === scripted && alertsIn(task.outline).every(({ handlers }) => handlers.length === 0),
   );
   const here = (task: Outlined): readonly Id[] =>
-    alertsIn(task)
+    alertsIn(task.outline)
       .filter(({ topic, handlers }) =>
         scripted === undefined ? topic === alert.topic : task.id === scripted && (isGlobal || handlers.length > 0),
       )

@@ -39,8 +39,6 @@ export interface Outlined {
   readonly outline: Outline;
 }
 
-export const alertsIn = ({ outline }: Outlined) => (outline.known === 'nothing' ? [] : outline.alerts);
-
 /** `unread` are the topics that have handlers besides these. */
 export function wiringFor(
   handlers: readonly HandlerDefinition[],

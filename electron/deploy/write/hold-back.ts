@@ -2,12 +2,13 @@
  * While an owner of a topic is away, the topic's handlers can't be changed (rule D24). What needs such a change must
  * wait too, or its alerts would go to the old receiver, or to none.
  */
+import { alertsIn } from '../../../member/base/routes/outline.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { error, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
 import { tasksAfter } from '../checks/stranded.ts';
 import { affectedTasks, definitionsOf, isHandler } from '../definition.ts';
-import { alertsIn, Outlines, wiringFor } from '../routes/outlines.ts';
+import { Outlines, wiringFor } from '../routes/outlines.ts';
 
 /** For each change, the new and changed handlers that its alerts reach. */
 export type Needs = ReadonlyMap<Change, readonly Change[]>;
@@ -43,7 +44,7 @@ export async function handlerNeeds(changes: readonly Change[], members: readonly
     // A script that can't be compiled here may use any topic.
     if (rules.some(({ outline }) => outline.known === 'nothing')) return handlerChanges;
     const topics = rules.flatMap((rule) =>
-      alertsIn(rule).flatMap(({ topic, node }) => [topic, `main:${rule.id}:${node}`]),
+      alertsIn(rule.outline).flatMap(({ topic, node }) => [topic, `main:${rule.id}:${node}`]),
     );
     return changesIn(topics.flatMap((topic) => topicsFrom(topic, wiring)));
   };

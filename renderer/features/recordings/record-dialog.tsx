@@ -13,6 +13,7 @@ import { SelectField, TextField } from '../../ui/fields.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { QueryField } from './query-field.tsx';
 import { idFor } from './recorded.ts';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 
 export type RecordKind = 'stream' | 'query';
 
@@ -36,7 +37,7 @@ const whatHappens: Readonly<Record<RecordKind, string>> = {
 interface RecordForm {
   readonly members: readonly string[];
   readonly member: string;
-  readonly streams: readonly string[];
+  readonly streams: readonly { readonly value: string; readonly name: string }[];
   readonly task: string;
   readonly command: string;
   /** What the user must do before recording can start. Null if nothing is missing. */
@@ -72,8 +73,9 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
   const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
   const target = useHost((host) => host.members.find(({ name }) => name === member));
   const value = useCatalog(member === '' ? null : member);
-  const streams = (value?.tasks ?? []).filter(({ type }) => type === 'stream').map(({ id }) => id);
-  const task = streams.find((id) => id === filled.task) ?? streams[0] ?? '';
+  const tasks = (value?.tasks ?? []).filter(({ type }) => type === 'stream');
+  const streams = tasks.map((one) => ({ value: one.id, name: factsOf(one).name }));
+  const task = (tasks.find(({ id }) => id === filled.task) ?? tasks[0])?.id ?? '';
   const [error, setError] = useState<string | null>(null);
   const { name, length, query, type } = filled;
   const id = idFor(name);
@@ -150,7 +152,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
             <SelectField
               label="Task to record"
               value={task}
-              options={streams.map((value) => ({ value, name: value }))}
+              options={streams}
               hint={streams.length === 0 ? 'This member has no stream tasks.' : undefined}
               onChange={(wanted) => set({ task: wanted })}
             />

@@ -38,7 +38,7 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
     >
       <thead className="sticky top-0 z-10 bg-canvas text-xs text-ink-3">
         <tr aria-rowindex={1}>
-          <th scope="col" className="w-[26%]">
+          <th scope="col" className={hasOwners ? 'w-[30%]' : 'w-[36%]'}>
             Topic
           </th>
           <th scope="col" className="w-26">

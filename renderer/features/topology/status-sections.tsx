@@ -3,7 +3,7 @@ import { useMemo, type ReactElement } from 'react';
 import { losses as takenAway } from '../../../electron/contract/change-lines.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
-import { useFiring } from '../../shared/alerts/use-firing.ts';
+import { openWords, useFiring } from '../../shared/alerts/use-firing.ts';
 import { useMemberEvents } from '../../shared/api/member-events.ts';
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { goTo, select } from '../../shared/app/session.ts';
@@ -98,7 +98,8 @@ export function MemberProblems({ name }: { readonly name: string }): ReactElemen
 }
 
 export function FiringSection({ mostAlerts = 3 }: { readonly mostAlerts?: number }): ReactElement {
-  const { alerts, isWhole, topics } = useFiring();
+  const firing = useFiring();
+  const { alerts, isWhole, topics } = firing;
   const progress =
     topics.unread === 0
       ? ''
@@ -112,7 +113,7 @@ export function FiringSection({ mostAlerts = 3 }: { readonly mostAlerts?: number
   const isUndelivered = ({ delivery }: (typeof alerts)[number]): boolean =>
     delivery === 'failing' || delivery === 'waiting';
   const undelivered = alerts.filter(isUndelivered).length;
-  const note = `${figure(alerts.length)}${isWhole ? '' : '+'} open${undelivered > 0 ? `, ${figure(undelivered)} not delivered` : ''}`;
+  const note = `${openWords(firing)}${undelivered > 0 ? `, ${figure(undelivered)} not delivered` : ''}`;
   return (
     <Section title="Firing" note={<span className={undelivered > 0 ? 'text-suspect' : 'text-ink-2'}>{note}</span>}>
       {alerts.slice(0, mostAlerts).map((alert) => (

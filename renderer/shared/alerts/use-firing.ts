@@ -12,6 +12,7 @@ import { SharedSource, useValues } from '../api/use-source.ts';
 import { useHost, useIsPast, useLacks, useMemberNames } from '../app/lab-context.tsx';
 import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
+import { figure } from '../../state/selectors/words.ts';
 
 /** How many rows on screen show each topic. */
 const shownTopics = new Map<string, number>();
@@ -99,6 +100,11 @@ export function useFiring(): ClusterFiring {
       isWhole: lists.size > 0 && topics.unread === 0 && unread.length === 0,
     };
   }, [all, areApart, lists, members]);
+}
+
+/** Such as `12 open`, or `150+ open` if there may be more. */
+export function openWords({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
+  return `${figure((alerts?.length ?? 0) + unreadOpen.length)}${isWhole ? '' : '+'} open`;
 }
 
 /** The cluster's topics, with levels that are right for an original Kapacitor too. */

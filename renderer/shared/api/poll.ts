@@ -75,21 +75,24 @@ export function poll<T>({ bridge, member, part, source, first, show, needs }: Po
     if (document.hidden) return void (timer = setTimeout(() => void read(isRoutine), pauseMs()));
     const own = { isRoutine, isOutdated: false };
     current = own;
-    const get: Get = async (path, schema) => {
-      if (current !== own) return cancelled;
-      const answer = await bridge.request('api.read', { member, path, ...(isRoutine ? { isRoutine } : {}) });
-      if (!answer.ok) return answer;
-      const known = bodies.get(path);
-      // The cast is safe, because a source always reads a path with the same schema.
-      if (known?.body === answer.value.body) return ok(known.value as never);
-      const checked = checkedAnswer(answer.value, path, schema);
-      if (checked.ok) bodies.set(path, { body: answer.value.body, value: checked.value });
-      return checked;
-    };
+    const getter =
+      (isQueued: boolean): Get =>
+      async (path, schema) => {
+        if (current !== own) return cancelled;
+        const answer = await bridge.request('api.read', { member, path, ...(isQueued ? { isRoutine: true } : {}) });
+        if (!answer.ok) return answer;
+        const known = bodies.get(path);
+        // The cast is safe, because a source always reads a path with the same schema.
+        if (known?.body === answer.value.body) return ok(known.value as never);
+        const checked = checkedAnswer(answer.value, path, schema);
+        if (checked.ok) bodies.set(path, { body: answer.value.body, value: checked.value });
+        return checked;
+      };
     const onProgress = (progress: string): void => {
       if (current === own && live.value === null) show({ ...live, progress });
     };
-    const run = () => source.read({ get, now: wallNow(), onProgress }, live.value, part);
+    const run = () =>
+      source.read({ get: getter(isRoutine), getAtOnce: getter(false), now: wallNow(), onProgress }, live.value, part);
     const { line } = needs();
     const result = await (isRoutine && line !== undefined ? queued(line, run) : run());
     if (current !== own) return;
