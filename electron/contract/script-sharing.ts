@@ -1,23 +1,21 @@
 /** Switches `[alert] share-script-handlers` and `[cluster] share-tasks` in the file of a lab's member. */
-import { withTomlChange } from '../../member/base/toml-text.ts';
+import { tomlChanges, withTomlChange } from '../../member/base/toml-text.ts';
 import type { MemberConfigFile } from './configuration.ts';
 
 const path = 'alert.share-script-handlers';
-export const shareTasksPath = 'cluster.share-tasks';
 
-/** `share-script-handlers` for a lab's plan. */
+/** The same for a lab's plan. */
 export const sharingSetting = { member: 'all', key: path, value: true };
 
-export const hasOption = ({ values }: Pick<MemberConfigFile, 'values'>, option: string): boolean =>
-  values[option]?.text === 'true';
-
 /** The changed file, or null if the member already has that value. */
-export function withSharing(
-  config: Pick<MemberConfigFile, 'file' | 'values'>,
-  isOn: boolean,
-  option = path,
-): string | null {
-  return hasOption(config, option) === isOn
-    ? null
-    : withTomlChange(config.file, { path: option, value: isOn ? 'true' : null });
+export function withSharing({ file, values }: Pick<MemberConfigFile, 'file' | 'values'>, isOn: boolean): string | null {
+  return (values[path]?.text === 'true') === isOn ? null : withTomlChange(file, { path, value: isOn ? 'true' : null });
 }
+
+export const shareTasksPath = 'cluster.share-tasks';
+
+export const withSharedTasks = (file: string, isOn: boolean): string =>
+  withTomlChange(file, { path: shareTasksPath, value: isOn ? 'true' : null });
+
+/** Goes by the file, because a member that is down has not started with it yet. */
+export const hasSharedTasks = (file: string): boolean => tomlChanges(file, withSharedTasks(file, true)).length === 0;

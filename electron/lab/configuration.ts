@@ -16,7 +16,7 @@ import { planSchema, type Plan, type PlannedMember } from './provisioning/plan.t
 import { readEnvironment } from './processes/member-environment.ts';
 import { readMemberConfig } from './processes/member-processes.ts';
 import type { RunningLab } from './running-lab.ts';
-import { hasOption, shareTasksPath } from '../contract/script-sharing.ts';
+import { hasSharedTasks } from '../contract/script-sharing.ts';
 import { withTaskSharing } from './provisioning/member-setting.ts';
 
 const aliveLimitMs = 30_000;
@@ -160,7 +160,7 @@ async function followFiles(context: LabContext): Promise<void> {
     const own = clusterSettingsIn(file, environment);
     if (own === null) return;
     found.add(JSON.stringify(own));
-    sharing.add(hasOption(explainConfig(file ?? '', environment), shareTasksPath));
+    sharing.add(hasSharedTasks(file ?? ''));
   }
   const [owners = '{}'] = found.size === 1 ? found : [];
   const settings = sharing.size === 1 ? withTaskSharing(plan.settings, sharing.has(true)) : plan.settings;

@@ -39,6 +39,15 @@ test('a profile keeps shared handlers', () => {
   });
 });
 
+test('a profile keeps shared tasks, also for members that are added to its lab later', async () => {
+  const { options } = changedIn(`${smallest}\n[cluster]\nshare-tasks = true`);
+  const members = ['kapacitor-1', 'kapacitor-2'].map((name) => ({ name, options }));
+  const { value } = await openProfile({ name: 'shared.kaplab', text: aProfile({ members }) }, home, []);
+  expect((await readPlan(value.dir)).value.settings).toEqual([
+    { member: 'all', key: 'cluster.share-tasks', value: true },
+  ]);
+});
+
 test('creates a lab that is named after the file and keeps alerts inside the lab', async () => {
   const opened = await openProfile({ name: '../my talk.kaplab', text: `\uFEFF${aProfile()}\r\n` }, home, ['my-talk']);
   expect(opened).toEqual({ ok: true, value: { name: 'my-talk-2', dir: join(home, 'my-talk-2') } });

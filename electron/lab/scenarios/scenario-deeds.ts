@@ -3,7 +3,7 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
-import { hasOption, shareTasksPath, withSharing } from '../../contract/script-sharing.ts';
+import { shareTasksPath, withSharing } from '../../contract/script-sharing.ts';
 import type { ActiveFault } from '../../contract/state.ts';
 import { isIncidentRule, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
@@ -91,7 +91,7 @@ export class ScenarioDeeds {
   private async shareHandlers(isOn: boolean): Done {
     for (const { name } of isOn ? [] : this.lab.store.state.members) {
       const read = await this.lab.config.read(name);
-      if (read.ok && hasOption(read.value, shareTasksPath))
+      if (read.ok && read.value.values[shareTasksPath]?.text === 'true')
         return failure(
           'wrong-state',
           `${name} has share-tasks, which also shares the handlers in scripts; switch it off in Configuration first`,

@@ -162,3 +162,18 @@ test('shows the position of the cursor in the status bar', async () => {
   act(() => editor().dispatch({ selection: { anchor: 2 } }));
   expect(screen.getByLabelText('Status').textContent).toContain('Line 1, column 3TOML');
 });
+
+test('the switch Share tasks sets the option on every member, and takes it away again', async () => {
+  const lab = await configuration();
+  // Drafts outlive a test, and the switch is hidden while the file is being edited.
+  for (const discard of screen.queryAllByText('Discard')) fireEvent.click(discard);
+  const toggled = async () => {
+    fireEvent.click(screen.getByLabelText('Share tasks'));
+    await lab.pass(300);
+    const isInFile = editor().state.doc.toString().includes('share-tasks = true');
+    const restarts = lab.asked().filter((name) => name === 'config.apply').length;
+    return [screen.getByLabelText('Share tasks').getAttribute('aria-checked'), isInFile, restarts];
+  };
+  expect(await toggled()).toEqual(['true', true, 3]);
+  expect(await toggled()).toEqual(['false', false, 6]);
+});

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { hasOption, shareTasksPath, withSharing } from '../../../electron/contract/script-sharing.ts';
+import { hasSharedTasks, withSharedTasks } from '../../../electron/contract/script-sharing.ts';
 import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { SwitchButton } from '../../ui/button.tsx';
 import { useApply } from './use-apply.ts';
@@ -9,20 +9,17 @@ import type { Configs } from './use-configs.ts';
 export function ShareTasksSwitch({ configs }: { readonly configs: Configs }): ReactElement | null {
   const [apply, canChange, members] = [useApply(), useCanChange(), useMemberNames()];
   const isOffered = useHost(({ lab, exercise }) => lab.plan.isBundled && exercise === undefined);
-  const files = [...configs].flatMap(([name, { value }]) => (value === null ? [] : [{ name, ...value }]));
+  const files = [...configs].flatMap(([name, { value }]) => (value === null ? [] : [{ name, file: value.file }]));
   if (!isOffered || !canChange) return null;
   const change = (isOn: boolean): void => {
-    const changed = files.flatMap(({ name, ...config }) => {
-      const text = withSharing(config, isOn, shareTasksPath);
-      return text === null ? [] : [{ name, text }];
-    });
-    void apply.run(changed);
+    const others = files.filter(({ file }) => hasSharedTasks(file) !== isOn);
+    void apply.run(others.map(({ name, file }) => ({ name, text: withSharedTasks(file, isOn) })));
   };
   return (
     <SwitchButton
       label="Share tasks"
       title="A task that is saved on one member changes on all of them. Switching restarts the members, one by one."
-      on={files.length > 0 && files.every((config) => hasOption(config, shareTasksPath))}
+      on={files.length > 0 && files.every(({ file }) => hasSharedTasks(file))}
       isOff={apply.progress !== null || files.length < members.length}
       onChange={change}
     >

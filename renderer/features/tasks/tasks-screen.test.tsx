@@ -275,6 +275,11 @@ test('shows a shared task once, writes it to one member, and gives the reason fo
     '19098 delete',
   ]);
 
+  lab.host.crash('kapacitor-3');
+  await lab.pass(200);
+  await act(lab, 'cpu_high', 'Reload');
+  screen.getByText('cpu_high was reloaded on kapacitor-1, and the other members follow once they are reached.');
+
   state.refusal = 'this member reaches 1 of 3 members';
   fireEvent.click(option(/^cpu_high/));
   await sentBy(() => click('Save on all members'));

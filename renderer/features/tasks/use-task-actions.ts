@@ -26,15 +26,17 @@ const shortNoteMs = 4_000;
 /** The members that an action is sent to. */
 interface Targets {
   readonly members: readonly string[];
-  readonly isShared: boolean;
+  /** Where the change is in force afterwards. Null unless it is shared. */
+  readonly sharedOn: string | null;
 }
 
 /** Any change shares the version of the member that takes it, so that must be the version on screen. */
 function targetsOf(sharing: TaskSharing, row: Row<unknown>, members: readonly string[], isTemplate = false): Targets {
   const definition = { id: row.id, isTemplate };
-  if (!sharing.isSavedOnce(definition)) return { members, isShared: false };
+  if (!sharing.isSavedOnce(definition)) return { members, sharedOn: null };
   const usual = members.filter((name) => sharing.isShared(definition) || !row.differing.includes(name));
-  return { members: sharing.writersOf(definition, usual.length > 0 ? usual : members), isShared: true };
+  const writers = sharing.writersOf(definition, usual.length > 0 ? usual : members);
+  return { members: writers, sharedOn: sharing.placeOf(writers[0] ?? '') };
 }
 
 export function useTaskActions(): TaskActions {
@@ -53,7 +55,7 @@ export function useTaskActions(): TaskActions {
         changes.setStatus(member, id, 'disabled'),
       );
       if (done.members.length === 0) return;
-      const members = done.members.filter((member) => done.isShared || enabledOn.includes(member));
+      const members = done.members.filter((member) => done.sharedOn !== null || enabledOn.includes(member));
       showNote({
         title: `${id} is disabled on ${placeOf(done)}.`,
         icon: Pause,
@@ -113,7 +115,7 @@ async function removeTemplate({ id, model }: TemplateRow, from: Targets, changes
 
 /** Returns the members on which the action succeeded. Any failures are listed in a toast, with their errors. */
 async function onEach(
-  { members, isShared }: Targets,
+  { members, sharedOn }: Targets,
   deed: string,
   preposition: 'on' | 'from',
   change: (member: string) => Promise<Result<unknown, HostError>>,
@@ -124,17 +126,17 @@ async function onEach(
   );
   if (failed.length > 0)
     showNote({
-      title: isShared ? `Could not ${deed}.` : `Could not ${deed} ${preposition} some members.`,
+      title: sharedOn !== null ? `Could not ${deed}.` : `Could not ${deed} ${preposition} some members.`,
       original: failed.join('\n'),
-      ...(!isShared && { text: 'Start the member if it is down, then try again.' }),
+      ...(sharedOn === null && { text: 'Start the member if it is down, then try again.' }),
       icon: CircleX,
       tone: 'bad',
       durationMs: 20_000,
     });
-  return { members: answers.filter(({ answer }) => answer.ok).map(({ member }) => member), isShared };
+  return { members: answers.filter(({ answer }) => answer.ok).map(({ member }) => member), sharedOn };
 }
 
-function placeOf({ members, isShared }: Targets): string {
-  if (isShared) return 'all members';
+function placeOf({ members, sharedOn }: Targets): string {
+  if (sharedOn !== null) return sharedOn;
   return members.length === 1 ? (members[0] ?? '') : `${inWords(members.length)} members`;
 }

@@ -39,6 +39,8 @@ export interface TaskSharing {
   readonly sharers: readonly string[];
   /** Those of `members` that must get a request. A shared change goes to the one that reaches most of the others. */
   readonly writersOf: (definition: Definition, members: readonly string[]) => readonly string[];
+  /** Where a shared change that this member has taken is in force, such as `all members`. */
+  readonly placeOf: (writer: string) => string;
 }
 
 const keyOf = ({ id, isTemplate }: Definition): string => `${isTemplate === true ? 'template' : 'task'} ${id}`;
@@ -73,11 +75,15 @@ export function useTaskSharing(isNeeded = true): TaskSharing {
     return {
       isShared,
       isSavedOnce,
+      placeOf: (writer) =>
+        answering.length === all.length && reachOf(writer) >= all.length
+          ? 'all members'
+          : `${writer}, and the other members follow once they are reached`,
       sharers: [...lists].flatMap(([name, { active }]) => (active ? name : [])),
       writersOf: (one, members) =>
         isSavedOnce(one) ? members.toSorted((a, b) => reachOf(b) - reachOf(a)).slice(0, 1) : members,
     };
-  }, [answering, catalogs, feed, isActive, lists]);
+  }, [all, answering, catalogs, feed, isActive, lists]);
 }
 
 export const everywhere = 'The members share their tasks, so a save changes all of them at once.';

@@ -106,7 +106,7 @@ export function useDefine(): Define {
     setShown(null);
     if (answer.ok) {
       onDefined?.(all);
-      showSaved(content.id, answer.value === definedAndEnabled, 'all members');
+      showSaved(content.id, answer.value === definedAndEnabled, sharing.placeOf(writer));
     } else if (!isCancelled(answer)) {
       const title = `${writer} did not save ${content.id}.`;
       showNote({ title, original: answer.error.message, icon: CircleX, tone: 'bad', durationMs: 20_000 });
