@@ -68,15 +68,18 @@ export function useTaskSharing(isNeeded = true): TaskSharing {
     const isShared = (one: Definition): boolean => shared.has(keyOf(one)) && !isLocal(one);
     const isSavedOnce = (one: Definition): boolean =>
       isShared(one) || (isActive && catalogs.size === answering.length && !isLocal(one));
+    /** How many of the other members it sees alive. */
     const reachOf = (name: string): number => {
       const member = presentHost(feed.store.getState()).members.find((one) => one.name === name);
-      return member?.process === 'running' ? member.views.filter(({ status }) => status === 'alive').length : -1;
+      return member?.process === 'running'
+        ? member.views.filter((view) => view.status === 'alive' && view.member !== name).length
+        : -1;
     };
     return {
       isShared,
       isSavedOnce,
       placeOf: (writer) =>
-        answering.length === all.length && reachOf(writer) >= all.length
+        answering.length === all.length && reachOf(writer) >= all.length - 1
           ? 'all members'
           : `${writer}, and the other members follow once they are reached`,
       sharers: [...lists].flatMap(([name, { active }]) => (active ? name : [])),
