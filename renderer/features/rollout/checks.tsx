@@ -17,7 +17,7 @@ export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] 
   return (
     <section>
       <h2 className="mb-2 text-ink-3">Checks</h2>
-      <ul aria-label="Checks" className="-my-1">
+      <ul aria-label="Checks" tabIndex={0} className="-my-1 max-h-80 overflow-y-auto">
         <VisibleRows as="li" rows={lines} keyOf={({ text }) => text} rowPx={48}>
           {({ isGood, text }, place, index) => (
             <li {...place} {...positionIn(lines, index)} className="flex gap-2 py-1">
