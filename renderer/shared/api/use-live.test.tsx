@@ -98,7 +98,7 @@ test('polls a path once for all components, at the pace of the most demanding on
   expect(await readsIn(10_000)).toBe(0);
 });
 
-test('a component that replaces another one does not read their source again', async () => {
+test('a component that replaces another one does not read their source again, unless it is hurried', async () => {
   const { bridge } = new FakeHost({ state: aHost() });
   const handle = { bridge, feed: feedWorld(bridge, wallNow) };
   const read = vi.fn(async () => ({ ok: true, value: 'megabytes' }));
@@ -115,4 +115,6 @@ test('a component that replaces another one does not read their source again', a
     rerender(page(task));
   }
   expect([container.textContent, read.mock.calls.length]).toEqual(['megabytes', 1]);
+  await act(async () => source.of(bridge).hurry());
+  expect(read).toHaveBeenCalledTimes(2);
 });

@@ -52,6 +52,10 @@ class Readings<T> {
     return () => queueMicrotask(leave);
   }
 
+  hurry(): void {
+    for (const polled of this.polls.values()) polled.hurry();
+  }
+
   private start(member: string, part: string, users: Needs[]) {
     const { bridge, source, lives } = this;
     const key = keyOf(member, part);

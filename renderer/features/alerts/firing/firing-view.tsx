@@ -1,6 +1,6 @@
 /** The alerts that are not OK at the moment, as the members list them. */
 import { CircleCheck, CircleHelp } from 'lucide-react';
-import { useMemo, useState, type ReactElement } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import {
   filterFiring,
   noFilter,
@@ -16,7 +16,7 @@ import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
+import { useAddress, useCanChange, useLab } from '../../../shared/app/lab-context.tsx';
 import {
   Choice,
   countedSegment,
@@ -240,6 +240,7 @@ function FiringBody({
   const texts = useMemo(() => searchTexts(alerts, nameOf), [alerts, nameOf]);
   const shown = useMemo(() => filterFiring(texts, filter), [texts, filter]);
   const unread = useMemo(() => filterUnread(unreadOpen, filter, nameOf), [unreadOpen, filter, nameOf]);
+  const onMoved = useReadWhenMoved(unread.length > 0, filter.text);
   const [selection, setSelection] = useState<Selection>({ chosen: null, marked: new Set() });
   const [isDrawerOpen, setDrawerOpen] = useState(false);
   const hasStates = capable.length > 0;
@@ -251,6 +252,7 @@ function FiringBody({
     <div
       data-region="canvas"
       className="relative flex min-h-0 flex-1"
+      onScrollCapture={onMoved}
       onKeyDown={({ key }) => key === 'Escape' && setDrawerOpen(false)}
     >
       <div className="flex min-h-0 min-w-0 flex-1 flex-col">
@@ -294,6 +296,26 @@ function FiringBody({
       {offered.dialog}
     </div>
   );
+}
+
+const settleMs = 400;
+
+/**
+ * A large original's next routine reading may be a minute away. So once a search or a scroll has ended, the unread
+ * topics that it shows are read at once. Returns the function to call while the list scrolls.
+ */
+function useReadWhenMoved(hasUnread: boolean, search: string): () => void {
+  const { bridge } = useLab();
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const onMoved = useCallback((): void => {
+    clearTimeout(timer.current);
+    if (hasUnread) timer.current = setTimeout(() => firingLists.of(bridge).hurry(), settleMs);
+  }, [bridge, hasUnread]);
+  useEffect(() => {
+    if (search !== '') onMoved();
+    return () => clearTimeout(timer.current);
+  }, [search, onMoved]);
+  return onMoved;
 }
 
 const stateNames = {
