@@ -1,5 +1,5 @@
 /**
- * Fills a member's history through its API, and times searches and a summary of it (performance.md#the-history).
+ * Fills a member's history through its API, and times searches and a summary of it.
  *
  *     npx tsx e2e/history-bench.ts [CHANGES] [HOSTS] [HISTORY-SIZE-MB]
  */

@@ -103,10 +103,10 @@ test.each([
   expect([undefined, ...anchors.get(`resources/docs/${file}`)]).toContain(anchor);
 });
 
-test('of the pages for users, only upgrading.md and the changelog name earlier releases', () => {
+test('in the manual, only upgrading.md and the changelog name earlier releases', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const naming = pages
-    .filter((page) => /^README|^resources\/(?!docs\/internals)/.test(page))
+    .filter((page) => /^README|^resources\//.test(page))
     .filter((page) =>
       (readFileSync(join(root, page), 'utf8').match(/(?<![\d.])0\.\d+\.0\b(?!\.\d)/g) ?? []).some(
         (one) => one !== version,
