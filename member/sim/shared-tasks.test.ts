@@ -40,6 +40,8 @@ test('a member that is cut off refuses saves but enables, and that undoes nothin
   await expect(save(2, spareScript('b'))).rejects.toThrow(/reaches only 1 of 3 members.*add a silence/);
   await cluster.finish(api(0).deleteTask('t'));
   await cluster.finish(api(2).patchTask('t', { status: 'enabled' }));
+  await cluster.finish(api(2).patchTask('t', { status: 'enabled' }));
+  await expect(cluster.finish(api(2).patchTask('t', { script: spareScript('a') }))).rejects.toThrow('reaches only');
   expect(running()).toEqual([null, null, spareScript('a')]);
   cluster.world.network.healAll();
   await cluster.world.run(30_000);

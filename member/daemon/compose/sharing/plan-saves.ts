@@ -7,8 +7,18 @@ import { digestOf, isLocal, keyOf, rowOf, sourceOf, type Holdings, type Item, ty
 /** Replaced machines would otherwise add up. Beyond this, a member may set a version aside needlessly. */
 const mostAncestors = 32;
 
-/** `run` is a new token. Null if the change is about something that stays local. It yields after each task. */
-export function* planSaves(own: Holdings, change: CatalogChange, run: string): Generator<void, TasksChange | null> {
+interface Request {
+  /** A new token. */
+  readonly run: string;
+  readonly asksToEnable: boolean;
+}
+
+/** Null if the change is about something that stays local. It yields after each task. */
+export function* planSaves(
+  own: Holdings,
+  change: CatalogChange,
+  { run, asksToEnable }: Request,
+): Generator<void, TasksChange | null> {
   const kind: Kind = change.templates.size > 0 ? 'templates' : 'tasks';
   const staysLocal = ([id, item]: readonly [string, Item | null]): boolean => {
     const judged = item ?? (id === change.subject ? own.catalog[kind].get(id) : undefined);
@@ -39,7 +49,8 @@ export function* planSaves(own: Holdings, change: CatalogChange, run: string): G
     yield;
   }
   const held = own.catalog.tasks.get(change.subject);
-  const isEnabling = task?.status === 'enabled' && digestOf(task) === digestOf(held);
+  const isEnabling =
+    (asksToEnable || held?.status === 'disabled') && task?.status === 'enabled' && digestOf(task) === digestOf(held);
   return { kind: 'tasks', saves, isEnabling };
 }
 

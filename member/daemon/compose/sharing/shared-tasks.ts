@@ -7,7 +7,7 @@ import { releaseOf, since } from '../../../base/cluster-version.ts';
 import { fewNames } from '../../../base/few-names.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { warning, type Warning } from '../../../base/warning.ts';
-import type { WireObject, WireValue } from '../../../base/wire-value.ts';
+import { isWireObject, type WireObject, type WireValue } from '../../../base/wire-value.ts';
 import type { ClusterError, TasksChange } from '../../../cluster/cluster-io.ts';
 import { longestRow } from '../../../cluster/handler-entry.ts';
 import { badRequest, serverError, type ApiError } from '../../../tasks/api-error.ts';
@@ -39,6 +39,7 @@ type Saved = Promise<Result<string, ApiError>>;
 interface Edit {
   readonly local: ChangePlan;
   readonly shared?: ChangePlan;
+  readonly asksToEnable?: boolean;
 }
 
 const kinds = ['tasks', 'templates'] as const;
@@ -67,7 +68,10 @@ export class SharedTasks {
   readonly api = {
     createTask: (body: WireValue): Saved => this.#create('tasks', (held, context) => createTask(held, body, context)),
     patchTask: (id: string, body: WireValue): Saved =>
-      this.#save({ local: (held, context) => patchTask(held, id, body, context) }),
+      this.#save({
+        local: (held, context) => patchTask(held, id, body, context),
+        asksToEnable: isWireObject(body) && body['status'] === 'enabled',
+      }),
     replaceTask: (id: string, body: WireObject): Saved =>
       this.#save({ local: (held, context) => replaceTask(held, id, body, context) }),
     deleteTask: (id: string) => this.#delete('tasks', id, (held) => ok(deleteTask(held, id))),
@@ -181,7 +185,7 @@ export class SharedTasks {
 
   /** Returns what to change here alone. A shared change goes into `planned` instead. */
   *#plan(
-    { local, shared = local }: Edit,
+    { local, shared = local, asksToEnable = false }: Edit,
     catalog: Catalog,
     context: ChangeContext,
     planned: { change?: CatalogChange; saves?: TasksChange },
@@ -189,7 +193,7 @@ export class SharedTasks {
     const made = (this.#options.member.taskTable.isOpen ? shared : local)(catalog, context);
     const change = 'ok' in made ? made : yield* made;
     if (!change.ok || change.value === undefined || !this.#options.member.taskTable.isOpen) return change;
-    const saves = yield* planSaves(this.#follower.holdings(), change.value, context.newId());
+    const saves = yield* planSaves(this.#follower.holdings(), change.value, { run: context.newId(), asksToEnable });
     if (saves === null) return change;
     Object.assign(planned, { change: change.value, saves });
     return ok(undefined);
