@@ -93,5 +93,5 @@ test('of two simultaneous saves, one runs everywhere and the other is set aside'
   const [winner] = running();
   expect(running()).toEqual([winner, winner, winner]);
   const kept = new Set(cluster.world.setAside.map(({ task }) => task.script));
-  expect([...kept, winner].sort()).toEqual(scripts);
+  expect([...kept]).toEqual(scripts.filter((script) => script !== winner));
 });
