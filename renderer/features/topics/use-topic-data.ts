@@ -104,6 +104,8 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
       );
       return {
         ...topic,
+        // A member counts the handlers in a script too, but doesn't list them. The count would fall as topics are read.
+        handlers: topic.topic.startsWith('script:') ? 0 : topic.handlers,
         name: nameOf(topic.topic).toLowerCase(),
         events: isUnchecked(topic, firing) ? null : (collected.get(topic.topic) ?? (isCounted ? 0 : null)),
         sources: isLoading && sources.length === 0 ? null : sources,
