@@ -1,10 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { exportProject } from './export-project.ts';
 
-test('exports a test with the file that describes its series', async () => {
+test('exports a test with the file that describes its series, and no test of a whole project', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'kl-export-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   writeFileSync(join(dir, 'busy.series'), 'cpu idle: 5');
@@ -18,8 +18,12 @@ test('exports a test with the file that describes its series', async () => {
     dbrps,
     vars: {},
   };
-  const files = [{ kind: 'test', path: 'cpu.test.yml', text: 'data: busy.series', uses: ['cpu.tick', 'busy.series'] }];
+  const files = [
+    { kind: 'test', path: 'cpu.test.yml', text: 'data: busy.series', uses: ['cpu.tick', 'busy.series'] },
+    { kind: 'test', path: 'all.test.yml', text: 'data: cpu.lp', uses: ['cpu.lp'], testsProject: true },
+  ];
   const all = { tasks: [task], templates: [], handlers: [], unreadable: [] };
   expect(await exportProject(all, join(dir, 'out'), { dir, files })).toMatchObject({ ok: true });
   expect(readFileSync(join(dir, 'out/tasks/busy.series'), 'utf8')).toBe('cpu idle: 5');
+  expect(readdirSync(join(dir, 'out/tasks')).filter((name) => name.endsWith('.test.yml'))).toEqual(['cpu.test.yml']);
 });

@@ -101,7 +101,7 @@ async function addTests(files: Files, tests: ExportedTests, onSecret: (place: st
     path,
     text,
     uses: [script = '', ...data],
-  } of tests.files.filter(({ kind }) => kind === 'test')) {
+  } of tests.files.filter(({ kind, testsProject }) => kind === 'test' && testsProject !== true)) {
     const stem = posix.basename(script).replace(/\.[^.]*$/, '');
     const tested = [script, `tasks/${stem}.tick`, `tasks/${stem}.yaml`].find((candidate) => files.has(candidate));
     if (tested === undefined) continue;
