@@ -96,7 +96,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 
 const reading = [
   ...['firing', 'history', 'history/summary', 'silences', 'topics', 'topics/'].map((path) => `alerts/${path}`),
-  ...['', '/duties', '/events', '/loaded', '/observations', '/receivers', '/topics', '/traffic'].map(
+  ...['', '/duties', '/events', '/loaded', '/observations', '/receivers', '/shared-tasks', '/topics', '/traffic'].map(
     (path) => `cluster${path}`,
   ),
   'debug/vars',
