@@ -42,21 +42,23 @@ let url = '';
  * immediately.
  */
 let held: ServerResponse[] | null = null;
+let answers = { view, topics };
 let told: string[] = [];
 let store: StateStore;
 let watch: ClusterWatch;
 
 beforeEach(async () => {
   held = null;
+  answers = { view, topics };
   told = [];
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   server = createServer((request, response) => {
     if (request.headers.authorization !== credentials) response.writeHead(401).end('{}');
     else if (request.url === '/kapacitor/v1/cluster') {
-      if (held === null) response.end(JSON.stringify(view));
+      if (held === null) response.end(JSON.stringify(answers.view));
       else held.push(response);
       server.emit('asked');
-    } else if (request.url === '/kapacitor/v1/cluster/topics') response.end(JSON.stringify(topics));
+    } else if (request.url === '/kapacitor/v1/cluster/topics') response.end(JSON.stringify(answers.topics));
     else if (request.url?.startsWith('/kapacitor/v1/cluster/observations') === true)
       response.write(`${JSON.stringify(observation)}\n`);
     else response.writeHead(404).end('{}');
@@ -114,6 +116,24 @@ test('readNow waits for the request in progress, so that a member does not seem 
   for (const response of waiting) response.end(JSON.stringify(view));
   await read;
   expect(store.state.members[0]?.clusterState).toBe('initialized');
+});
+
+test('shows the new owners before it shows that a newcomer can own topics', async () => {
+  const viewWith = (mayOwn) => ({ ...view, members: [{ ...other, id: 'id-2', status: 'alive', 'may-own': mayOwn }] });
+  answers.view = viewWith(false);
+  watch.open({ name: 'kapacitor-1', url });
+  await watch.readNow();
+  expect(store.state.members[0].candidates).toEqual([]);
+  const shown = new Set();
+  store.watch((state) => {
+    if (state.members[0].candidates.length > 0) shown.add(state.topics[0].owners.join());
+  });
+  const owners = [{ id: 'id-2', rank: 0, status: 'alive' }];
+  answers = { view: viewWith(true), topics: { topics: [{ ...topics.topics[0], owners }] } };
+  // The first reading may have begun before the change.
+  await watch.readNow();
+  await watch.readNow();
+  expect([...shown]).toEqual(['id-2']);
 });
 
 test('during a flood, only the alerts that are still listed are passed on, and the last ones when watching ends', () => {

@@ -104,6 +104,8 @@ export class ClusterWatch {
   private alertsTimer: NodeJS.Timeout | null = null;
   private topicsTimer: NodeJS.Timeout | null = null;
   private topicsAt = 0;
+  /** Readings are numbered, so that a slow one can't bring back earlier owners. */
+  private readonly topicsReadings = { begun: 0, shown: 0 };
   private isReadingTasks = false;
   private toldAt = 0;
   private isFlooded = false;
@@ -276,6 +278,14 @@ export class ClusterWatch {
       this.options.store.changeRoutinely({ part: 'member', value });
     } else if (Date.now() - watched.answeredAt > silentMs) this.dropReport(watched.name);
     this.options.onView?.(watched.name, view);
+    if (view.ok && !this.isRemote) await this.noteCandidates(watched.name, view.value);
+  }
+
+  /** A newcomer owns topics only some time after it is listed as alive, and no observation marks that moment. */
+  private async noteCandidates(name: string, { members }: ClusterView): Promise<void> {
+    const candidates = members.filter((member) => member['may-own'] !== false).map(({ id }) => id);
+    if (candidates.join() === memberState(this.options, name)?.candidates?.join()) return;
+    if (await this.readTopics()) updateMember(this.options, name, (shown) => ({ ...shown, candidates }));
   }
 
   private dropReport(name: string): void {
@@ -293,24 +303,29 @@ export class ClusterWatch {
     );
   }
 
-  private async readTopics(): Promise<void> {
+  /** Returns false if the member has not answered. */
+  private async readTopics(): Promise<boolean> {
+    const reading = ++this.topicsReadings.begun;
     this.topicsAt = Date.now();
     const { store, canAnswer } = this.options;
     // Always query the first responsive member. If members took turns, the topic list would flip back and forth
     // whenever the two sides of a split disagree about the owners.
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
     const answer = await this.watched.get(first?.name ?? '')?.client.topics();
-    if (answer?.ok !== true) return;
+    if (answer?.ok !== true) return false;
     // Only its owners know whether they still hold an event that is overdue.
     const overdue = Date.now() - overdueMs;
     const isOverdue = store.state.alerts.some((alert) => alert.outcome === 'pending' && publishedAt(alert) < overdue);
     const others = [...this.watched].filter(([name]) => isOverdue && name !== first?.name && canAnswer(name));
     const answers = await Promise.all(others.map(([, { client }]) => client.topics()));
+    if (reading < this.topicsReadings.shown) return true;
+    this.topicsReadings.shown = reading;
     const value = topicsOf(
       answer.value,
       answers.flatMap((other) => (other.ok ? other.value : [])),
     );
     if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });
+    return true;
   }
 
   /** Only in a lab that has started. A remote cluster may have thousands of tasks, and it is asked as little as possible. */

@@ -25,6 +25,7 @@ const clusterView = z.object({
       api: z.string(),
       roles: z.array(z.string()),
       release: z.string().optional(),
+      'may-own': z.boolean().optional(),
       status,
       incarnation: z.number(),
       since: z.string(),

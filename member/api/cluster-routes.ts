@@ -11,6 +11,8 @@ export interface ClusterMemberView {
   readonly roles: readonly string[];
   /** The release that the listed member runs, such as `0.5.0`. Missing if the answering member is older than that. */
   readonly release?: string | undefined;
+  /** False until a newcomer has the topics' states, and while a member is being removed. Missing before 0.8.0. */
+  readonly 'may-own'?: boolean | undefined;
   readonly status: MemberStatus;
   readonly incarnation: number;
   /** When the listed member entered its current status, according to the member that answers the request (RFC 3339). */

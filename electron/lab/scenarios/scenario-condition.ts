@@ -4,7 +4,7 @@ import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount }
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
 import type { Condition } from './scenario-file.ts';
-import { fillNames, type Names } from './scenario-names.ts';
+import { changingOwners, fillNames, type Names } from './scenario-names.ts';
 
 export interface World {
   readonly state: HostState;
@@ -26,7 +26,7 @@ export function unmet(condition: Condition, world: World): string | null {
   const named = (text: string): string => fillNames(text, names);
   switch (condition.is) {
     case 'members-agree':
-      return disagreement(state);
+      return disagreement(state) ?? changingOwners(state.members);
     case 'process': {
       const name = named(condition.member);
       const process = state.members.find((member) => member.name === name)?.process;
@@ -41,7 +41,8 @@ export function unmet(condition: Condition, world: World): string | null {
       return viewOtherwise(a, b, state) ?? viewOtherwise(b, a, state);
     }
     case 'owners': {
-      if (condition.count === undefined) return names.first === undefined ? 'no member has listed this topic' : null;
+      if (condition.count === undefined)
+        return names.first === undefined ? (changingOwners(state.members) ?? 'no member has listed this topic') : null;
       const count = state.topics.find(({ topic }) => topic === world.topic)?.owners.length ?? 0;
       return count === condition.count ? null : `${world.topic} has ${count}`;
     }

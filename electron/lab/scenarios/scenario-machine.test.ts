@@ -92,6 +92,25 @@ describe('scenario machine', () => {
     });
   });
 
+  test.each([
+    ['at once', ''],
+    ['after members-agree', '{ wait: { is: members-agree }, limit: 60s, says: agreement }, '],
+  ])('names no owner %s while a newcomer is alive, but has not caught up', (_when, wait) => {
+    const [one, two, three] = calm.members.map(({ id }) => id);
+    const stateWith = (owners, candidatesOfSecond) =>
+      hostState({
+        topics: [{ ...calm.topics[0], owners }],
+        members: calm.members.with(1, labMemberState(2, { candidates: candidatesOfSecond })),
+      });
+    const [joining, joined] = [stateWith([two, one], [one, two]), stateWith([three, two], [one, two, three])];
+    const scenario = scenarioOf(`  - { title: T, text: x, do: [${wait}{ crash: '{first}' }] }`);
+    const start = beginScenario(scenario, { now: 0, state: joining });
+    expect(play(start, [{ kind: 'look' }, 100, joined]).actions).toEqual([null, { crash: 'kapacitor-3' }]);
+    expect(play(start, [{ kind: 'look' }, 60_000, joining]).played.machine.error).toContain(
+      "but kapacitor-2 says kapacitor-3 can't own topics yet",
+    );
+  });
+
   test('says when the lab has been changed by hand, until that is undone', () => {
     const { played } = play(beginScenario(twoSteps, { now: 0, state: calm }), [
       { kind: 'acted', error: null },

@@ -7,20 +7,20 @@ import { preciseText } from '../../../member/base/duration.ts';
 import type { AlertAccount } from '../../contract/alert-account.ts';
 import { publishedAt } from '../../contract/alert-times.ts';
 import { isTakeover } from '../../contract/alert-turns.ts';
-import type { HostState } from '../../contract/state.ts';
+import type { HostState, LabMember } from '../../contract/state.ts';
 import type { placeholders } from './scenario-file.ts';
 
 export type Names = Readonly<Record<(typeof placeholders)[number], string | undefined>>;
 
 /**
  * Returns the placeholder values. `first`, `second` and `third` are undefined until the topic's owners have been
- * fetched from a member.
+ * fetched from a member, and while they are about to change.
  */
 export function namesOf(topic: string, { topics, members, lab }: HostState): Names {
   const owners = topics.find((one) => one.topic === topic)?.owners ?? [];
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);
   const others = members.map(({ name }) => name).filter((name) => !byRank.includes(name));
-  const [first, second, third] = byRank.length === 0 ? [] : [...byRank, ...others];
+  const [first, second, third] = byRank.length === 0 || changingOwners(members) !== null ? [] : [...byRank, ...others];
   return {
     first,
     second,
@@ -29,6 +29,21 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
     delay: preciseText(lab.plan.delayPerMemberMs),
     takeover: undefined,
   };
+}
+
+/** Says why the owners of topics are about to change, or returns null. A newcomer owns none until it has caught up. */
+export function changingOwners(members: readonly LabMember[]): string | null {
+  const running = members.filter(({ process }) => process === 'running');
+  for (const { name, views, candidates } of running) {
+    const alive = views
+      .filter(({ member, status }) => member !== name && status === 'alive')
+      .map(({ member }) => member);
+    const newcomer = running.find(
+      (other) => alive.includes(other.name) && candidates?.includes(other.id ?? '') === false,
+    );
+    if (newcomer !== undefined) return `${name} says ${newcomer.name} can't own topics yet`;
+  }
+  return null;
 }
 
 /** Timers and reports differ by a few milliseconds. */
