@@ -135,7 +135,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
     await expect(dialog).toContainText('send-again team-0 check_000:web-2 duty');
     await dialog.getByRole('textbox').fill('prod');
-    await dialog.getByRole('button', { name: 'Change 1 member' }).click();
+    await dialog.getByRole('button', { name: 'Send the change' }).click();
     await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^duty HTTP POST delivered at/);
     expect(pager.accepted.toSorted()).toEqual(['/ check_000:web-2', '/ check_000:web-3']);
     expect(estate.received.toSorted()).toEqual(['check_000:web-2=CRITICAL', 'check_000:web-3=CRITICAL']);

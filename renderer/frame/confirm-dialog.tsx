@@ -15,7 +15,7 @@ export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
   if (asked === null) return null;
-  const { cluster, isProduction, changes } = asked;
+  const { cluster, isProduction, changes, mates } = asked;
   const isRight = !isProduction || typed === cluster;
   const answer = (isConfirmed: boolean): void => {
     setTyped('');
@@ -34,16 +34,22 @@ export function ConfirmDialog(): ReactElement | null {
       onClose={() => answer(false)}
       width={640}
       confirm={{
-        children: `Change ${counted(members.length, 'member')}`,
+        children: mates.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
         isOff: !isRight,
         onClick: () => answer(true),
       }}
     >
       <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
         <p className="text-ink-2">
-          {isProduction && <Chip tone="line">production</Chip>} This changes{' '}
+          {isProduction && <Chip tone="line">production</Chip>} This {mates.length > 0 ? 'is sent to' : 'changes'}{' '}
           <b className="text-ink-1">{listed(members)}</b> in {cluster}.
         </p>
+        {mates.length > 0 && (
+          <p className="text-ink-2">
+            Whatever the cluster shares also changes on <b className="text-ink-1">{listed(mates)}</b>. It shares
+            handlers, alerts and silences, and tasks and templates if <code>share-tasks</code> is on.
+          </p>
+        )}
         <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
           {[...new Set(changes.map(({ command }) => command))].map((command) => (
             <p key={command} className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">

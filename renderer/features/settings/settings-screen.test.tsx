@@ -29,7 +29,8 @@ test('without "Offer undo instead of asking for confirmation", a lab asks before
   await change('disabled');
   expect(sent()).toBe(3);
   const dialog = within(screen.getByRole('alertdialog', { name: 'Confirm this change' }));
-  await user.click(dialog.getByRole('button', { name: 'Change 1 member' }));
+  expect(dialog.getByText(/^Whatever the cluster shares/).textContent).toContain('on kapacitor-2 and kapacitor-3.');
+  await user.click(dialog.getByRole('button', { name: 'Send the change' }));
   await pass(200);
   expect(sent()).toBe(4);
 });

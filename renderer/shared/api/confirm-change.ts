@@ -15,6 +15,8 @@ interface Asked {
   readonly cluster: string;
   readonly isProduction: boolean;
   readonly changes: readonly AskedChange[];
+  /** The members that get no request, but are in a cluster with one that does. */
+  readonly mates: readonly string[];
 }
 
 /** The changes awaiting confirmation in the dialog. Null while there is nothing to confirm. */
@@ -38,11 +40,19 @@ export async function confirmation(
   const cluster = settings?.name ?? host.lab.plan.name;
   // A terminal can ask at any time, and one cluster's name must not confirm another's change.
   while ((askedChanges.getState()?.cluster ?? cluster) !== cluster) await nextAnswer();
-  const earlier = askedChanges.getState()?.changes ?? [];
-  askedChanges.setState({ cluster, isProduction, changes: [...earlier, ...changes] }, true);
+  const all = [...(askedChanges.getState()?.changes ?? []), ...changes];
+  askedChanges.setState({ cluster, isProduction, changes: all, mates: matesOf(host, all) }, true);
   const isConfirmed = await nextAnswer();
   if (!isConfirmed) return null;
   return isProduction ? { confirmed: cluster } : {};
+}
+
+function matesOf({ members }: HostState, changes: readonly AskedChange[]): readonly string[] {
+  const asked = new Set(changes.map(({ member }) => member));
+  const listed = members
+    .filter(({ name }) => asked.has(name))
+    .flatMap(({ views }) => views.map(({ member }) => member));
+  return members.map(({ name }) => name).filter((name) => listed.includes(name) && !asked.has(name));
 }
 
 export function answerChanges(isConfirmed: boolean): void {
