@@ -102,7 +102,8 @@ async function namedAlerts(connection: Connection, { words: [topic, ...ids] }: P
 /** A server without this list would take the request to clear one alert as one to delete the whole topic. */
 async function firingOn(connection: Connection): Promise<readonly JsonObject[]> {
   const reply = await connection.call({ method: 'GET', path: basePath + firingPath });
-  if (reply.status === 404) throw failed('this server is too old to acknowledge or clear an alert');
+  if (reply.status === 404)
+    throw failed('this server is an original Kapacitor, or too old to acknowledge or clear an alert');
   return objectsOf(connection.objectIn(reply, `GET ${firingPath}`)['alerts']);
 }
 

@@ -97,7 +97,9 @@ async function listOf(
 ): Promise<{ readonly alerts: readonly FiringAlert[]; readonly recoveries: readonly RefusedRecoveries[] }> {
   const reply = await connection.call({ method: 'GET', path: basePath + firingPath, timeoutMs });
   if (reply.status === 404)
-    throw failed('this server is too old to list what is firing; use list topics and show-topic');
+    throw failed(
+      'this server is an original Kapacitor, or too old to list what is firing; use list topics and show-topic',
+    );
   const answer = connection.objectIn(reply, `GET ${firingPath}`);
   // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
   return {

@@ -26,8 +26,8 @@ const marks: Readonly<Record<MemberState, readonly [text: string, icon?: LucideI
 };
 
 const sharedMarks: Readonly<Record<RolloutState['status'], string>> = {
-  running: 'last, on all members at once',
-  paused: 'last, on all members at once',
+  running: 'on all members at once',
+  paused: 'on all members at once',
   done: 'changed on all members at once',
   'rolling-back': 'as before',
   'rolled-back': 'as before',
