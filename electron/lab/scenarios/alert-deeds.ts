@@ -146,6 +146,11 @@ export class AlertDeeds {
     return ended.length === 0 ? ok(undefined) : this.untilKnown((now) => !now.some(isEnded));
   }
 
+  /** If this scenario follows one that was not left, it must restore the silences that the earlier one has ended. */
+  takeOverSilences(earlier: AlertDeeds): void {
+    this.suspended.push(...earlier.suspended.splice(0));
+  }
+
   /** Makes the user's silences again, unless their time is over. */
   restoreSilences(): Done<void> {
     const due = this.suspended.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());

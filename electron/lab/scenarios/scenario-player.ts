@@ -139,11 +139,13 @@ export class ScenarioPlayer {
     }
     const refused = refusal(scenario, this.lab.store.state);
     if (refused !== null) return failure('wrong-state', refused);
+    const deeds = new ScenarioDeeds(this.lab);
+    if (this.playing !== null) deeds.alerts.takeOverSilences(this.playing.deeds.alerts);
     this.end();
     const played = beginScenario(scenario, this.moment());
     this.playing = {
       machine: played.machine,
-      deeds: new ScenarioDeeds(this.lab),
+      deeds,
       timer: setInterval(() => this.look(), lookEveryMs),
       startedAt: Date.now(),
       lookedAt: Date.now(),
