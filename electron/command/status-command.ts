@@ -94,7 +94,7 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
     `Cluster ${clusterIdOf(members) ?? '-'}, inbox ${lab.inbox ?? '-'}, ${lab.deliveries} deliveries, data: ${state.data.title}\n`,
   );
   output.text(membersTable(state));
-  if (lab.plan.keepsAlerts) output.text('This lab holds copied tasks, so all its alerts go to its inbox.');
+  if (lab.plan.keepsAlerts) output.text('This lab holds copied or untrusted tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
   output.text(accountText(account));
   output.text(writeText(state));

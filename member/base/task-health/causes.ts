@@ -65,7 +65,8 @@ const taskStopped = {
 
 const cutOff = {
   code: 'task-cut-off',
-  meaning: 'A running task has lost its pager or its last handler, or a long silence covers all its alerts.',
+  meaning:
+    'A running task has lost its pager or its last handler, or a long silence covers all its alerts. A loss that is certain raises an alert.',
   impact: 'risks',
   effect: 'Its alerts reach nobody.',
   remedy: 'Add a handler or end the silence. If it is meant to be so, run kapacitor-lab intended.',

@@ -135,7 +135,7 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
             in {duration(tookMs)}.
             {ending !== null &&
               (ending.error === null ? (
-                ' Its OK was sent too, so no page stays open.'
+                ' Its OK was sent too. Check that the receiver has closed the page.'
               ) : (
                 <b className="font-[550] text-dead"> Its OK was not sent, so end the page yourself: {ending.error}</b>
               ))}
