@@ -47,3 +47,13 @@ test('member list, typed into the terminal of kapacitor-2, prints the layout sho
   await lab.terminals.layOut('All');
   await lab.restoreDock();
 });
+
+test('a lesson puts the terminals away, because they would hide its text', async ({ lab }) => {
+  await lab.openDock('Terminals');
+  await lab.terminals.expectPrompt('kapacitor-1');
+  await lab.player.run('Failover');
+  await lab.player.expectFulfilled('All members agree', 90_000);
+  await expect(lab.player.next).toBeInViewport();
+  await lab.player.card.getByRole('button', { name: 'Leave scenario' }).click();
+  await expect(lab.player.card).toBeHidden();
+});

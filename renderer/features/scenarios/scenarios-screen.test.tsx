@@ -34,14 +34,6 @@ test('remembers a passed lesson outside the lab, also if it fails later', async 
   expect(session.getState().passed).toEqual([`lesson ${first.name}`]);
 });
 
-test('a lesson puts the terminals away, because they would hide its text', async () => {
-  const { user, pass } = await renderLab('topology', { screen: 'scenarios', dockTab: 'terminals' });
-  expect(session.getState().dockTab).toBe('terminals');
-  await user.click(screen.getByRole('button', { name: 'Start lesson' }));
-  await pass(200);
-  expect(session.getState()).toMatchObject({ screen: 'topology', dockTab: 'timeline' });
-});
-
 test('a scenario acts, waits and lets the trainer continue, from three members that agree to exactly one delivery', async () => {
   const { user, pass } = await renderLab('topology', { screen: 'scenarios' });
   await user.click(screen.getByRole('button', { name: 'Start lesson' }));
