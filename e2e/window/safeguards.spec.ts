@@ -102,12 +102,12 @@ test('production asks once before a task is redefined, and its tab returns after
       await expect(dialog).toContainText(`:${new URL(api).port} ${verb} ${id}`);
   await expectNoViolation(page, 'confirmation');
   await dialog.getByRole('textbox').fill('prod-us');
-  await expect(dialog.getByRole('button', { name: 'Change 2 members' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Send the change' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expectRunning('before');
   await define.click();
   await dialog.getByRole('textbox').fill('prod-eu');
-  await dialog.getByRole('button', { name: 'Change 2 members' }).click();
+  await dialog.getByRole('button', { name: 'Send the change' }).click();
   await expect(remote.note(`${id} is saved on two members.`)).toBeVisible();
   await expectRunning('after');
 
