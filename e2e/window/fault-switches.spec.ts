@@ -67,7 +67,8 @@ test("with the terminals open at 1280 × 720, a member's switches are visible, a
   await lab.topology.flip('kapacitor-2', 'No data');
   await expect(faults.getByRole('switch')).toHaveCount(5);
   for (const toggle of await faults.getByRole('switch').all()) await expect(toggle).toBeInViewport({ ratio: 1 });
-  // An editor keeps its 15 lines too.
+  // An editor keeps its 15 lines too. Once the members notice the fault, its problem would stand above the script.
+  await lab.topology.flip('kapacitor-2', 'No data');
   await lab.goTo('Tasks');
   await lab.tasks.showList('narrow');
   await lab.openDock('Terminals');

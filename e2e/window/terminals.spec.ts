@@ -55,5 +55,7 @@ test('a lesson puts the terminals away, because they would hide its text', async
   await lab.player.expectFulfilled('All members agree', 90_000);
   await expect(lab.player.next).toBeInViewport();
   await lab.player.card.getByRole('button', { name: 'Leave scenario' }).click();
+  await lab.page.getByRole('dialog').getByRole('button', { name: 'Leave', exact: true }).click();
+  await expect(lab.sidebar).toBeVisible();
   await expect(lab.player.card).toBeHidden();
 });

@@ -81,6 +81,8 @@ test('with handler-retry-for, an alert reaches a receiver that was down, whateve
   await until(() => started.member.log().includes('check addr in [sensu] of the configuration'));
   const received: string[] = [];
   const receiver = createServer((socket) => {
+    // A member that closes or is killed before it has read the answer resets the connection.
+    socket.on('error', (error) => expect(error).toMatchObject({ code: expect.stringMatching(/ECONNRESET|EPIPE/) }));
     socket.on('data', (piece: Buffer) => {
       received.push(piece.toString());
       socket.end('ok');

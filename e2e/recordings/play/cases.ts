@@ -25,7 +25,9 @@ const resultLimitMs = 90_000;
 export const casePlayer: Player<CaseRecording> = {
   needsUnix: (recording) => /\/bin\/sh|"mode":true/.test(JSON.stringify(recording)),
   needs: ({ replay, influx }) => (replay === undefined && influx === undefined ? [] : ['influx']),
-  isRealTime: ({ wallClock = false }) => wallClock,
+  // On a busy machine, an aggregate's short interval can end between the events of one write.
+  isRealTime: ({ wallClock = false, handlers = [] }) =>
+    wallClock || JSON.stringify(handlers).includes('"kind":"aggregate"'),
 
   async check(recording, servers) {
     const { expected = {}, unordered = false, wallClock = false } = recording;
