@@ -1,5 +1,6 @@
 import { defaultExclude, defineConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
+import { LongestFirst } from './.tools/test/longest-first.ts';
 import { backgroundWorkers } from './.tools/test/schedule.ts';
 import { pureTests, slowTests, systemTests } from './.tools/test/test-files.ts';
 import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
@@ -50,7 +51,7 @@ export default defineConfig({
       project({
         name: 'programs',
         include: programs,
-        globalSetup: 'member/daemon/testing/bundle-once.ts',
+        globalSetup: 'member/daemon/testing/build-once.ts',
         setupFiles: [...setupFiles, 'member/shell/testing/own-lab-ports.ts'],
       }),
       project({ name: 'screens', include: screens, ...rendering }),
@@ -59,6 +60,7 @@ export default defineConfig({
     // refuses to replace a file that is being read.
     experimental: { fsModuleCache: process.platform !== 'win32' },
     maxWorkers: backgroundWorkers,
+    sequence: { sequencer: LongestFirst },
     reporters: ['default'],
   },
 });

@@ -1,6 +1,7 @@
 /** Runs before each test file that renders. The files share one jsdom, so nothing of the last one may remain. */
 import { cleanup } from '@testing-library/react';
 import { vi } from 'vitest';
+import { skipOwnerStacks } from './no-owner-stacks.ts';
 import { installQuickStyles } from './quick-styles.ts';
 
 cleanup();
@@ -15,3 +16,4 @@ document.body.replaceChildren();
 for (const element of [document.documentElement, document.body])
   for (const name of element.getAttributeNames()) element.removeAttribute(name);
 installQuickStyles();
+skipOwnerStacks();

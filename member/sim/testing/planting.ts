@@ -1,7 +1,7 @@
 /** Plays a seed with a planted bug, and without it. A violation proves something only if the unchanged code has none. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { context, type Plugin } from 'esbuild';
 import type { finders } from './bug-finders.ts';
@@ -68,10 +68,13 @@ function savedPlanOf({ plan }: PlantedBug): string {
 
 export async function openPlanter(): Promise<Planter> {
   let changed: ChangedFile | undefined;
+  // Each file that passes the filter costs a call from esbuild's process, in every rebuild.
+  const names = new Set(soughtBugs.map(({ file }) => basename(file)));
+  const filter = new RegExp(`(${[...names].join('|')})$`);
   const swap: Plugin = {
     name: 'plant',
     setup: (build) =>
-      build.onLoad({ filter: /\.ts$/ }, ({ path }) =>
+      build.onLoad({ filter }, ({ path }) =>
         path === changed?.path ? { contents: changed.contents, loader: 'ts' } : undefined,
       ),
   };
