@@ -59,7 +59,7 @@ test('a member loads the code for mail, MQTT, SNMP and Kafka only with the first
   vi.stubEnv('NODE_DEBUG', 'module');
   onTestFinished(() => void vi.unstubAllEnvs());
   const started = await members.startNew('[smtp]\nenabled = true\nfrom = "a@b"\nto = ["a@b"]\nport = 1');
-  const requests = /(?<=REQUEST )(?:lmdb|nodemailer|mqtt|net-snmp|kafkajs)(?= parent: \.\n)/g;
+  const requests = /(?<=REQUEST )lmdb(?= parent)|(?<=REQUEST \.\/protocols\/)[\w-]+/g;
   const loaded = (): readonly string[] => [...new Set(started.member.log().match(requests))];
   // Defining a task with a handler does not load the handler's library. That happens only when the handler gets its
   // first event.
