@@ -1,7 +1,7 @@
 /** Without the times of an earlier run, Vitest starts the largest files first. But some small files take minutes. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const longest = /\/(planted-bugs|questions|lab-exercise)\.system\.test\.ts$|\/two-releases\.test\.ts$/;
+const longest = /\/(planted-bugs|saved-plans|questions|lab-exercise)\.system\.test\.ts$|\/two-releases\.test\.ts$/;
 
 /** If such a file came last, the suite's other workers would have nothing to do meanwhile. */
 export class LongestFirst extends BaseSequencer {

@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
-import { openPlanter, soughtBugs } from './testing/planting.ts';
+import { isOfSpecialDraw, openPlanter, soughtBugs } from './testing/planting.ts';
 
 const planter = await openPlanter();
 afterAll(() => planter.close());
 
-for (const bug of soughtBugs) {
+for (const bug of soughtBugs.filter((one) => !isOfSpecialDraw(one))) {
   test(`${bug.finder} finds that ${bug.name}`, async () => {
     const trial = await planter.plant(bug);
     expect(await trial(bug.seed), `to find another seed, run: npm run sim:planted -- "${bug.name}"`).toBeNull();

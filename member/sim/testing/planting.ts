@@ -41,6 +41,9 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy('the check of groups', groupBugs),
 ];
 
+/** These bugs have a test file of their own, so that two workers share the minutes that all bugs take. */
+export const isOfSpecialDraw = ({ finder }: SoughtBug): boolean => /^(a fleet's oracle|the oracle of )/.test(finder);
+
 /** Returns why the seed doesn't show the bug, or null if it does. */
 type Trial = (seed: number) => Promise<string | null>;
 

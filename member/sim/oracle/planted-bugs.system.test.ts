@@ -1,0 +1,12 @@
+import { afterAll, expect, test } from 'vitest';
+import { isOfSpecialDraw, openPlanter, soughtBugs } from '../testing/planting.ts';
+
+const planter = await openPlanter();
+afterAll(() => planter.close());
+
+for (const bug of soughtBugs.filter(isOfSpecialDraw)) {
+  test(`${bug.finder} finds that ${bug.name}`, async () => {
+    const trial = await planter.plant(bug);
+    expect(await trial(bug.seed), `to find another seed, run: npm run sim:planted -- "${bug.name}"`).toBeNull();
+  });
+}
