@@ -35,13 +35,13 @@ export class HandlerTable {
    */
   readonly #collected = new Map<string, Stamp>();
   readonly #clock: HybridClock;
-  readonly #keptTombstones: number;
+  readonly #keptTombstones: { readonly handlers: number; readonly tasks: number };
   #digest: string | undefined;
   #definitions: readonly HandlerDefinition[] | undefined;
 
   constructor(clock: HybridClock, stored: readonly HandlerEntry[], keptTombstones = usualKeptTombstones) {
     this.#clock = clock;
-    this.#keptTombstones = keptTombstones;
+    this.#keptTombstones = { handlers: keptTombstones, tasks: keptTaskTombstones };
     for (const entry of stored) {
       clock.observe(entry.stamp);
       this.put(entry);
@@ -144,14 +144,14 @@ export class HandlerTable {
   /** The tombstones that are old enough to be dropped once all members have acknowledged them. */
   oldTombstones(): readonly HandlerEntry[] {
     const { handlers, tasks } = this.#tombstones;
-    const keys = tasks.size > keptTaskTombstones ? [...handlers, ...tasks] : [...handlers];
+    const keys = tasks.size > this.#keptTombstones.tasks ? [...handlers, ...tasks] : [...handlers];
     return this.#entriesOf(keys).filter(this.droppable());
   }
 
   /** Returns a function that tests whether a tombstone is that old. The newest ones are always kept. */
   droppable(): (tombstone: Pick<HandlerEntry, 'key' | 'stamp'>) => boolean {
-    const ofHandlers = this.#oldestKept(this.#tombstones.handlers, this.#keptTombstones);
-    const ofTasks = this.#oldestKept(this.#tombstones.tasks, keptTaskTombstones);
+    const ofHandlers = this.#oldestKept(this.#tombstones.handlers, this.#keptTombstones.handlers);
+    const ofTasks = this.#oldestKept(this.#tombstones.tasks, this.#keptTombstones.tasks);
     return ({ key, stamp }) => {
       const oldestKept = isTaskKey(key) ? ofTasks : ofHandlers;
       return oldestKept !== undefined && compareStamps(stamp, oldestKept) < 0;

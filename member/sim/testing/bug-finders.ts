@@ -1,4 +1,4 @@
-/** The runs that look for planted bugs. Each returns its violations. `planting.ts` bundles this file with a bug in it. */
+/** The runs that look for planted bugs. Each returns its violations. `planting.ts` bundles this file with the bugs in it. */
 import { runGroups } from '../groups/judge.ts';
 import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openPlanter, soughtBugs, type Planter, type SoughtBug } from './planting.ts';
+import { plant, soughtBugs, type SoughtBug, type Trial } from './planting.ts';
 
 const seedsTried = 300;
 
@@ -20,14 +20,13 @@ function writeSeed({ name }: SoughtBug, seed: number): void {
 }
 
 /** Returns whether the bug has a seed now. */
-async function refresh(planter: Planter, bug: SoughtBug): Promise<boolean> {
-  const trial = await planter.plant(bug);
-  const stale = await trial(bug.seed);
+async function refresh(trial: Trial, bug: SoughtBug): Promise<boolean> {
+  const stale = await trial(bug, bug.seed);
   process.stdout.write(`${bug.name}: ${stale ?? 'ok'}\n`);
   if (stale === null) return true;
   for (let tried = 0; tried < seedsTried; tried++) {
     const seed = (bug.seed % bug.seedStep) + tried * bug.seedStep;
-    if ((await trial(seed)) !== null) continue;
+    if ((await trial(bug, seed)) !== null) continue;
     writeSeed(bug, seed);
     process.stdout.write(`  its seed is now ${seed}\n`);
     return true;
@@ -42,13 +41,9 @@ async function main(texts: readonly string[]): Promise<number> {
     process.stderr.write(`No planted bug has "${texts.join('" or "')}" in its name.\n`);
     return 2;
   }
-  const planter = await openPlanter();
+  const trial = await plant(chosen);
   let missed = 0;
-  try {
-    for (const bug of chosen) if (!(await refresh(planter, bug))) missed++;
-  } finally {
-    await planter.close();
-  }
+  for (const bug of chosen) if (!(await refresh(trial, bug))) missed++;
   return missed === 0 ? 0 : 1;
 }
 

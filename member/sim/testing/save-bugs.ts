@@ -19,8 +19,8 @@ export const saveBugs: readonly PlantedBug[] = [
   {
     name: 'a tombstone is dropped once all members have it, so a backup brings its task back (rule D46)',
     file: 'cluster/handler-table.ts',
-    right: 'keptTaskTombstones = 10_000',
-    wrong: 'keptTaskTombstones = 1',
+    right: 'tasks: keptTaskTombstones',
+    wrong: 'tasks: 1',
     seed: 92,
   },
   {
