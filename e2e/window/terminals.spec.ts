@@ -1,6 +1,7 @@
 /**
  * Each member has a terminal with a real shell and its own prompt. The command-line tools in it talk to that member.
  */
+import { withHugeText } from '../fixtures/huge-text.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 
@@ -48,12 +49,18 @@ test('member list, typed into the terminal of kapacitor-2, prints the layout sho
   await lab.restoreDock();
 });
 
-test('a lesson puts the terminals away, because they would hide its text', async ({ lab }) => {
+test('the terminals leave room for a lesson, also in a small window with huge text', async ({ lab }) => {
   await lab.openDock('Terminals');
   await lab.terminals.expectPrompt('kapacitor-1');
   await lab.player.run('Failover');
   await lab.player.expectFulfilled('All members agree', 90_000);
-  await expect(lab.player.next).toBeInViewport();
+  const expectLessonInView = async () => {
+    await expect(lab.page.getByRole('tabpanel', { name: 'Terminals' })).toBeVisible();
+    await expect(lab.player.card.getByRole('heading')).toBeInViewport();
+    await expect(lab.player.next).toBeInViewport();
+  };
+  await expectLessonInView();
+  await withHugeText(lab.page, expectLessonInView);
   await lab.player.card.getByRole('button', { name: 'Leave scenario' }).click();
   await lab.page.getByRole('dialog').getByRole('button', { name: 'Leave', exact: true }).click();
   await expect(lab.sidebar).toBeVisible();

@@ -30,6 +30,8 @@ const captionsPx = 76;
 const switchesPx = 336;
 /** An editor keeps 15 lines, below the header and its own bar, and above the bar of *Try*. */
 const editorPx = 448;
+/** A lesson's card needs room beside the map, or in a slim window below it. */
+const lessonPx = 420;
 /** A student works in the terminals, so they get twelve lines before the map gets its room. */
 const exerciseTerminals = 'min(310px, 100% - 48px)';
 
@@ -39,12 +41,21 @@ function useDockTabs(): ReturnType<typeof dockTabsFor> {
   return dockTabsFor(useIsLab()).filter(({ id }) => id !== 'timeline' || !areOriginals);
 }
 
-export function Dock(): ReactElement {
+/** The height that the dock leaves to the screen above it. */
+function useReservedPx(hasEditor: boolean): number {
   const areSeparate = useHost((host) => host.lab.plan.isUnjoined === true || separateClusters(host).size > 0);
-  const isExercise = useHost((host) => host.exercise !== undefined);
   const [isOnMap, isInspectorOpen] = [useSession(({ screen }) => screen === 'topology'), useInspectorOpen()];
-  const hasEditor = useSession(({ screen }) => screen === 'tasks' || screen === 'configuration');
+  const hasLesson = useHost((host) => host.scenario !== null) && isOnMap;
   const hasSwitches = useCanBreak() && isOnMap && isInspectorOpen;
+  if (hasEditor) return editorPx;
+  if (hasLesson) return lessonPx;
+  return hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0);
+}
+
+export function Dock(): ReactElement {
+  const isExercise = useHost((host) => host.exercise !== undefined);
+  const hasEditor = useSession(({ screen }) => screen === 'tasks' || screen === 'configuration');
+  const reservedPx = useReservedPx(hasEditor);
   const dockTabs = useDockTabs();
   const isLeftOut =
     useSession(({ dockTab }) => dockTab === 'timeline') && dockTabs.every(({ id }) => id !== 'timeline');
@@ -62,7 +73,7 @@ export function Dock(): ReactElement {
       ? { flex: '1 1 0' }
       : {
           height: isPast && active === 'timeline' ? Math.max(height, pastPx) : height,
-          maxHeight: `calc(100% - ${hasEditor ? editorPx : hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0)}px)`,
+          maxHeight: `calc(100% - ${reservedPx}px)`,
           minHeight: isExercise && active === 'terminals' && !hasEditor ? exerciseTerminals : dockLimits.smallest,
         };
   return (

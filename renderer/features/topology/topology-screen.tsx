@@ -24,7 +24,7 @@ import { PlayerCard } from '../../shared/player/player-card.tsx';
 
 /** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
 const lowBelow = 220;
-/** In a slim window, the scenario card takes its room from the map's height. */
+/** In a slim window, a card takes its room from the map's height. */
 const slimLowBelow = 300;
 
 export function TopologyScreen(): ReactElement {
@@ -58,10 +58,10 @@ function ClusterScreen(): ReactElement {
   // A short map needs its full width, so the inspector is hidden, unless it has the fault switches. In a narrow window,
   // it starts closed, so it is open only because the user wants it.
   const isInspectorShown = isInspectorOpen && (isNarrow || canBreak || !isLow);
-  const cards = !isLow && (
+  const cards = (
     <>
       <PlayerCard />
-      <StirCard />
+      {!isLow && <StirCard />}
     </>
   );
   return (

@@ -458,10 +458,9 @@ function scenarioActions({ ask }: Tools): ScenarioActions {
   return {
     startScenario: async (name) => {
       if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return false;
-      // Close the inspector to make room for the scenario player. The terminals would leave it no height.
-      const { panes, isInspectorAside, dockTab } = session.getState();
+      // Close the inspector to make room for the scenario player.
+      const { panes, isInspectorAside } = session.getState();
       session.setState({
-        dockTab: dockTab === 'terminals' ? 'timeline' : dockTab,
         isDockMaximised: false,
         panes: { ...panes, topology: { ...panes.topology, isInspectorOpen: false } },
         isInspectorAside: isInspectorAside || panes.topology.isInspectorOpen,

@@ -31,7 +31,7 @@ export function PlayerCard(): ReactElement | null {
 /** The classes that place a card beside the map, or as a strip below it. */
 export function useCardPlace(): string {
   return useFrame().isSlim
-    ? 'appear shrink-0 border-t border-line-2 bg-overlay'
+    ? 'appear max-h-full shrink-0 overflow-y-auto border-t border-line-2 bg-overlay'
     : 'appear max-h-full shrink-0 overflow-y-auto border-b border-line-2 bg-raised';
 }
 
