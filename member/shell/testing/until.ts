@@ -4,8 +4,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 type Read<T> = () => T | Promise<T>;
 
 /**
- * Calls `read` every 20 ms until `isWanted` accepts its value, and returns that value. On a timeout, the error shows
- * the last value.
+ * Calls `read` until `isWanted` accepts its value, and returns that value. On a timeout, the error shows the last
+ * value. The pauses grow from 20 to 250 ms, because fifty requests a second would cost a third of a slow core.
  */
 export function until<T>(read: Read<T>, isWanted?: (value: T) => boolean, limitMs?: number): Promise<T>;
 /** Waits for a truthy value. After a timeout, `describe` supplies the error message. */
@@ -21,15 +21,16 @@ export async function until<T>(
 ): Promise<T> {
   const isWanted = typeof second === 'function' ? second : Boolean;
   const limitMs = [second, third].find((given) => typeof given === 'number') ?? 20_000;
-  const endMs = performance.now() + limitMs;
+  const startMs = performance.now();
   for (;;) {
     const value = await read();
     if (isWanted(value)) return value;
-    if (performance.now() > endMs) {
+    const waitedMs = performance.now() - startMs;
+    if (waitedMs > limitMs) {
       const cause = typeof third === 'function' ? third() : `the last value was ${shown(value)}`;
       throw new Error(`Timed out after ${limitMs} ms: ${cause}`);
     }
-    await delay(20);
+    await delay(Math.min(250, 20 + waitedMs / 5));
   }
 }
 
