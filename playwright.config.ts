@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import type { HostOptions } from './e2e/fixtures/window-test.ts';
+import type { HostOptions } from './e2e/fixtures/app-test.ts';
 
 // Playwright sets FORCE_COLOR. If NO_COLOR is set too, Node adds a warning to the output that tests compare.
 delete process.env['NO_COLOR'];

@@ -8,7 +8,7 @@ import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
 import { expectNoViolation } from '../fixtures/axe.ts';
 import { leakingFiles, watchProcesses } from '../fixtures/leaks.ts';
 import { startSecured } from '../fixtures/secured-member.ts';
-import { expect, test as base } from '../fixtures/window-test.ts';
+import { expect, test as base } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { Terminals } from '../pages/terminals.ts';
 

@@ -11,7 +11,7 @@ import { expectNoViolation } from '../fixtures/axe.ts';
 import { run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
-import { expect, test as base } from '../fixtures/window-test.ts';
+import { expect, test as base } from '../fixtures/app-test.ts';
 import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 
 const test = base.extend<{

@@ -4,7 +4,7 @@
  */
 import { expectToFit } from '../fixtures/huge-text.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { eachView } from '../pages/views.ts';

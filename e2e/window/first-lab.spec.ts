@@ -1,6 +1,6 @@
 /** Tests that one click turns an empty folder into a running cluster, and that closing the app stops everything. */
 import { until } from '../../member/shell/testing/until.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { allFree } from '../fixtures/ports.ts';
 import { descendants, descendantsLike, isRunning } from '../fixtures/processes.ts';

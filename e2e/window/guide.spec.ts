@@ -1,5 +1,5 @@
 /** The vendor's guide to creating a cluster, typed into the terminals of the first exercise. */
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { Terminals } from '../pages/terminals.ts';

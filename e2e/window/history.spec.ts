@@ -10,7 +10,7 @@ import { expectNoViolation } from '../fixtures/axe.ts';
 import { test as base } from '../fixtures/estate-test.ts';
 import { pointOf } from '../fixtures/estate.ts';
 import { expectToFit, withHugeText } from '../fixtures/huge-text.ts';
-import { expect } from '../fixtures/window-test.ts';
+import { expect } from '../fixtures/app-test.ts';
 import { OnCall } from '../pages/on-call.ts';
 import { openConnectionPage } from '../pages/connect-wizard.ts';
 

@@ -3,7 +3,7 @@
  * reconnects to the lab.
  */
 import { until } from '../../member/shell/testing/until.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { freshHome, removeHome, startHost, type AppHost } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';
 import { isRunning } from '../fixtures/processes.ts';

@@ -1,5 +1,5 @@
 /** The manual opens before any lab runs, from the app's own files. */
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 

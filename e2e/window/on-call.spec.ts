@@ -1,7 +1,7 @@
 /** The small form of estate-truth.ts. */
 import { expectTruthAcrossReconnect, test } from '../fixtures/estate-test.ts';
 import { expectToFit, withHugeText } from '../fixtures/huge-text.ts';
-import { expect } from '../fixtures/window-test.ts';
+import { expect } from '../fixtures/app-test.ts';
 import { OnCall } from '../pages/on-call.ts';
 
 test("a connection's numbers are those of the API, also after a reconnect", async ({ fresh, start }) => {

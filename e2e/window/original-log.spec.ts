@@ -1,6 +1,6 @@
 /** An open log stream can stop an original, so this watches the streams at the server. */
 import { someMember } from '../../electron/connections/testing/some-member.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 
 test("an original's log is read only on request, and only while it is shown", async ({ fresh }) => {

@@ -1,6 +1,6 @@
 /** A connection to two of InfluxData's servers, whose answers are recorded. */
 import { recordedOriginals } from '../../electron/connections/testing/recorded-originals.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 
 test('originals open on what is broken, and their rules have names and a history', async ({ fresh }) => {

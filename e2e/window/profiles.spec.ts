@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fault, run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { defineTask, write } from '../fixtures/member-api.ts';
 import { labFolder, runningMembers } from '../fixtures/running-lab.ts';
-import { expect, test as base } from '../fixtures/window-test.ts';
+import { expect, test as base } from '../fixtures/app-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 

@@ -12,7 +12,7 @@ import { run } from '../fixtures/lab-process.ts';
 import { write, type InboxRecord } from '../fixtures/member-api.ts';
 import { inboxOf, labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { reportTime } from '../fixtures/timing.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 

@@ -5,7 +5,7 @@ import { httpCall } from '../../electron/watch/http-call.ts';
 import { call } from '../fixtures/deployment.ts';
 import { startMember } from '../fixtures/member-process.ts';
 import { originalKapacitord, withoutOriginal } from '../fixtures/secured-member.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { Terminals } from '../pages/terminals.ts';
 

@@ -10,7 +10,7 @@ import { connect as connectTls, createServer, type Server } from 'node:tls';
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { leakingFiles, secretsIn, watchProcesses } from '../fixtures/leaks.ts';
 import { startSecured, type SecuredMember } from '../fixtures/secured-member.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 
 const authority = testAuthority('Example CA');

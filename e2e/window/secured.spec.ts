@@ -1,7 +1,7 @@
 /** Tests connections to production-like clusters that use authentication, TLS and a private CA. */
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
-import { expect, test as base } from '../fixtures/window-test.ts';
+import { expect, test as base } from '../fixtures/app-test.ts';
 import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
 
 const authority = testAuthority('Example CA');

@@ -4,7 +4,7 @@ import type { AppHost } from '../fixtures/app-host.ts';
 import type { Statement } from '../fixtures/false-statements.ts';
 import { labFolder } from '../fixtures/running-lab.ts';
 import { watchStir, type StirWatch } from '../fixtures/watched-stir.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 
 /** Starts noting the sentence, the map and the counts. Returns a function that gives what was noted. */

@@ -5,7 +5,7 @@
  */
 import { clusterTopics, observed } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { reportTime } from '../fixtures/timing.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { run } from '../fixtures/lab-process.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { labFolder, membersOf } from '../fixtures/running-lab.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { call } from '../fixtures/deployment.ts';
 import { startMember } from '../fixtures/member-process.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 
 const script = `stream|from().measurement('m')|alert().crit(lambda: "v" > 0).topic('infra')`;
