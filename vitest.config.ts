@@ -4,6 +4,7 @@ import { LongestFirst } from './.tools/test/longest-first.ts';
 import { backgroundWorkers } from './.tools/test/schedule.ts';
 import { pureTests, slowTests, systemTests } from './.tools/test/test-files.ts';
 import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
+import { shortRunFlags } from './member/cli/short-run.ts';
 
 const system = systemTests();
 const nightly = system.filter((file) => file.endsWith('.nightly.test.ts'));
@@ -31,6 +32,7 @@ const shared = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: 20_000 } },
   setupFiles,
+  execArgv: shortRunFlags,
 };
 
 /** With the same plugins, the projects share the cache. */
@@ -51,6 +53,8 @@ export default defineConfig({
       project({
         name: 'programs',
         include: programs,
+        // Each look is a request to a member.
+        expect: { poll: { ...shared.expect.poll, interval: 150 } },
         globalSetup: 'member/daemon/testing/build-once.ts',
         setupFiles: [...setupFiles, 'member/shell/testing/own-lab-ports.ts'],
       }),

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { shortRunFlags } from '../../member/cli/short-run.ts';
 import { root } from './test-files.ts';
 
 export type Command = readonly [program: string, ...args: string[]];
@@ -22,7 +23,7 @@ export function tool(packageName: string, name: string, ...args: string[]): Comm
   );
   const script = typeof bin === 'string' ? bin : bin[name];
   if (script === undefined) throw new Error(`The package ${packageName} has no program ${name}.`);
-  return [process.execPath, join(folder, script), ...args];
+  return [process.execPath, ...shortRunFlags, join(folder, script), ...args];
 }
 
 /** Node can't tell a child's CPU time, but a POSIX shell can. It writes that to descriptor 3. */
@@ -49,7 +50,8 @@ export function run(
     const [program, ...args] = measured(command, hasLowPriority);
     const child = spawn(program, args, {
       cwd: root,
-      env: { ...process.env, ...environment },
+      // With extra authorities, Node parses all certificates at each start. No test leaves this computer.
+      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...environment },
       stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     });
     let [stdout, times] = ['', ''];

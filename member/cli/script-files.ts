@@ -21,6 +21,7 @@ import { projectFor } from '../shell/project/project-order.ts';
 import { ignoredLines } from '../api/ignored-lines.ts';
 import type { ProjectOrder } from '../api/project.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
+import { tuneForShortRun } from './short-run.ts';
 
 // Editors add options of their own, such as --stdio.
 const { values, positionals } = parseArgs({
@@ -108,6 +109,7 @@ async function main(): Promise<number | undefined> {
   return undefined;
 }
 
+tuneForShortRun();
 endWhenCutOff();
 main().then(
   (code) => (process.exitCode = code),

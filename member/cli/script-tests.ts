@@ -29,6 +29,7 @@ import { updateTest } from '../shell/script-tests/update-file.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
 import { pointText, type TestPoint } from '../tasks/script-tests/test-points.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
+import { tuneForShortRun } from './short-run.ts';
 
 const { values, positionals } = parseArgs({ strict: false, allowPositionals: true });
 const [environment, junit] = [values['env'], values['junit']].map((value) =>
@@ -191,6 +192,7 @@ function amount(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+tuneForShortRun();
 endWhenCutOff();
 main().then(
   (code) => (process.exitCode = code),
