@@ -52,8 +52,8 @@ function savedPlanOf({ plan }: PlantedBug): string {
 async function bundleWith(bugs: readonly PlantedBug[]): Promise<string> {
   const switches: Plugin = {
     name: 'plant',
-    setup: ({ onLoad }) =>
-      onLoad({ filter: /\.ts$/ }, ({ path }) => {
+    setup: (bundler) =>
+      bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => {
         const own = bugs.filter(({ file }) => join(import.meta.dirname, '../..', file) === path);
         if (own.length === 0) return undefined;
         return { contents: withSwitches(path, readFileSync(path, 'utf8'), own), loader: 'ts' };
