@@ -3,7 +3,8 @@
  * clusters. If one action changes several members, the user confirms only once.
  */
 import { createStore } from 'zustand/vanilla';
-import type { HostState } from '../../../electron/contract/state.ts';
+import type { HostState, LabMember } from '../../../electron/contract/state.ts';
+import { areOriginals } from '../../../electron/contract/originals.ts';
 
 export interface AskedChange {
   readonly member: string;
@@ -15,7 +16,7 @@ interface Asked {
   readonly cluster: string;
   readonly isProduction: boolean;
   readonly changes: readonly AskedChange[];
-  /** The members that get no request, but are in a cluster with one that does. */
+  /** The members that get no request, but may be in a cluster with one that does. */
   readonly mates: readonly string[];
 }
 
@@ -47,12 +48,16 @@ export async function confirmation(
   return isProduction ? { confirmed: cluster } : {};
 }
 
-function matesOf({ members }: HostState, changes: readonly AskedChange[]): readonly string[] {
-  const asked = new Set(changes.map(({ member }) => member));
-  const listed = members
-    .filter(({ name }) => asked.has(name))
-    .flatMap(({ views }) => views.map(({ member }) => member));
-  return members.map(({ name }) => name).filter((name) => listed.includes(name) && !asked.has(name));
+/** Just after connecting, a member's cluster is unknown. That is no reason to promise that it won't change. */
+function matesOf(host: HostState, changes: readonly AskedChange[]): readonly string[] {
+  const asked = host.members.filter(({ name }) => changes.some(({ member }) => member === name));
+  const mayShare = (a: LabMember, b: LabMember): boolean =>
+    a.clusterId === null || b.clusterId === null
+      ? host.connection !== null && !areOriginals(host)
+      : a.clusterId === b.clusterId;
+  return host.members
+    .filter((other) => !asked.includes(other) && asked.some((one) => mayShare(one, other)))
+    .map(({ name }) => name);
 }
 
 export function answerChanges(isConfirmed: boolean): void {
