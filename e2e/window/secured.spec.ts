@@ -67,7 +67,8 @@ test('originals are put together by hand, and the window says what they can not 
   });
   await test.step('options, tasks, logs and differences can be read', async () => {
     await page.getByRole('link', { name: 'Configuration' }).click();
-    await expect(page.getByRole('row', { name: /^smtp.host/ })).toContainText('"localhost"');
+    await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'smtp' }).click();
+    await expect(page.getByRole('textbox', { name: 'host', exact: true })).toHaveValue('localhost');
     await page.getByRole('link', { name: 'Tasks' }).click();
     await expect(page.getByRole('row', { name: /^hot_hosts/ })).toBeVisible();
     await page.getByRole('tab', { name: 'Differences' }).click();
