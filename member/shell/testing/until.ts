@@ -5,7 +5,7 @@ type Read<T> = () => T | Promise<T>;
 
 /**
  * Calls `read` until `isWanted` accepts its value, and returns that value. On a timeout, the error shows the last
- * value. The pauses grow from 20 to 250 ms, because fifty requests a second would cost a third of a slow core.
+ * value. The pauses grow from 20 to 250 ms, so that a long wait leaves the CPU to the programs under test.
  */
 export function until<T>(read: Read<T>, isWanted?: (value: T) => boolean, limitMs?: number): Promise<T>;
 /** Waits for a truthy value. After a timeout, `describe` supplies the error message. */
