@@ -7,7 +7,7 @@
 import { createServer, type AddressInfo } from 'node:net';
 import { someMember, type SomeMember } from '../../electron/connections/testing/some-member.ts';
 import { described, measure } from '../fixtures/frames.ts';
-import { expect, test } from '../fixtures/window-test.ts';
+import { expect, test } from '../fixtures/app-test.ts';
 
 const [all, refusing, silent] = [30, 3, 2];
 
@@ -15,7 +15,10 @@ test('30 members, 5 of them dead', async ({ fresh }) => {
   test.setTimeout(180_000);
   const members: SomeMember[] = [];
   for (let index = 0; index < all - silent; index += 1) members.push(await someMember(`m${index}`, () => members));
-  await Promise.all(members.slice(-refusing).map((member) => member.stop()));
+  for (const member of members.splice(-refusing)) {
+    await member.stop();
+    members.push({ ...member, status: 'dead' });
+  }
   // These servers accept connections but never respond.
   const hanging = await Promise.all(
     Array.from({ length: silent }, async () => {
@@ -27,7 +30,14 @@ test('30 members, 5 of them dead', async ({ fresh }) => {
   for (const [index, server] of hanging.entries()) {
     // The cast is safe, because the server is listening on TCP.
     const api = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    members.push({ id: `silent${index}`, url: `http://${api}`, api, asked: [], stop: () => Promise.resolve() });
+    members.push({
+      id: `silent${index}`,
+      url: `http://${api}`,
+      api,
+      status: 'dead',
+      asked: [],
+      stop: () => Promise.resolve(),
+    });
   }
 
   const { page } = await fresh();

@@ -8,6 +8,8 @@ export interface SomeMember {
   readonly id: string;
   readonly url: string;
   readonly api: string;
+  /** What the others say of it. Without this, they list it as alive, even after it has stopped. */
+  readonly status?: 'dead';
   /** The method and path of each request. */
   readonly asked: string[];
   /** The log streams that are open. */
@@ -34,7 +36,7 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
       gossip: '',
       rpc: '',
       roles: ['worker'],
-      status: 'alive',
+      status: 'status' in other ? other.status : 'alive',
       incarnation: 1,
       since: '2026-01-01T00:00:00Z',
     })),
