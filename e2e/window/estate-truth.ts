@@ -7,7 +7,7 @@ import { expectLightAtRest, expectTruthAcrossReconnect, test } from '../fixtures
 import { pointOf, usualEstate } from '../fixtures/estate.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { originalKapacitord, withoutOriginal } from '../fixtures/secured-member.ts';
-import { expect } from '../fixtures/window-test.ts';
+import { expect } from '../fixtures/app-test.ts';
 import { Keyboard } from '../pages/keyboard.ts';
 import { OnCall } from '../pages/on-call.ts';
 
