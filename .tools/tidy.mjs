@@ -99,17 +99,7 @@ for (const file of tracked) {
   const lines = text.split('\n');
   if (!file.startsWith('.tools/')) checkLines(file, lines);
   checkName(file);
-  if (lines.length - 1 > limits.fileLines && !/grammar|\.generated\./.test(file)) {
-    hold(
-      'files',
-      file,
-      lines.length - 1,
-      file,
-      1,
-      `${lines.length - 1} lines, at most ${limits.fileLines}: it holds more than one idea`,
-    );
-  }
-  if (!test.test(file) && !file.startsWith('.tools/')) checkFunctions(file, text);
+  checkSizes(file, text, lines);
 }
 
 function checkLines(file, lines) {
@@ -142,20 +132,51 @@ function checkName(file) {
   if (!/^[.a-z0-9-]+$/.test(basename(file))) say(file, 1, 'files are named in kebab-case');
 }
 
-function checkFunctions(file, text) {
-  const source = ts.createSourceFile(
-    file,
-    text,
-    ts.ScriptTarget.Latest,
-    true,
-    file.endsWith('x') ? ts.ScriptKind.TSX : ts.ScriptKind.TS,
-  );
+/** Only lines of code count, so that paragraphs and explanations never make a file or a function too long. */
+function checkSizes(file, text, lines) {
+  const hasFunctionLimit = !test.test(file) && !file.startsWith('.tools/');
+  const mayBeTooLong = lines.length > limits.fileLines && !/grammar|\.generated\./.test(file);
+  if (!hasFunctionLimit && !mayBeTooLong) return;
+
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
+  if (hasFunctionLimit) checkFunctions(file, source);
+  if (!mayBeTooLong) return;
+
+  const length = countCodeLines(source, source);
+  if (length <= limits.fileLines) return;
+
+  const message = `${length} lines of code, at most ${limits.fileLines}: it holds more than one idea`;
+  hold('files', file, length, file, 1, message);
+}
+
+/** Counts the lines of a syntax node that have more than white space and comments. */
+function countCodeLines(node, source) {
+  const codeLines = new Set();
+
+  const visit = (child) => {
+    const isComment = ts.isJSDoc(child) || (ts.isJsxExpression(child) && child.expression === undefined);
+    if (isComment) return;
+    if (!ts.isToken(child)) return child.getChildren(source).forEach(visit);
+
+    const firstLine = source.getLineAndCharacterOfPosition(child.getStart(source)).line;
+    for (const [index, line] of child.getText(source).split('\n').entries()) {
+      if (line.trim() !== '') codeLines.add(firstLine + index);
+    }
+  };
+
+  visit(node);
+  return codeLines.size;
+}
+
+function checkFunctions(file, source) {
   const visit = (node) => {
     if (ts.isFunctionLike(node) && node.body) {
       const from = source.getLineAndCharacterOfPosition(node.getStart(source)).line;
       const to = source.getLineAndCharacterOfPosition(node.end).line;
-      const length = to - from + 1;
       const limit = file.endsWith('x') ? limits.componentLines : limits.functionLines;
+      // Counting is slow, and most functions fit even with their comments.
+      const allLines = to - from + 1;
+      const length = allLines > limit ? countCodeLines(node, source) : allLines;
       const name = node.name?.getText(source) ?? node.parent?.name?.getText?.(source) ?? 'anonymous';
       if (length > limit)
         hold(
@@ -164,7 +185,7 @@ function checkFunctions(file, text) {
           length,
           file,
           from + 1,
-          `${name} has ${length} lines, at most ${limit}: a function fits a screen`,
+          `${name} has ${length} lines of code, at most ${limit}: a function fits a screen`,
         );
     }
     ts.forEachChild(node, visit);
