@@ -4,17 +4,18 @@ const { readdirSync } = require('node:fs');
 
 /** Each core, and the other cores that it may import. */
 const arrows = {
+  health: [],
   gossip: [],
-  cluster: ['gossip'],
-  alerts: [],
+  cluster: ['gossip', 'health'],
+  alerts: ['health'],
   tick: [],
   template: [],
   influx: [],
-  pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers', 'api'],
-  tasks: ['pipeline', 'tick', 'influx'],
+  pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers', 'api', 'health'],
+  tasks: ['pipeline', 'tick', 'influx', 'health'],
   config: ['handlers'],
-  api: [],
-  handlers: ['alerts', 'api', 'template', 'tick'],
+  api: ['health'],
+  handlers: ['alerts', 'api', 'template', 'tick', 'health'],
 };
 const cores = Object.keys(arrows);
 /** The parts of `member/alerts`, lowest first. Each may import only those before it, types included. */
@@ -177,7 +178,12 @@ module.exports = {
       from: { ...noTests },
       to: { path: '^(member|electron|renderer|e2e)(/|/.+/)testing/' },
     },
-    only('contract-imports', '^electron/contract/', '^(electron/contract|member/(api|base))/', 'the contract is pure'),
+    only(
+      'contract-imports',
+      '^electron/contract/',
+      '^(electron/contract|member/(api|base|health))/',
+      'the contract is pure',
+    ),
     {
       name: 'contract-packages',
       severity: 'error',
@@ -187,13 +193,13 @@ module.exports = {
     only(
       'watch-imports',
       '^electron/watch/',
-      `^(electron/(watch|contract)|member/(api|base))/|${outlinesAndRoutes}`,
+      `^(electron/(watch|contract)|member/(api|base|health))/|${outlinesAndRoutes}`,
       'a cluster is watched by its addresses alone, whoever runs it',
     ),
     only(
       'electron-imports',
       '^electron/(?!contract)',
-      `^(electron|member/(api|base|config))/|${outlinesAndRoutes}`,
+      `^(electron|member/(api|base|health|config))/|${outlinesAndRoutes}`,
       'a member is a process, not a library',
     ),
     {
@@ -209,7 +215,7 @@ module.exports = {
     only(
       'renderer-imports',
       '^renderer/',
-      '^(renderer|electron/contract|member/(api|base|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment|overrides/hidden-options)\\.ts$',
+      '^(renderer|electron/contract|member/(api|base|health|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment|overrides/hidden-options)\\.ts$',
       // The host parses configuration files, because the TOML parser needs eval. The page only describes their options.
       'the page sees the contract, and pure cores that run a script while it is typed, and describe handlers',
     ),

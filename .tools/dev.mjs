@@ -14,7 +14,7 @@ const partOf = (path) => {
   if (path.startsWith('renderer')) return ['renderer'];
   if (path.startsWith('electron/contract')) return ['lab', 'renderer'];
   if (path.startsWith('electron')) return ['lab'];
-  if (/^member\/(base|api|config)/.test(path)) return ['member', 'lab'];
+  if (/^member\/(base|health|api|config)/.test(path)) return ['member', 'lab'];
   return ['member'];
 };
 

@@ -1,6 +1,6 @@
 /** The page about the members' warnings, from their table. */
-import type { WarningKind } from '../../member/base/warning-kind.ts';
-import { warningKinds } from '../../member/base/warnings.ts';
+import type { WarningKind } from '../../member/health/warnings/warning-kind.ts';
+import { warningKinds } from '../../member/health/warnings/warnings.ts';
 import { code, page, prose, table } from './markdown.ts';
 
 const levels = { critical: 'CRITICAL', warning: 'WARNING', none: 'none' } as const;

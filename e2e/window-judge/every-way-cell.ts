@@ -4,7 +4,7 @@ import { verdictOf, type Verdict } from '../../electron/contract/verdict/verdict
 import { withClusterView } from '../../electron/watch/member-views.ts';
 import type { HandlerSpec } from '../../member/alerts/model/event.ts';
 import { nobody } from '../../member/alerts/model/notes.ts';
-import type { Route } from '../../member/base/routes/route.ts';
+import type { Route } from '../../member/health/routes/route.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';
 import { OpenProblems } from '../../member/daemon/open-problems.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';

@@ -1,6 +1,6 @@
 /** Plays each act of `every-way.ts` with each shape, wiring and companion. What the receivers get is the truth. */
 import { expect, test } from 'vitest';
-import { reachOf, storedReach } from '../../member/base/routes/reach.ts';
+import { reachOf, storedReach } from '../../member/health/routes/reach.ts';
 import { outlineOfTask } from '../../member/tasks/outline-task.ts';
 import { Cell, neighbour, routesIn } from './every-way-cell.ts';
 import { acts, cellName, onlyWrites, rule, sampleFor, settingOf, taskOf } from './every-way.ts';

@@ -1,8 +1,8 @@
 /** Takes every combination of `every-way.ts` through the functions that the judge, `plan` and the app share. */
 import { expect, test } from 'vitest';
-import { shortfallsOf } from '../../member/base/routes/reach.ts';
-import { taskWarningKinds } from '../../member/base/task-health/causes.ts';
-import { wiredOf } from '../../member/base/task-health/ways.ts';
+import { shortfallsOf } from '../../member/health/routes/reach.ts';
+import { taskWarningKinds } from '../../member/health/tasks/causes.ts';
+import { wiredOf } from '../../member/health/tasks/ways.ts';
 import { routesOf, wiringOf } from '../../member/handlers/routes/routes.ts';
 import { outlineOfTask } from '../../member/tasks/outline-task.ts';
 import { acts, cellName, globalsOf, obstacleIn, settingsFor, taskOf } from './every-way.ts';

@@ -1,6 +1,6 @@
 /** One rule, in every way to write it, and all that can happen to it. What must be found never depends on its shape or wiring. */
 import type { HandlerSpec } from '../../member/alerts/model/event.ts';
-import type { WarningCode } from '../../member/base/warnings.ts';
+import type { WarningCode } from '../../member/health/warnings/warnings.ts';
 
 export const rule = 'rule';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warning } from '../../member/base/warning.ts';
+import { warning } from '../../member/health/warnings/warning.ts';
 import { eventLines } from '../../renderer/features/timeline/event-lines.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 

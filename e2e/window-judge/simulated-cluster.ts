@@ -6,7 +6,7 @@ import { nobody } from '../../member/alerts/model/notes.ts';
 import type { Publication } from '../../member/alerts/model/publication.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import { seededRandom, type Random } from '../../member/base/random.ts';
-import type { Warning } from '../../member/base/warning.ts';
+import type { Warning } from '../../member/health/warnings/warning.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';
 import { drawOptions, type DrawnOptions, type FaultKind } from '../../member/sim/drawn-options.ts';
 import { FaultInjector } from '../../member/sim/fault-injector.ts';

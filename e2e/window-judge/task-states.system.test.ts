@@ -4,7 +4,7 @@ import { exitCodes } from '../../electron/command/status-command.ts';
 import { aHost } from '../../electron/contract/testing/states.ts';
 import { outlookOf } from '../../electron/contract/verdict/failover-outlook.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
-import { taskStates } from '../../member/base/task-health/causes.ts';
+import { taskStates } from '../../member/health/tasks/causes.ts';
 import { dutiesOf } from '../../member/daemon/compose/status/duties.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';
 import { metricsText } from '../../member/shell/statistics/prometheus-metrics.ts';

@@ -1,5 +1,5 @@
 /** Troubles that a real cluster has while nobody looks. After its random faults, each seed plays one of them. */
-import { warning } from '../../member/base/warning.ts';
+import { warning } from '../../member/health/warnings/warning.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 
 export interface Trouble {

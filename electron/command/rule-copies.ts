@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { pathsBelow } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { alertsIn } from '../../member/base/routes/outline.ts';
+import { alertsIn } from '../../member/health/routes/outline.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
 import { ruleFacts, ruleId, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { shippedScript } from '../lab/data/rule-files.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
-import { finding } from '../../member/base/warning.ts';
+import { finding } from '../../member/health/warnings/warning.ts';
 import { agreeingMembers, aHost, aReport, aWarning } from '../contract/testing/states.ts';
 import { tasksOf } from '../contract/verdict/problem.ts';
 import { accountFacts, accountText, readAccount } from './status-account.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { belongsAt } from '../../member/base/placement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { alertsIn } from '../../member/base/routes/outline.ts';
+import { alertsIn } from '../../member/health/routes/outline.ts';
 import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { compiler } from '../watch/outlines.ts';

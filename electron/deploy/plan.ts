@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { memberReport } from '../../member/api/member-report.ts';
 import type { ProjectRequest } from '../../member/api/project.ts';
-import { isWarningCode, warningKinds } from '../../member/base/warnings.ts';
+import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Programs } from '../system/programs.ts';
 import type { InfluxAccess } from './server/influx-access.ts';

@@ -19,7 +19,7 @@ import { copyService, leftBehind, usedIn, type AlertService } from '../connectio
 import type { ClusterSetup } from '../connections/read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';
 import { compiler, inTurns } from '../watch/outlines.ts';
-import type { Outline } from '../../member/base/routes/outline.ts';
+import type { Outline } from '../../member/health/routes/outline.ts';
 import { isFromChronograf, ruleNameOf } from '../../member/base/rule-name.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);

@@ -1,7 +1,7 @@
 /** Turns what a member says about itself into the report that the page gets. Has no side effects. */
 import type { MemberReport, WarningRecord } from '../../member/api/member-report.ts';
-import { codeOfSentence } from '../../member/base/older-warnings.ts';
-import { warningKinds, type WarningCode } from '../../member/base/warnings.ts';
+import { codeOfSentence } from '../../member/health/warnings/older-warnings.ts';
+import { warningKinds, type WarningCode } from '../../member/health/warnings/warnings.ts';
 import type { ReportedWarning, ShownReport } from '../contract/verdict/report.ts';
 
 export interface Said {

@@ -1,6 +1,6 @@
 /** The host's way to the compiler and the routes. They take 0.15 s to load, and most commands need neither. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Outline } from '../../member/base/routes/outline.ts';
+import type { Outline } from '../../member/health/routes/outline.ts';
 import type { TaskToOutline } from '../../member/tasks/outline-task.ts';
 
 export const compiler = () => import('../../member/tasks/outline-task.ts');

@@ -1,6 +1,6 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
-import { subscriberStatistics } from '../../member/base/dropped-writes.ts';
+import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access } from './http-call.ts';
 

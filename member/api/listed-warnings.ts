@@ -1,8 +1,8 @@
 /** Puts warnings into a report. It is apart from the report's schema, because the member must not load zod. */
 import { withRuleNames } from '../base/rule-name.ts';
-import { impacts } from '../base/warning-kind.ts';
-import { namedSummary, type Warning } from '../base/warning.ts';
-import { warningKinds } from '../base/warnings.ts';
+import { impacts } from '../health/warnings/warning-kind.ts';
+import { namedSummary, type Warning } from '../health/warnings/warning.ts';
+import { warningKinds } from '../health/warnings/warnings.ts';
 import type { MemberReport, WarningRecord } from './member-report.ts';
 
 /** The app reads the report every two seconds, so it must stay small. */

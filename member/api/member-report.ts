@@ -3,7 +3,7 @@
  * that a wrong clock spoils none.
  */
 import { z } from 'zod';
-import { impacts } from '../base/warning-kind.ts';
+import { impacts } from '../health/warnings/warning-kind.ts';
 
 /** It carries its row of the table, so a reader understands a code that is newer than itself. */
 export const warningRecord = z.object({

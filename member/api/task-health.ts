@@ -1,6 +1,6 @@
 /** The field `health` of `GET /tasks`, and the request to `POST /cluster/intended`. */
 import { z } from 'zod';
-import { roles } from '../base/routes/route.ts';
+import { roles } from '../health/routes/route.ts';
 
 /** Worst first. The state and the cause are plain strings, so that a reader can show one that is newer than itself. */
 export const taskFindings = z.array(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';
 

@@ -4,7 +4,7 @@
  * with the usual `member add`. `founding.ts` decides what happens if nobody has a cluster yet.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
-import { quoting, warning, warningTexts, type Warning } from '../base/warning.ts';
+import { quoting, warning, warningTexts, type Warning } from '../health/warnings/warning.ts';
 import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';

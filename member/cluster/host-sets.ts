@@ -3,7 +3,7 @@
  * points, so only they can stand in for each other.
  */
 import { belongsAt } from '../base/placement.ts';
-import { warning, type Warning } from '../base/warning.ts';
+import { warning, type Warning } from '../health/warnings/warning.ts';
 
 export interface SetMember {
   readonly api: string;

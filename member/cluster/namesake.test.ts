@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { CoreWorld, type CoreBox } from './testing/core-world.ts';
 
 /** A and B form a cluster. A2 runs on a copy of A's data folder. */

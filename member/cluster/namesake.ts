@@ -5,7 +5,7 @@
  * also learns of the conflict, and it keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
-import { warning, type Warning } from '../base/warning.ts';
+import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HelloRequest } from './messages.ts';

@@ -4,7 +4,7 @@
  */
 import { releaseOf, since } from '../base/cluster-version.ts';
 import { fewNames } from '../base/few-names.ts';
-import { warning, type Warning } from '../base/warning.ts';
+import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { ComparedMember, ServiceUse } from './differences.ts';
 
 export interface VersionedMember extends ComparedMember {

@@ -6,7 +6,7 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
-import { warning, type Warning } from '../base/warning.ts';
+import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';

@@ -1,6 +1,6 @@
 import { ownVersion, since } from '../base/cluster-version.ts';
 import { formatGoDuration } from '../base/duration.ts';
-import { warning, type Warning } from '../base/warning.ts';
+import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { MemberRecord } from './member-record.ts';
 import type { Setup } from './setup.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ownVersion, releaseOf } from '../base/cluster-version.ts';
 import { version } from '../base/version.ts';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { CoreWorld } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';
 

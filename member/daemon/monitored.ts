@@ -1,7 +1,7 @@
 /** What a member tells monitoring tools: through `/debug/vars`, `/health`, `/metrics` and `[stats]`. */
-import { taskCountsOf } from '../base/task-health/task-report.ts';
+import { taskCountsOf } from '../health/tasks/task-report.ts';
 import { version } from '../base/version.ts';
-import { warningKeys, warningTexts, type Warning } from '../base/warning.ts';
+import { warningKeys, warningTexts, type Warning } from '../health/warnings/warning.ts';
 import { destinationKey } from '../handlers/routes/destination-key.ts';
 import type { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
 import type { HealthApi } from '../shell/http/routes/health.ts';

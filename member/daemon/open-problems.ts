@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { grouped } from '../base/grouped.ts';
-import { codeOfSentence } from '../base/older-warnings.ts';
+import { codeOfSentence } from '../health/warnings/older-warnings.ts';
 import type { Statistic } from '../shell/statistics/statistics.ts';
 import { isSameOutage, lacksEvidence, type Evidence } from './problem-evidence.ts';
 import type { Problem } from './problems.ts';

@@ -2,7 +2,7 @@
  * A restart or a reload makes a member forget why it has raised a problem. That it no longer sees the problem then says
  * nothing, so the alert stays open until the member could have seen it again.
  */
-import { isWarningCode, warningKinds } from '../base/warnings.ts';
+import { isWarningCode, warningKinds } from '../health/warnings/warnings.ts';
 
 export interface Evidence {
   /** How long this member has been running. */

@@ -7,9 +7,16 @@ import { lengthText } from '../base/duration.ts';
 import { fewNames } from '../base/few-names.ts';
 import { grouped } from '../base/grouped.ts';
 import { taskOfTopic } from '../base/script-topic.ts';
-import { scriptHandlerName, topicHandlerName } from '../base/task-health/unusable.ts';
-import { harmlessCause, hasSharedId, isCauseOf, namedSummary, warningKeys, type Warning } from '../base/warning.ts';
-import { warningKinds, type WarningCode } from '../base/warnings.ts';
+import { scriptHandlerName, topicHandlerName } from '../health/tasks/unusable.ts';
+import {
+  harmlessCause,
+  hasSharedId,
+  isCauseOf,
+  namedSummary,
+  warningKeys,
+  type Warning,
+} from '../health/warnings/warning.ts';
+import { warningKinds, type WarningCode } from '../health/warnings/warnings.ts';
 
 export interface Problem {
   readonly code: WarningCode | 'member-dead';

@@ -1,7 +1,7 @@
 /** The routes of a member's HTTP API, each with the parts that answer it. */
 import { randomUUID } from 'node:crypto';
 import { since } from '../base/cluster-version.ts';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../api/paths.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';

@@ -1,5 +1,5 @@
 /** What the daemon adds to a member's report: its warnings, its tasks, and the load of its process. */
-import type { Outline } from '../base/routes/outline.ts';
+import type { Outline } from '../health/routes/outline.ts';
 import { remembered } from '../base/remembered.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
 import { isInScript } from '../handlers/handlers.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { readConfig } from './config-file.ts';
 import { setUpMistakes } from './warnings.ts';
 

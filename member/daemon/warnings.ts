@@ -1,8 +1,8 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
-import { growthWarnings } from '../base/task-health/task-report.ts';
-import { topicHandlerName } from '../base/task-health/unusable.ts';
-import { quoting, warning, warningTexts, type Warning } from '../base/warning.ts';
-import { warningKinds } from '../base/warnings.ts';
+import { growthWarnings } from '../health/tasks/task-report.ts';
+import { topicHandlerName } from '../health/tasks/unusable.ts';
+import { quoting, warning, warningTexts, type Warning } from '../health/warnings/warning.ts';
+import { warningKinds } from '../health/warnings/warnings.ts';
 import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { pageObstacle, type MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';

@@ -4,7 +4,7 @@ import type { Section, SectionValue } from '../base/config-section.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { parseRfc3339 } from '../base/rfc3339.ts';
-import type { Role } from '../base/routes/route.ts';
+import type { Role } from '../health/routes/route.ts';
 import type { JsonValue } from '../base/store.ts';
 import { emptyEvent, type AlertEvent } from '../alerts/model/event.ts';
 import type { AttemptFailure } from '../alerts/model/handler-port.ts';

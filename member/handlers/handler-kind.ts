@@ -1,7 +1,7 @@
 import type { Fields } from '../base/config-fields.ts';
 import type { Section } from '../base/config-section.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import type { Role } from '../base/routes/route.ts';
+import type { Role } from '../health/routes/route.ts';
 import type { JsonValue } from '../base/store.ts';
 import { eventJson } from './event-json.ts';
 import type { HandlerEffect, HandlerSpec } from '../alerts/model/event.ts';

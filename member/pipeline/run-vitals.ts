@@ -1,6 +1,6 @@
 /** Reads from a run's nodes what the judge of a task's health needs. It samples counters, so a point costs nothing. */
 import type { Millis } from '../base/deadline.ts';
-import type { ErringNode, Flow, Vitals } from '../base/task-health/vitals.ts';
+import type { ErringNode, Flow, Vitals } from '../health/tasks/vitals.ts';
 import type { Dbrp } from './definition.ts';
 import type { Machine } from './engine/machine.ts';
 import type { PipelineNode } from './graph/node.ts';

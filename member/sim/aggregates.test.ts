@@ -1,6 +1,6 @@
 /** An `aggregate` handler keeps its events on all owners until their summary is published. */
 import { describe, expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const script = `${from}|alert().crit(lambda: "v" > 5)${byHost.replace("'alerts'", "'hosts'")}`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 test('an alert that reaches no owner is listed and warned of, until an owner returns and sends it', async () => {

@@ -1,6 +1,6 @@
 /** Members have names, get a new IP address with each start, and DNS gives the old one for 30 s (rules D2, D37). */
 import { describe, expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { isolate, silenceFor } from './silence-run.ts';
 import { delayPerMemberMs } from './task-cluster.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';

@@ -1,6 +1,6 @@
 /** One member can't overrule those that know better (rule D33). */
 import { expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { delayPerMemberMs } from './task-cluster.ts';
 import { runTasks } from './task-run.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';

@@ -1,7 +1,7 @@
 /** Restarts and edits change nothing for the person on call (rule D32). */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { warningTexts } from '../base/warning.ts';
+import { warningTexts } from '../health/warnings/warning.ts';
 import { source } from './sim-tasks.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 

@@ -1,5 +1,5 @@
 /** Outlines a task as the API lists it. The host and the page know scripts only through this. */
-import type { KnownOutline, Outline } from '../base/routes/outline.ts';
+import type { KnownOutline, Outline } from '../health/routes/outline.ts';
 import type { WireValue } from '../base/wire-value.ts';
 import { fatalText } from '../pipeline/check/alert-traps.ts';
 import { inputShapes } from '../pipeline/check/shapes.ts';

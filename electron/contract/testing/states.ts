@@ -1,5 +1,5 @@
 /** Builds complete host states for tests. Each test sets only the fields that matter to it. */
-import { warningKinds, type WarningCode } from '../../../member/base/warnings.ts';
+import { warningKinds, type WarningCode } from '../../../member/health/warnings/warnings.ts';
 import { latencyOf } from '../alert-times.ts';
 import type { ConnectionSettings } from '../connections.ts';
 import type {

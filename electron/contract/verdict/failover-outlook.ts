@@ -3,7 +3,7 @@ import type { MemberDuties } from '../../../member/api/duties.ts';
 import { lengthText } from '../../../member/base/duration.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { forwardingKinds } from '../../../member/base/history-words.ts';
-import { taskWarningKinds } from '../../../member/base/task-health/causes.ts';
+import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import { nameOf } from '../member-names.ts';
 import type { HostState, LabMember } from '../state.ts';
 import { isWorking, type SurveyedTask } from '../survey.ts';

@@ -1,6 +1,6 @@
 import { fewNames } from '../../../member/base/few-names.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { taskWarningKinds } from '../../../member/base/task-health/causes.ts';
+import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 
 /** Worst first. A `note` doesn't affect the verdict. */
 export const weights = ['failing', 'at-risk', 'unknown', 'note'] as const;

@@ -1,7 +1,7 @@
 /** What a member has reported about itself. Times are by this computer's clock. Null is what a member before 0.6.0 doesn't say. */
 import { z } from 'zod';
 import { memberReport } from '../../../member/api/member-report.ts';
-import { impacts } from '../../../member/base/warning-kind.ts';
+import { impacts } from '../../../member/health/warnings/warning-kind.ts';
 
 const reportedWarning = z.object({
   code: z.string(),

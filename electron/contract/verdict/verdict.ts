@@ -2,7 +2,7 @@
  * Says whether alerts are getting through. The headline, the sidebar, the tabs, the tray and `kapacitor-lab status` all show
  * this, and `e2e/window-judge` compares it with a simulated receiver.
  */
-import { taskWarningKinds } from '../../../member/base/task-health/causes.ts';
+import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { HostState } from '../state.ts';
 import { evidenceOf, type Evidence } from './evidence.ts';
 import { memberProblems } from './member-problems.ts';

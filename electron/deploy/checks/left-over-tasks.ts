@@ -1,5 +1,5 @@
 /** A renamed task is added, and the old one stays. This finds the tasks that may then page for the same fault. */
-import { alertsIn } from '../../../member/base/routes/outline.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { namesOf } from '../../contract/connections.ts';
 import { withChecks, type Change } from '../change.ts';

@@ -1,8 +1,8 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
-import { alertsIn } from '../../../member/base/routes/outline.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { FiringAlert } from '../../../member/api/firing.ts';
-import type { IdPart } from '../../../member/base/routes/outline.ts';
+import type { IdPart } from '../../../member/health/routes/outline.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Step } from '../change.ts';
 import { definitionsOf, isTask } from '../definition.ts';

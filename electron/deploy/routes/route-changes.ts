@@ -2,9 +2,9 @@
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
 import { grouped } from '../../../member/base/grouped.ts';
-import type { Outline } from '../../../member/base/routes/outline.ts';
-import type { Loss } from '../../../member/base/routes/reach.ts';
-import { receiverName } from '../../../member/base/routes/route.ts';
+import type { Outline } from '../../../member/health/routes/outline.ts';
+import type { Loss } from '../../../member/health/routes/reach.ts';
+import { receiverName } from '../../../member/health/routes/route.ts';
 import { everyWayVersion } from '../../../member/base/format-version.ts';
 import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';

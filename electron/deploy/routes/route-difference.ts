@@ -1,6 +1,6 @@
 /** Compares a task's routes before and after a plan. This module has no side effects. */
 import { fewNames } from '../../../member/base/few-names.ts';
-import type { KnownOutline } from '../../../member/base/routes/outline.ts';
+import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import {
   bestRole,
   reachOf,
@@ -8,8 +8,14 @@ import {
   storedReach,
   type Loss,
   type NodeReach,
-} from '../../../member/base/routes/reach.ts';
-import { isSending, receiverName, roleRank, type Route, type SendingRoute } from '../../../member/base/routes/route.ts';
+} from '../../../member/health/routes/reach.ts';
+import {
+  isSending,
+  receiverName,
+  roleRank,
+  type Route,
+  type SendingRoute,
+} from '../../../member/health/routes/route.ts';
 
 export interface RoutedTask {
   readonly outline: KnownOutline;

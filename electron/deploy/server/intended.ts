@@ -2,7 +2,7 @@
 import { intendedPath } from '../../../member/api/paths.ts';
 import { intentionAnswer, taskFindings, type Intention, type TaskFindings } from '../../../member/api/task-health.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { Loss } from '../../../member/base/routes/reach.ts';
+import type { Loss } from '../../../member/health/routes/reach.ts';
 import { z } from 'zod';
 import type { ReachedMember } from './reached-member.ts';
 

@@ -1,6 +1,6 @@
 /** Checks whether a member is still healthy after a change. Only the tasks that the change affects are read. */
 import { z } from 'zod';
-import type { Outline } from '../../../member/base/routes/outline.ts';
+import type { Outline } from '../../../member/health/routes/outline.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import { taskCounts, taskStats } from '../../contract/task-counts.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';

@@ -2,7 +2,7 @@
  * While an owner of a topic is away, the topic's handlers can't be changed (rule D24). What needs such a change must
  * wait too, or its alerts would go to the old receiver, or to none.
  */
-import { alertsIn } from '../../../member/base/routes/outline.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { error, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';

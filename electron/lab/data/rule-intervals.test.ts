@@ -1,8 +1,8 @@
 /** Runs each shipped rule on the same four kinds of trouble, at each interval that Telegraf commonly has. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { judgeTask } from '../../../member/base/task-health/judge.ts';
-import { TaskHistory } from '../../../member/base/task-health/task-history.ts';
+import { judgeTask } from '../../../member/health/tasks/judge.ts';
+import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import { definePipeline } from '../../../member/pipeline/define.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';

@@ -6,7 +6,7 @@ import { randomInt } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { alertsIn } from '../../../member/base/routes/outline.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { outlined } from '../../watch/outlines.ts';
 import { keepExercise } from '../exercise/exercise-file.ts';

@@ -1,6 +1,6 @@
 /** Separates the user's work from the samples that every lab has. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Route } from '../../../member/base/routes/route.ts';
+import type { Route } from '../../../member/health/routes/route.ts';
 import type { Definitions } from '../../deploy/server/definitions.ts';
 import { compiler, routing } from '../../watch/outlines.ts';
 import type { Samples } from '../data/samples.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeTask } from '../../../member/base/task-health/judge.ts';
+import { judgeTask } from '../../../member/health/tasks/judge.ts';
 import { examineTask } from '../../../member/tasks/outline-task.ts';
 import { CountedHistory } from './counted-task.ts';
 

@@ -1,8 +1,8 @@
 /** Turns the counters that a server lists for one task into its history. Has no side effects. */
 import { maskedText } from '../../../member/base/find-secrets.ts';
-import type { KnownOutline } from '../../../member/base/routes/outline.ts';
-import { TaskHistory } from '../../../member/base/task-health/task-history.ts';
-import type { ErringNode, Flow, Vitals } from '../../../member/base/task-health/vitals.ts';
+import type { KnownOutline } from '../../../member/health/routes/outline.ts';
+import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
+import type { ErringNode, Flow, Vitals } from '../../../member/health/tasks/vitals.ts';
 import type { CountedTask } from './answers.ts';
 import type { Definition } from './definitions.ts';
 

@@ -1,7 +1,7 @@
 /** Replays two originals that run one rule in each shape and wiring. What their receiver got afterwards is the truth. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { namedSummary } from '../../../member/base/warning.ts';
+import { namedSummary } from '../../../member/health/warnings/warning.ts';
 import * as outlining from '../../../member/tasks/outline-task.ts';
 import { countersPath } from './answers.ts';
 import { Surveyor } from './surveyor.ts';

@@ -1,10 +1,10 @@
 /** The handlers of an original that can't send, and what its counters leave open. Has no side effects. */
 import { fewNames } from '../../../member/base/few-names.ts';
 import { grouped } from '../../../member/base/grouped.ts';
-import { isSending, receiverName, type Route } from '../../../member/base/routes/route.ts';
-import { aboutTasks } from '../../../member/base/task-health/task-report.ts';
-import { unusableName } from '../../../member/base/task-health/unusable.ts';
-import { finding, type Warning } from '../../../member/base/warning.ts';
+import { isSending, receiverName, type Route } from '../../../member/health/routes/route.ts';
+import { aboutTasks } from '../../../member/health/tasks/task-report.ts';
+import { unusableName } from '../../../member/health/tasks/unusable.ts';
+import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 
 interface RunningTask {
   readonly id: string;

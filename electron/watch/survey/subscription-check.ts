@@ -1,9 +1,9 @@
 /** Finds the subscriptions that an original lacks, or whose writes fail. It only asks InfluxDB, and probes no destination. */
 import type { Place } from '../../../member/base/dbrp-statement.ts';
-import { DroppedWrites, subscriberStatistics } from '../../../member/base/dropped-writes.ts';
+import { DroppedWrites, subscriberStatistics } from '../../../member/health/dropped-writes.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import { finding, type Warning } from '../../../member/base/warning.ts';
+import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 import {
   sentCountsIn,
   sentKey,

@@ -2,7 +2,7 @@
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { shownTopic } from '../../base/script-topic.ts';
-import { harmlessCause, warning, type Warning } from '../../base/warning.ts';
+import { harmlessCause, warning, type Warning } from '../../health/warnings/warning.ts';
 import { feedOf } from '../model/script-topic.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';

@@ -1,5 +1,5 @@
 /** Finds the `group` handlers, and follows events from one topic to the next. */
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { GroupHandler } from '../delivery/group-name.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import type { HandlerEffect, HandlerSpec } from '../model/event.ts';

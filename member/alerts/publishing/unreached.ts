@@ -1,5 +1,5 @@
 /** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { canAnswer } from '../peers/reachability.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';

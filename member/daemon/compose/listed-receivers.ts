@@ -5,7 +5,7 @@ import { feedOf } from '../../alerts/model/script-topic.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { ListedReceivers } from '../../api/receivers.ts';
 import { grouped } from '../../base/grouped.ts';
-import { isSending, roleRank } from '../../base/routes/route.ts';
+import { isSending, roleRank } from '../../health/routes/route.ts';
 import { shownTopic, taskOfTopic } from '../../base/script-topic.ts';
 import { topicRoutes, wiringOf, type Services } from '../../handlers/routes/routes.ts';
 

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { warningKeys } from '../../base/warning.ts';
+import { warningKeys } from '../../health/warnings/warning.ts';
 import { SetupWatch } from './setup-watch.ts';
 
 const graceMs = 900_000;

@@ -11,7 +11,7 @@ import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
 import { isUntilOk } from '../until-ok.ts';
 import { optionObstacle, type Obstacle } from './cannot-send.ts';
-import type { AlertSource } from '../../base/routes/outline.ts';
+import type { AlertSource } from '../../health/routes/outline.ts';
 import { anyAlert, lacks, MatchOutcome } from './match-outcome.ts';
 import { fedTopics, optionOf } from './routes.ts';
 

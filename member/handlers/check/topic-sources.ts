@@ -1,7 +1,7 @@
 /** Tells which alerts can reach a topic, for the checks of its handlers. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { grouped } from '../../base/grouped.ts';
-import type { AlertSource } from '../../base/routes/outline.ts';
+import type { AlertSource } from '../../health/routes/outline.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { arrivalsFrom, passesOn, wiringOf } from '../routes/routes.ts';
 import { passing } from './handler-traps.ts';

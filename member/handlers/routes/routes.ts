@@ -1,8 +1,8 @@
 /** Follows a task's alerts through its handlers, and through the topics that they feed, to where they end. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { grouped } from '../../base/grouped.ts';
-import type { AlertLevel, AlertSource, Outline, OutlinedAlert } from '../../base/routes/outline.ts';
-import type { Destination, Route, Step } from '../../base/routes/route.ts';
+import type { AlertLevel, AlertSource, Outline, OutlinedAlert } from '../../health/routes/outline.ts';
+import type { Destination, Route, Step } from '../../health/routes/route.ts';
 import { chosenEntry } from '../assumed-services.ts';
 import { anyAlert, MatchOutcome } from '../check/match-outcome.ts';
 import { fedTopics, optionOf } from '../check/routes.ts';

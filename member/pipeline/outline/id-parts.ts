@@ -1,5 +1,5 @@
 /** Works out how an alert node makes its IDs, so that a plan can tell which open alerts a script can no longer end. */
-import type { IdPart } from '../../base/routes/outline.ts';
+import type { IdPart } from '../../health/routes/outline.ts';
 import { hasKnownGroups } from '../check/shapes.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import type { AlertNode } from '../nodes/alert/alert.ts';

@@ -7,7 +7,7 @@ import type {
   OutlinedAlert,
   OutlinedOutput,
   OutlinedSource,
-} from '../../base/routes/outline.ts';
+} from '../../health/routes/outline.ts';
 import { hasKnownGroups, inputShapes, type Shape } from '../check/shapes.ts';
 import type { DefineOptions, PipelineDefinition } from '../definition.ts';
 import { noNames } from '../editing/data-names.ts';

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
-import type { Destination } from '../../base/routes/route.ts';
+import type { Destination } from '../../health/routes/route.ts';
 import { pageUrlOf, type MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';

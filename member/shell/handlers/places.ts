@@ -1,6 +1,6 @@
 /** Finds out where a handler sends, by building the request for an example. Nothing is sent. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import type { Destination } from '../../base/routes/route.ts';
+import type { Destination } from '../../health/routes/route.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { hostsOf } from '../../handlers/describe-request.ts';
 import type { HandlerRunner } from '../../handlers/handlers.ts';

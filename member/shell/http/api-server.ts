@@ -11,7 +11,7 @@ import { Socket, type AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { Warning } from '../../base/warning.ts';
+import type { Warning } from '../../health/warnings/warning.ts';
 import type { AuditLog } from '../log/audit-log.ts';
 import { localTime } from '../log/log-text.ts';
 import type { Logger } from '../log/log.ts';

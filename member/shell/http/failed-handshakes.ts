@@ -1,4 +1,4 @@
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 
 const recentMs = 300_000;
 const leastFailures = 3;

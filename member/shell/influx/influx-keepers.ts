@@ -4,7 +4,7 @@
  */
 import { timerMs } from '../../base/duration.ts';
 import type { Result } from '../../base/result.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { builtInInfluxUrl } from '../../config/schema/core.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';

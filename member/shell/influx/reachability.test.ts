@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../base/result.ts';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { watchReachability } from './reachability.ts';
 
 test('warns of an InfluxDB that stays unreachable, until it answers', async () => {

@@ -1,5 +1,5 @@
 /** Warns of an InfluxDB that doesn't answer, whether it is meant for subscriptions or only for queries. */
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { InfluxClient } from './influx-client.ts';
 
 export interface ReachabilityWatch {

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { createLog } from '../log/log.ts';
 import type { InfluxClient, InfluxSeries } from './influx-client.ts';
 import { startSubscriptionKeeper } from './subscription-keeper.ts';

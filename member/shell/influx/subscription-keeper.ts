@@ -3,8 +3,8 @@
  * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
  * the failure and keeps running.
  */
-import { DroppedWrites, subscriberStatistics } from '../../base/dropped-writes.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { DroppedWrites, subscriberStatistics } from '../../health/dropped-writes.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { quoteName } from '../../influx/influxql/print.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';

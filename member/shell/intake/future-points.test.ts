@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { FuturePoints } from './future-points.ts';
 
 const tagTable = { at: (id) => ({ toRecord: () => ({ host: `h${id}` }) }) };

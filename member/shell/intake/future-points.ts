@@ -1,6 +1,6 @@
 /** Warns of written points that are dated far ahead. One such point can stop a join or a union until that time. */
 import { farSeconds } from '../../alerts/publishing/place.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
 
 /** A warning ends this long after the last such point. */

@@ -2,7 +2,7 @@
  * Follows how busy a member is and which writes wait, and decides when further writes are refused. The caller passes in
  * every time, in monotonic milliseconds.
  */
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 
 /** Telegraf gives up on a write after this long, and sends it again later. */

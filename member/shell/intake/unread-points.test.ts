@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { UnreadPoints } from './unread-points.ts';
 
 test('warns about another policy only while the tasks have had no points, and for five minutes', () => {

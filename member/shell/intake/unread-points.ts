@@ -1,5 +1,5 @@
 /** Counts the written points that no task reads, and warns if they were probably meant for a task. */
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 

@@ -1,5 +1,5 @@
 /** What can go wrong while the `[load]` folder is read, and the warnings about it. */
-import { quoting, type Warning } from '../../base/warning.ts';
+import { quoting, type Warning } from '../../health/warnings/warning.ts';
 
 export interface LoadProblem {
   readonly error: string;

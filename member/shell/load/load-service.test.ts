@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import { formatExpression } from '../../tick/syntax/printer.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';

@@ -4,7 +4,7 @@
  * crash the member, and crash it again after each restart.
  */
 import { isErrorOf } from '../../base/error-words.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { stoppedForMemory } from '../../base/work.ts';
 import type { TaskService } from '../tasks/task-service.ts';
 import { watchHeap } from './heap.ts';

@@ -6,7 +6,7 @@ import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import { nearest } from '../../config/nearest.ts';
-import type { KnownOutline } from '../../base/routes/outline.ts';
+import type { KnownOutline } from '../../health/routes/outline.ts';
 import { findProblems } from '../../pipeline/check/check-script.ts';
 import { laterError, type CheckOptions } from '../../pipeline/check/finding.ts';
 import { offsetOf } from '../../pipeline/check/script-text.ts';

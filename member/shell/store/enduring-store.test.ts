@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { createLog } from '../log/log.ts';
 import { EnduringStore } from './enduring-store.ts';
 

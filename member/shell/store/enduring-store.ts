@@ -6,7 +6,7 @@
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { StoreBatch, StoreWrite } from '../../base/store.ts';
-import { quoting, type Warning } from '../../base/warning.ts';
+import { quoting, type Warning } from '../../health/warnings/warning.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from './lmdb-store.ts';
 

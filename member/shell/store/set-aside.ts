@@ -12,7 +12,7 @@ import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { setAsideTime } from '../../tasks/set-aside-name.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
 import { replaceFile } from '../files/replace-file.ts';

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { since } from '../../base/cluster-version.ts';
 import { matchesAny } from '../../base/placement.ts';
 import { ok } from '../../base/result.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import {
   isRemoved,
   mergeEndings,

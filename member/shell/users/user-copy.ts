@@ -3,7 +3,7 @@ import { errorText } from '../../base/error-text.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { matchesAny } from '../../base/placement.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { warning, type Warning } from '../../base/warning.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { hasUsers, usersToCopy, type Logins, type OfferedUsers } from '../../cluster/logins.ts';
 import type { Logger } from '../log/log.ts';
 import type { EnduringStore } from '../store/enduring-store.ts';

@@ -1,7 +1,7 @@
 /** One page for one cause: what the receiver of a `group` handler's topic is told (rule D39). */
 import { describe, expect, test } from 'vitest';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { warningTexts } from '../../base/warning.ts';
+import { warningTexts } from '../../health/warnings/warning.ts';
 import { isolate } from '../silence-run.ts';
 import { handler, options, r1, Racks, recovered, scripts } from '../testing/racks.ts';
 import { TaskBench } from '../testing/task-bench.ts';

@@ -1,6 +1,6 @@
 /** Lists everything that a cluster sends to, and the tasks whose alerts get there. This module has no side effects. */
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { isSending } from '../../../member/base/routes/route.ts';
+import { isSending } from '../../../member/health/routes/route.ts';
 import { chosenEntry } from '../../../member/handlers/assumed-services.ts';
 import { textOf } from '../../../member/handlers/json-parts.ts';
 import { handlerKind, handlerKinds } from '../../../member/handlers/registry.ts';

@@ -5,7 +5,7 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
-import type { Step } from '../../../member/base/routes/route.ts';
+import type { Step } from '../../../member/health/routes/route.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';

@@ -1,5 +1,5 @@
 /** What a task's script says about it, from its outline. */
-import { alertsIn, topicsIn } from '../../../member/base/routes/outline.ts';
+import { alertsIn, topicsIn } from '../../../member/health/routes/outline.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { ListedTask } from '../api/tasks.ts';

@@ -5,7 +5,7 @@ import type { AlertsState } from '../../../alerts/state.ts';
 import { ageMs } from '../../../alerts/step/age.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
-import { finding, harmlessCause, type Warning } from '../../../base/warning.ts';
+import { finding, harmlessCause, type Warning } from '../../../health/warnings/warning.ts';
 import type { standingFailures } from '../firing.ts';
 
 /** A healthy receiver has answered by then. */

@@ -1,6 +1,6 @@
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { MemberDuties } from '../../../api/duties.ts';
-import { isFed, raisesAlerts } from '../../../base/task-health/task-report.ts';
+import { isFed, raisesAlerts } from '../../../health/tasks/task-report.ts';
 import type { Member } from '../member.ts';
 
 /** The response to `GET /cluster/duties`. */

@@ -3,9 +3,9 @@ import type { Matched } from '../../../alerts/matchers/matching.ts';
 import { unpackMatch } from '../../../alerts/matchers/packed-match.ts';
 import { activeSilences } from '../../../alerts/silences/book.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
-import type { Route, Step } from '../../../base/routes/route.ts';
+import type { Route, Step } from '../../../health/routes/route.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
-import { silencings, type Receiver, type Silencing } from '../../../base/task-health/record.ts';
+import { silencings, type Receiver, type Silencing } from '../../../health/tasks/record.ts';
 import type { AttachedAlert } from '../../../pipeline/live-task.ts';
 
 export type Outlet = Pick<

@@ -5,7 +5,7 @@ import { textHash } from '../../../alerts/model/murmur3.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { isObject } from '../../../base/shape.ts';
-import { finding, harmlessCause, type Warning } from '../../../base/warning.ts';
+import { finding, harmlessCause, type Warning } from '../../../health/warnings/warning.ts';
 import type { standingFailures } from '../firing.ts';
 import { topicsBehind } from '../shown-topics.ts';
 import type { StoreLink } from '../store-link.ts';

@@ -1,8 +1,8 @@
 /** Watches whether whole databases are written. That shows an outage within seconds, long before a single rule could. */
 import type { Millis } from '../../../base/deadline.ts';
 import { isObject } from '../../../base/shape.ts';
-import type { SourceLack } from '../../../base/task-health/record.ts';
-import { steadyPauseMs } from '../../../base/task-health/rhythm.ts';
+import type { SourceLack } from '../../../health/tasks/record.ts';
+import { steadyPauseMs } from '../../../health/tasks/rhythm.ts';
 import { Pace } from './pace.ts';
 
 export interface SourceState {

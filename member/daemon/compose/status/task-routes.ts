@@ -1,7 +1,7 @@
 /** Keeps the routes of a member's tasks. They are followed again only after a script, a handler or the configuration has changed. */
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
-import type { KnownOutline } from '../../../base/routes/outline.ts';
-import { wiredOf, type Wired } from '../../../base/task-health/ways.ts';
+import type { KnownOutline } from '../../../health/routes/outline.ts';
+import { wiredOf, type Wired } from '../../../health/tasks/ways.ts';
 import { routesOf, wiringOf, type Services } from '../../../handlers/routes/routes.ts';
 
 export type Obstacles = Services['obstacle'];

@@ -1,17 +1,17 @@
 /** Fills the record of each of a member's tasks, has it judged, and stores what must outlast a restart. */
 import type { Millis } from '../../../base/deadline.ts';
 import { remembered } from '../../../base/remembered.ts';
-import { alertsIn, type Outline } from '../../../base/routes/outline.ts';
-import type { Loss } from '../../../base/routes/reach.ts';
-import { roleRank } from '../../../base/routes/route.ts';
+import { alertsIn, type Outline } from '../../../health/routes/outline.ts';
+import type { Loss } from '../../../health/routes/reach.ts';
+import { roleRank } from '../../../health/routes/route.ts';
 import type { StoreWrite } from '../../../base/store.ts';
-import { judgeTask } from '../../../base/task-health/judge.ts';
-import type { Receiver, SourceLack } from '../../../base/task-health/record.ts';
-import type { RouteMemory } from '../../../base/task-health/route-memory.ts';
-import { TaskHistory } from '../../../base/task-health/task-history.ts';
-import { isTroubled, type JudgedTask } from '../../../base/task-health/task-report.ts';
-import type { Vitals } from '../../../base/task-health/vitals.ts';
-import { unknownWays, waysOf } from '../../../base/task-health/ways.ts';
+import { judgeTask } from '../../../health/tasks/judge.ts';
+import type { Receiver, SourceLack } from '../../../health/tasks/record.ts';
+import type { RouteMemory } from '../../../health/tasks/route-memory.ts';
+import { TaskHistory } from '../../../health/tasks/task-history.ts';
+import { isTroubled, type JudgedTask } from '../../../health/tasks/task-report.ts';
+import type { Vitals } from '../../../health/tasks/vitals.ts';
+import { unknownWays, waysOf } from '../../../health/tasks/ways.ts';
 import type { OpinionPeers } from '../opinion-peers.ts';
 import type { StoreLink } from '../store-link.ts';
 import { PeerInputs } from './peer-inputs.ts';

@@ -5,7 +5,7 @@ import type { AlertsState } from '../../../alerts/state.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { forwardingKinds } from '../../../base/history-words.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
-import { finding, type Warning } from '../../../base/warning.ts';
+import { finding, type Warning } from '../../../health/warnings/warning.ts';
 import { handlerKind } from '../../../handlers/registry.ts';
 import { alerts } from './delivery-findings.ts';
 

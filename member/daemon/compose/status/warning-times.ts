@@ -2,8 +2,8 @@
 import type { Millis } from '../../../base/deadline.ts';
 import { isObject } from '../../../base/shape.ts';
 import type { JsonValue } from '../../../base/store.ts';
-import { namedSummary, type Warning } from '../../../base/warning.ts';
-import { isWarningCode, warningKinds, type WarningCode } from '../../../base/warnings.ts';
+import { namedSummary, type Warning } from '../../../health/warnings/warning.ts';
+import { isWarningCode, warningKinds, type WarningCode } from '../../../health/warnings/warnings.ts';
 
 export interface WarningChange {
   readonly kind: 'warning-began' | 'warning-ended';

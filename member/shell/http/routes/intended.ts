@@ -2,7 +2,7 @@
 import { basePath, intendedPath } from '../../../api/paths.ts';
 import type { Intention } from '../../../api/task-health.ts';
 import { isObject } from '../../../base/shape.ts';
-import { isReach } from '../../../base/task-health/route-memory.ts';
+import { isReach } from '../../../health/tasks/route-memory.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import { failure, json } from '../exchange.ts';
 import { readJson } from '../json-body.ts';

@@ -1,7 +1,7 @@
 /** Follows one task's counters over time, and fills the part of its record that no single reading shows. */
-import type { Millis } from '../deadline.ts';
+import type { Millis } from '../../base/deadline.ts';
 import type { Reach, Shortfall } from '../routes/reach.ts';
-import { isObject } from '../shape.ts';
+import { isObject } from '../../base/shape.ts';
 import type { Circumstances, Course, Failures, TaskRecord } from './record.ts';
 import { arrived, doubted, supplies, supplyOf, type Rhythm } from './rhythm.ts';
 import { isRouteMemory, lowered, noRoutes, noteRoutes, settledMs, type RouteMemory } from './route-memory.ts';

@@ -1,9 +1,9 @@
 /** One row for each cause that the judge can find: its state, its words, and its warning with that warning's remedy. */
-import { ageText, lengthText } from '../duration.ts';
-import { isErrorOf } from '../error-words.ts';
-import { fewNames } from '../few-names.ts';
+import { ageText, lengthText } from '../../base/duration.ts';
+import { isErrorOf } from '../../base/error-words.ts';
+import { fewNames } from '../../base/few-names.ts';
 import { receiverName } from '../routes/route.ts';
-import { quiet, type Impact, type WarningKind } from '../warning-kind.ts';
+import { quiet, type Impact, type WarningKind } from '../warnings/warning-kind.ts';
 import type { TaskRecord } from './record.ts';
 
 /** Worst first. */

@@ -2,7 +2,7 @@
  * Notices that InfluxDB 1.x drops writes, because a subscriber's buffer is full. It counts those only in the untagged row
  * of its statistics, together with the failures that the subscriptions' own rows have too.
  */
-import { finding, type Warning } from './warning.ts';
+import { finding, type Warning } from './warnings/warning.ts';
 
 export const subscriberStatistics = "SHOW STATS FOR 'subscriber'";
 

@@ -1,8 +1,8 @@
 /** Warns of the handlers in scripts that can't send. Those of topics are found without any task. */
-import { fewNames } from '../few-names.ts';
-import { grouped } from '../grouped.ts';
+import { fewNames } from '../../base/few-names.ts';
+import { grouped } from '../../base/grouped.ts';
 import type { Route } from '../routes/route.ts';
-import { quoting, type Warning } from '../warning.ts';
+import { quoting, type Warning } from '../warnings/warning.ts';
 import type { TaskRecord } from './record.ts';
 
 export const topicHandlerName = (topic: string, id: string): string => `${id} of topic ${topic}`;

@@ -2,7 +2,7 @@
  * Learns how often data reaches a node, and says when it has stopped. Times count only while the task runs, so a stopped
  * member or a step of the clock adds none. `rhythm.nightly.test.ts` measures the false alarms.
  */
-import type { Millis } from '../deadline.ts';
+import type { Millis } from '../../base/deadline.ts';
 
 const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
 /** A node is blind after this many of its longest usual pauses, but not sooner than `leastMs`. */

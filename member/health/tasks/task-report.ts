@@ -1,9 +1,9 @@
 /** Sums up the judged tasks of one member: as warnings, and as counts. */
-import { fewNames } from '../few-names.ts';
-import { grouped } from '../grouped.ts';
+import { fewNames } from '../../base/few-names.ts';
+import { grouped } from '../../base/grouped.ts';
 import { roleRank, type SendingRoute } from '../routes/route.ts';
-import { finding, harmlessCause, warning, type Warning } from '../warning.ts';
-import { isWarningCode, warningCodes } from '../warnings.ts';
+import { finding, harmlessCause, warning, type Warning } from '../warnings/warning.ts';
+import { isWarningCode, warningCodes } from '../warnings/warnings.ts';
 import { causes, taskStates, troubledStates, unheardText, type Cause, type CauseRow, type Wording } from './causes.ts';
 import type { Finding } from './judge.ts';
 import type { TaskRecord } from './record.ts';

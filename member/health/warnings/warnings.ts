@@ -1,6 +1,6 @@
 /** What each warning means. The API, the metrics, `problems.tick`, the app and the manual all read this table. */
 import { differenceWarningKinds } from './difference-warnings.ts';
-import { taskWarningKinds } from './task-health/causes.ts';
+import { taskWarningKinds } from '../tasks/causes.ts';
 import { quiet, type WarningKind } from './warning-kind.ts';
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
