@@ -13,6 +13,7 @@ const arrows = {
   influx: [],
   pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers', 'api', 'health'],
   tasks: ['pipeline', 'tick', 'influx', 'health'],
+  authoring: ['tasks', 'pipeline', 'tick', 'influx', 'alerts'],
   config: ['handlers'],
   api: ['health'],
   handlers: ['alerts', 'api', 'template', 'tick', 'health'],
@@ -68,12 +69,15 @@ const packages = {
   config: ['@iarna/toml', 'zod'],
   tick: ['re2js'],
   pipeline: ['@bufbuild/protobuf'],
-  tasks: ['yaml'],
+  authoring: ['yaml'],
   api: ['zod'],
 };
 
 /** The host reads scripts and follows handlers with the member's own code, so that it needs no second reader. */
 const outlinesAndRoutes = '^member/(handlers/routes/|tasks/outline-task\\.ts$)';
+
+/** The part of the tools for rule authors that does IO. The rest of `member/authoring` is a core. */
+const authoringShell = '^member/authoring/shell/';
 
 const tests = '\\.(test|contract)\\.tsx?$|/testing/';
 const noTests = { pathNot: tests };
@@ -84,7 +88,7 @@ const coreRules = cores.flatMap((core) => [
     name: `member-${core}-imports`,
     comment: `member/${core} may import member/base and ${arrows[core].join(', ') || 'nothing else'} of our own code`,
     severity: 'error',
-    from: { path: `^member/${core}/`, ...noTests },
+    from: { path: `^member/${core}/`, pathNot: [tests, authoringShell] },
     to: {
       path: '^(member|electron|renderer|e2e)/',
       pathNot: `^member/${alternatives([core, 'base', ...arrows[core]])}/`,
@@ -94,7 +98,7 @@ const coreRules = cores.flatMap((core) => [
     name: `member-${core}-packages`,
     comment: `member/${core} is pure: no node:* and no packages but ${(packages[core] ?? []).join(', ') || 'none'}`,
     severity: 'error',
-    from: { path: `^member/${core}/`, ...noTests },
+    from: { path: `^member/${core}/`, pathNot: [tests, authoringShell] },
     to: {
       dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-peer', 'npm-optional', 'unknown'],
       pathNot: `node_modules/${alternatives(packages[core] ?? [])}/`,
@@ -146,7 +150,7 @@ module.exports = {
     only(
       'member-shell-imports',
       '^member/shell/',
-      '^member/(?!daemon|cli|sim)',
+      '^member/(?!authoring|daemon|cli|sim)',
       'the shell knows the cores, not the compositions',
     ),
     {
@@ -156,7 +160,25 @@ module.exports = {
       from: { path: '^member/shell/(?!http/)' },
       to: { path: '^member/shell/http/' },
     },
-    only('member-daemon-imports', '^member/daemon/', '^member/(?!cli|sim)', 'the daemon composes cores and shell'),
+    only(
+      'member-daemon-imports',
+      '^member/daemon/',
+      '^member/(?!authoring|cli|sim)',
+      'the daemon composes cores and shell',
+    ),
+    only(
+      'authoring-shell-imports',
+      authoringShell,
+      '^member/(?!daemon|cli|sim)|^member/daemon/compose/',
+      'the tools for rule authors use the cores, the shell and the wiring, but not the server',
+    ),
+    {
+      name: 'authoring-shell-for-commands',
+      comment: 'member/authoring/shell does IO, so only the command lines may import it',
+      severity: 'error',
+      from: { pathNot: ['^member/cli/', authoringShell, tests] },
+      to: { path: authoringShell },
+    },
     {
       name: 'compose-is-pure',
       comment: 'the simulator runs the wiring too, so it uses ports and never the shell',
@@ -215,7 +237,7 @@ module.exports = {
     only(
       'renderer-imports',
       '^renderer/',
-      '^(renderer|electron/contract|member/(api|base|health|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment|overrides/hidden-options)\\.ts$',
+      '^(renderer|electron/contract|member/(api|base|health|tick|template|pipeline|influx|alerts|tasks|handlers|authoring))/|^member/config/(schema|print|value|environment|overrides/hidden-options)\\.ts$',
       // The host parses configuration files, because the TOML parser needs eval. The page only describes their options.
       'the page sees the contract, and pure cores that run a script while it is typed, and describe handlers',
     ),

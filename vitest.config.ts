@@ -14,7 +14,7 @@ const programs = system.filter((file) => !screens.includes(file) && !simulation.
 const [pure, slow] = [pureTests(), slowTests()];
 /** These use real sockets, files or timers, or need a process of their own. */
 const slowShell = slow.filter(
-  (file) => /^(member\/(shell|daemon)|electron\/command)\//.test(file) || !pure.includes(file),
+  (file) => /^(member\/(shell|daemon|authoring\/shell)|electron\/command)\//.test(file) || !pure.includes(file),
 );
 const setupFiles = process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'];
 const exclude = [...defaultExclude, ...system, ...pure, ...slow];

@@ -11,14 +11,14 @@ import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import type { FollowJob } from '../api/follow.ts';
 import type { ReachJob, TrialJob } from '../api/trial.ts';
 import { errorText } from '../base/error-text.ts';
-import { backtestProject } from '../daemon/project-run/backtest-project.ts';
+import { backtestProject } from '../authoring/shell/project-run/backtest-project.ts';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
-import { backtest, estimate, backtestSample } from '../shell/backtest/backtest.ts';
-import { followRound } from '../shell/backtest/follow.ts';
-import { InfluxReader } from '../shell/backtest/influx-reader.ts';
-import { RecentPoints } from '../shell/backtest/recent-points.ts';
-import { runTrials } from '../shell/backtest/trial.ts';
-import { windowReach } from '../shell/backtest/window-reach.ts';
+import { backtest, estimate, backtestSample } from '../authoring/shell/backtest/backtest.ts';
+import { followRound } from '../authoring/shell/backtest/follow.ts';
+import { InfluxReader } from '../authoring/shell/backtest/influx-reader.ts';
+import { RecentPoints } from '../authoring/shell/backtest/recent-points.ts';
+import { runTrials } from '../authoring/shell/backtest/trial.ts';
+import { windowReach } from '../authoring/shell/backtest/window-reach.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
 
 function print(value: unknown): void {

@@ -6,7 +6,7 @@
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
-import { checkForOriginal, checkScript, type ScriptToCheck } from '../tasks/script-check.ts';
+import { checkForOriginal, checkScript, type ScriptToCheck } from '../authoring/check/script-check.ts';
 
 async function main(): Promise<void> {
   const scripts = JSON.parse(await text(process.stdin)) as readonly ScriptToCheck[];

@@ -6,7 +6,7 @@
 import type { StoreCancellation, StoreMessage } from '../api/lab-store.ts';
 import { errorText } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { LabStore } from '../shell/lab-store/lab-store.ts';
+import { LabStore } from '../authoring/shell/lab-store/lab-store.ts';
 
 const lostBeforeMs = process.argv[2];
 const store = new LabStore(Date.now, lostBeforeMs === undefined ? undefined : Number(lostBeforeMs));

@@ -10,13 +10,13 @@ import { formatRfc3339, parseRfc3339 } from '../base/rfc3339.ts';
 import type { WireValue } from '../base/wire-value.ts';
 import { print } from '../base/terminal-text.ts';
 import type { Dbrp } from '../pipeline/definition.ts';
-import { firedEvents } from '../pipeline/preview/fired-events.ts';
-import type { PreviewAlert } from '../pipeline/preview/outcome.ts';
-import { preview } from '../pipeline/preview/preview.ts';
+import { firedEvents } from '../authoring/preview/fired-events.ts';
+import type { PreviewAlert } from '../authoring/preview/outcome.ts';
+import { preview } from '../authoring/preview/preview.ts';
 import { jsonVars } from '../tasks/json-vars.ts';
-import { compareAlerts, longestWindow, type ComparedAlerts } from '../tasks/recordings/compare-alerts.ts';
+import { compareAlerts, longestWindow, type ComparedAlerts } from '../authoring/backtest/compare-alerts.ts';
 import type { RecordedData } from '../tasks/recordings/recorded-data.ts';
-import { alertsIn, testLimits } from '../tasks/script-tests/run-test.ts';
+import { alertsIn, testLimits } from '../authoring/script-tests/run-test.ts';
 
 interface ReplayJob {
   readonly task: string;

@@ -10,11 +10,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
 import { print } from '../base/terminal-text.ts';
-import { untested } from '../daemon/project-run/coverage.ts';
-import { runProjectTest } from '../daemon/project-run/run-project-test.ts';
-import { runnableProject } from '../shell/project/runnable-project.ts';
+import { untested } from '../authoring/shell/project-run/coverage.ts';
+import { runProjectTest } from '../authoring/shell/project-run/run-project-test.ts';
+import { runnableProject } from '../authoring/shell/project/runnable-project.ts';
 import { replaceNamedFile } from '../shell/files/replace-file.ts';
-import { junitReport } from '../shell/script-tests/junit-report.ts';
+import { junitReport } from '../authoring/shell/script-tests/junit-report.ts';
 import {
   folderStamp,
   hasPassed,
@@ -24,10 +24,10 @@ import {
   type CurrentScripts,
   type FinishedTest,
   type TestOptions,
-} from '../shell/script-tests/test-folder.ts';
-import { updateTest } from '../shell/script-tests/update-file.ts';
-import type { TestAlert } from '../tasks/script-tests/script-test.ts';
-import { pointText, type TestPoint } from '../tasks/script-tests/test-points.ts';
+} from '../authoring/shell/script-tests/test-folder.ts';
+import { updateTest } from '../authoring/shell/script-tests/update-file.ts';
+import type { TestAlert } from '../authoring/script-tests/script-test.ts';
+import { pointText, type TestPoint } from '../authoring/script-tests/test-points.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { tuneForShortRun } from './short-run.ts';
 

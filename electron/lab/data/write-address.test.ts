@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
-import { LabStore } from '../../../member/shell/lab-store/lab-store.ts';
+import { LabStore } from '../../../member/authoring/shell/lab-store/lab-store.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { Intake } from './intake.ts';
 import { WriteAddress } from './write-address.ts';

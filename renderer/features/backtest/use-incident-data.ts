@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob, BacktestSample, SampleJob, ScriptVersion } from '../../../member/api/backtest.ts';
-import { longestWindow } from '../../../member/tasks/recordings/compare-alerts.ts';
+import { longestWindow } from '../../../member/authoring/backtest/compare-alerts.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { tryChart, type TryChart } from '../../shared/try/try-chart.ts';

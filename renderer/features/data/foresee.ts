@@ -3,8 +3,8 @@
  * with the lines and once without. What a replay can't know is said, and never counted as "no alert".
  */
 import type { Level } from '../../../member/alerts/model/publication.ts';
-import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
-import type { PreviewAlert, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewWrite } from '../../../member/authoring/preview/input.ts';
+import type { PreviewAlert, PreviewOutcome, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import type { Dbrp, ListedTask } from '../../shared/api/tasks.ts';
 import type { TryInput } from '../../shared/try/run-try.ts';
 import { timedLines, type CheckedLine } from './check-lines.ts';

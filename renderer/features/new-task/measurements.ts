@@ -2,7 +2,7 @@
 import type { StoredMeasurement } from '../../../electron/contract/requests.ts';
 import { hasValue, type Block } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
-import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import type { PreviewWrite } from '../../../member/authoring/preview/input.ts';
 import { withField, type Rule } from '../../shared/rules/rule.ts';
 
 export interface KnownMeasurement {

@@ -1,5 +1,5 @@
 /** The data for a rule's chart: the values that the rule compares, and where it would have fired. */
-import type { PreviewOutcome, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewOutcome, PreviewPoint, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import { isFromSums, nodeOf, type Rule } from '../../shared/rules/rule.ts';
 import type { SeverityShape } from '../../ui/glyphs.tsx';
 import type { ChartSeries } from '../../ui/line-chart.tsx';

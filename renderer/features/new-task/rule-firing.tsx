@@ -1,6 +1,6 @@
 import { ChevronDown, CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import type { PreviewOutcome } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewOutcome } from '../../../member/authoring/preview/outcome.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import type { PreviewWrite } from '../../../member/authoring/preview/input.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { topicFor, type Rule } from '../../shared/rules/rule.ts';

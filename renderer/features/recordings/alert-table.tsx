@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { PreviewAlert } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewAlert } from '../../../member/authoring/preview/outcome.ts';
 import { Chip, type ChipTone } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';

@@ -3,7 +3,7 @@
  * matching alerts.
  */
 import type { ReactElement } from 'react';
-import type { PreviewAlert, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewAlert, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import { tryChart } from '../../shared/try/try-chart.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { LineChart, type ChartLimit, type ChartScale } from '../../ui/line-chart.tsx';

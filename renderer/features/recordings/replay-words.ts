@@ -1,6 +1,6 @@
 /** Describes what changed between two replays. */
-import type { ComparedAlerts } from '../../../member/tasks/recordings/compare-alerts.ts';
-import type { PreviewAlert } from '../../../member/pipeline/preview/outcome.ts';
+import type { ComparedAlerts } from '../../../member/authoring/backtest/compare-alerts.ts';
+import type { PreviewAlert } from '../../../member/authoring/preview/outcome.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
 import { counted, duration, listed } from '../../state/selectors/words.ts';

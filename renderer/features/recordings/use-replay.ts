@@ -3,9 +3,9 @@
  * points, so no task is created, nothing is sent, and the result is the same each time.
  */
 import { useCallback, useMemo, useState } from 'react';
-import type { PreviewAlert, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import { compareAlerts, longestWindow } from '../../../member/tasks/recordings/compare-alerts.ts';
+import type { PreviewAlert, PreviewOutcome, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
+import { compareAlerts, longestWindow } from '../../../member/authoring/backtest/compare-alerts.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useTryData, type TryData } from '../../shared/try/try-data.ts';
 import { useTry, type TryRequest } from '../../shared/try/use-try.ts';

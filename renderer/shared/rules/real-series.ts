@@ -4,8 +4,8 @@ import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
 import type { FieldType, FieldValue } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
-import { PointStore } from '../../../member/pipeline/select/point-store.ts';
-import type { Series, Table, TableName } from '../../../member/pipeline/select/table.ts';
+import { PointStore } from '../../../member/authoring/select/point-store.ts';
+import type { Series, Table, TableName } from '../../../member/authoring/select/table.ts';
 
 export interface RealField {
   readonly name: string;

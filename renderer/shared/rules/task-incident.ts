@@ -12,10 +12,10 @@ import { ScheduledQueryNode } from '../../../member/pipeline/nodes/query/schedul
 import { ShiftNode } from '../../../member/pipeline/nodes/shift.ts';
 import { StatsNode } from '../../../member/pipeline/nodes/stats.ts';
 import { WindowNode } from '../../../member/pipeline/nodes/window.ts';
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import { preview } from '../../../member/pipeline/preview/preview.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
+import { preview } from '../../../member/authoring/preview/preview.ts';
 import { isRead, readBy, type PlacedTask, type ReadData } from '../../../member/pipeline/task-data.ts';
-import { namesField } from '../../../member/tasks/backtest/stream-query.ts';
+import { namesField } from '../../../member/authoring/backtest/stream-query.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { assumedSeries, madeUp } from './assumed-series.ts';

@@ -2,7 +2,7 @@
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip } from '@codemirror/view';
-import { findProblems } from '../../../member/pipeline/check/check-script.ts';
+import { findProblems } from '../../../member/authoring/check/check-script.ts';
 import type { CheckOptions } from '../../../member/pipeline/check/finding.ts';
 import { formatScript as formatted } from '../../../member/pipeline/editing/format-script.ts';
 import { showNote } from '../../ui/toasts.tsx';

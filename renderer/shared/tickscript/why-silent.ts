@@ -4,7 +4,7 @@
  */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { errorParts } from '../../../member/base/error-words.ts';
-import type { PreviewNode, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewNode, PreviewPoint, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import type { Var } from '../../../member/tick/evaluate/vars.ts';
 import type { LambdaNode, Node } from '../../../member/tick/syntax/node.ts';
 import { formatExpression } from '../../../member/tick/syntax/printer.ts';

@@ -1,8 +1,8 @@
 /** Runs one script on sample data, and measures how long that takes. The worker calls this, and so do tests. */
 import type { WireValue } from '../../../member/base/wire-value.ts';
-import type { PreviewInput } from '../../../member/pipeline/preview/input.ts';
-import type { PreviewOutcome } from '../../../member/pipeline/preview/outcome.ts';
-import { preview } from '../../../member/pipeline/preview/preview.ts';
+import type { PreviewInput } from '../../../member/authoring/preview/input.ts';
+import type { PreviewOutcome } from '../../../member/authoring/preview/outcome.ts';
+import { preview } from '../../../member/authoring/preview/preview.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 
 /** Plain data, so that it can be sent to a worker. */

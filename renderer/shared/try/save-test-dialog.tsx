@@ -1,7 +1,7 @@
 import { FlaskConical } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Result } from '../../../member/base/result.ts';
-import type { NewTest } from '../../../member/tasks/script-tests/new-test.ts';
+import type { NewTest } from '../../../member/authoring/script-tests/new-test.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';

@@ -1,6 +1,6 @@
 /** The chart for a trial run: the field that the alert checks, its thresholds, and the events that would fire. */
-import type { PreviewAlert, PreviewCurve, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
+import type { PreviewAlert, PreviewCurve, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
 import { clock } from '../../state/selectors/words.ts';
 import type { ChartLimit, ChartMark, ChartSeries } from '../../ui/line-chart.tsx';
 

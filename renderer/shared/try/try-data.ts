@@ -7,14 +7,14 @@ import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSeries } from '../../../member/base/series/read-series.ts';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
-import { defaultLimits, type PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import { defaultLimits, type PreviewWrite } from '../../../member/authoring/preview/input.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { onChange } from '../api/read-again.ts';
 import { useIsLab, useLab } from '../app/lab-context.tsx';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import { csvToLines, isCsv } from '../../../member/tasks/script-tests/csv-data.ts';
+import { csvToLines, isCsv } from '../../../member/authoring/script-tests/csv-data.ts';
 import { wallNow } from '../../ui/clock.ts';
 import type { TryInput } from './run-try.ts';
 

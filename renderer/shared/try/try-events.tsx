@@ -1,7 +1,7 @@
 /** Lists the events that would fire, their recipients, and anything else that the script would send or write. */
 import type { ReactElement } from 'react';
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import type { PreviewAlert, PreviewEffect, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
+import type { PreviewAlert, PreviewEffect, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { SeverityChip } from '../../ui/chip.tsx';
 import { Time } from '../text/time.tsx';

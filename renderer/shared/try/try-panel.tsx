@@ -5,8 +5,8 @@
 import { memo, useMemo, useRef, type ReactElement } from 'react';
 import { isErrorOf } from '../../../member/base/error-words.ts';
 import type { TaskType } from '../../../member/pipeline/definition.ts';
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import type { PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
+import type { PreviewOutcome, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import { duration } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { LineChart } from '../../ui/line-chart.tsx';

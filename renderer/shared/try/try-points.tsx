@@ -1,6 +1,6 @@
 /** Shows the points that each node emits, one node at a time. */
 import { useState, type ReactElement } from 'react';
-import type { PreviewNode, PreviewPoint } from '../../../member/pipeline/preview/outcome.ts';
+import type { PreviewNode, PreviewPoint } from '../../../member/authoring/preview/outcome.ts';
 import { clock, figure } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Time } from '../text/time.tsx';

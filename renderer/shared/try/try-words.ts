@@ -1,6 +1,6 @@
 /** Summarises a trial run's outcome in one sentence. */
-import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import type { PreviewNode, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
+import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
+import type { PreviewNode, PreviewOutcome, PreviewShown } from '../../../member/authoring/preview/outcome.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { plainError } from '../../../member/pipeline/check/plain-error.ts';
 

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { Arrival } from '../../../electron/contract/member-counts.ts';
 import { writeExamples } from '../../../electron/contract/write-examples.ts';
-import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import type { PreviewWrite } from '../../../member/authoring/preview/input.ts';
 import { useArrivals } from '../api/arrivals.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { placesOf, readerOf, type PlacedScript } from '../tasks/script-sources.ts';

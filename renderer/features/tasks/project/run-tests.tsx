@@ -6,7 +6,7 @@ import { useState, type ReactElement } from 'react';
 import type { Answer, LabBridge } from '../../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../../electron/contract/requests.ts';
 import { shellWord } from '../../../../electron/contract/shell-word.ts';
-import { pointText, type TestPoint } from '../../../../member/tasks/script-tests/test-points.ts';
+import { pointText, type TestPoint } from '../../../../member/authoring/script-tests/test-points.ts';
 import { clock, counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CopyCommand } from '../../../ui/copy-button.tsx';

@@ -1,0 +1,221 @@
+/**
+ * Runs one script on past data, with the member's engine and a clock that follows the data. Nothing is sent. Only the
+ * changes of level are kept, so memory does not grow with the number of points.
+ */
+import { err, ok, type Result } from '../../base/result.ts';
+import type { TimeZone } from '../../base/time-zone.ts';
+import type { WireValue } from '../../base/wire-value.ts';
+import { timeNs, type Block, type WriteBody } from '../../influx/block.ts';
+import { parseSelect } from '../../influx/influxql/parse.ts';
+import type { QueriedBatch } from '../../influx/queried-batch.ts';
+import { plainError } from '../../pipeline/check/plain-error.ts';
+import { definePipeline } from '../../pipeline/define.ts';
+import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import type { Rows } from '../../pipeline/engine/rows.ts';
+import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
+import type { PipelineNode } from '../../pipeline/graph/node.ts';
+import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
+import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
+import { QueryNode } from '../../pipeline/nodes/query/query.ts';
+import { Bounds } from '../preview/bounds.ts';
+import { Curves } from '../preview/curves.ts';
+import { firedEvents } from '../preview/fired-events.ts';
+import type { SideloadFolders } from '../preview/input.ts';
+import type { PreviewAlert, PreviewShown } from '../preview/outcome.ts';
+import { part, sameTimeEnd } from '../preview/sample.ts';
+import { Watcher } from '../preview/watcher.ts';
+import { PreviewWorld } from '../preview/world.ts';
+import type { PipelineRun } from '../../pipeline/run.ts';
+import { jsonVars } from '../../tasks/json-vars.ts';
+import { testLimits } from '../script-tests/run-test.ts';
+
+export interface BacktestScript {
+  readonly task: string;
+  readonly script: string;
+  readonly dbrps: readonly Dbrp[];
+  readonly vars: Readonly<Record<string, unknown>>;
+  readonly sideload?: SideloadFolders;
+}
+
+/** Hears of the points that a node passes on. */
+export type RowsListener = (node: string, rows: Rows, selected: Int32Array, count: number) => void;
+
+const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
+const sliceRows = 4_096;
+
+export class ScriptRun {
+  readonly definition: PipelineDefinition;
+  readonly dbrps: readonly Dbrp[];
+  /** The number of events so far, including repeats of the same level. */
+  events = 0;
+  private readonly world: PreviewWorld;
+  private readonly watcher: Watcher;
+  private readonly run: PipelineRun;
+  private readonly isTimed: boolean;
+  private changes: PreviewAlert[] = [];
+
+  private constructor(
+    parts: Pick<ScriptRun, 'definition' | 'dbrps'>,
+    world: PreviewWorld,
+    watcher: Watcher,
+    run: PipelineRun,
+  ) {
+    this.definition = parts.definition;
+    this.dbrps = parts.dbrps;
+    this.world = world;
+    this.watcher = watcher;
+    this.run = run;
+    this.isTimed = parts.definition.nodes.some(dependsOnArrival);
+  }
+
+  /** Only a run with `onRows` counts what its nodes pass on, because that costs time. */
+  static start(
+    { task, script, dbrps: given, vars: json, sideload }: BacktestScript,
+    startNs: bigint,
+    zone: TimeZone,
+    onRows?: RowsListener,
+  ): Result<ScriptRun, string> {
+    const vars = jsonVars(json as WireValue);
+    if (!vars.ok) return vars;
+    const defined = definePipeline(script, { vars: vars.value, wallNs: startNs, zone });
+    if (!defined.ok)
+      return err(
+        `${defined.error.line === 0 ? '' : `line ${defined.error.line}: `}${plainError(defined.error.message)}`,
+      );
+    const definition = defined.value;
+    const refusal = backtestRefusal(definition);
+    if (refusal !== undefined) return err(refusal);
+    const dbrps = [definition.dbrps, given, queriedPlaces(definition.nodes)].find(({ length }) => length > 0);
+    if (dbrps === undefined)
+      return err('the script does not say which database it reads; add a line such as dbrp "telegraf"."autogen"');
+    for (const node of definition.nodes) if (node instanceof AlertNode) prepareAlert(node);
+    const bounds = new Bounds(limits, () => 0);
+    const watcher = new Watcher(limits, bounds);
+    const server = { hostname: 'localhost', clusterId: '', serverId: '' };
+    const world = new PreviewWorld({
+      taskId: task,
+      server,
+      startNs,
+      zone,
+      limits,
+      bounds,
+      watcher,
+      curves: new Curves([]),
+      sideload,
+    });
+    const environmentOf = (node: string) => ({ ...world.environmentOf(node), lambdaBackEnd: 'generated' as const });
+    const run = definition.start(environmentOf(''), {
+      dbrps,
+      watch: {
+        environmentOf,
+        rows(of, rows, selected, count) {
+          if (onRows === undefined) return;
+          watcher.rows(of, rows, selected, count);
+          onRows(of.name, rows, selected, count);
+        },
+        batch: (of, batch) => onRows && watcher.batch(of, batch),
+      },
+    });
+    return run.ok ? ok(new ScriptRun({ definition, dbrps }, world, watcher, run.value)) : run;
+  }
+
+  /** Plays one piece of data. Each block is sorted by time. */
+  write(blocks: readonly Block[]): void {
+    for (const { atNs, body } of inTimeOrder(blocks, this.isTimed)) {
+      this.advanceTo(atNs);
+      this.run.write(body);
+      this.settle();
+    }
+  }
+
+  /** Its events are dated by when the query runs, because that is when they page. The data may be hours older. */
+  collect(query: number, batch: QueriedBatch, stopNs: bigint): void {
+    this.settle();
+    this.run.collectBatch(query, batch);
+    const node = this.definition.nodes.filter((one) => one instanceof QueryNode)[query];
+    this.settle(stopNs + (node?.offsetNs ?? 0n));
+  }
+
+  advanceTo(wallNs: bigint): void {
+    this.world.advanceTo(wallNs, this.run);
+  }
+
+  /** The changes of level since the last call. Fails if the task has stopped. */
+  takeChanges(): Result<readonly PreviewAlert[], string> {
+    this.settle();
+    const { changes } = this;
+    this.changes = [];
+    const error = this.run.error();
+    return error === null ? ok(changes) : err(`the task stopped: ${error}`);
+  }
+
+  shown(): Pick<PreviewShown, 'nodes' | 'taskError'> {
+    const nodes = this.watcher.nodesOf(this.run.stats().nodes, this.definition.nodes);
+    return { nodes, taskError: this.run.error() };
+  }
+
+  /** Describes the nodes that have failed for some points. */
+  troubles(): readonly string[] {
+    return this.shown()
+      .nodes.filter(({ errors }) => errors > 0)
+      .map(({ name, errors, lastError }) => `${name} failed for ${errors} points: ${lastError ?? 'reason unknown'}`);
+  }
+
+  private settle(atNs?: bigint): void {
+    this.world.answerAll();
+    if (this.world.alerts.length === 0) return;
+    for (const event of firedEvents({ alerts: this.world.alerts.splice(0) })) {
+      this.events++;
+      // Without recoveries the topic never sees OK. An event that has lasted no time begins a new alert.
+      if (event.level !== event.previousLevel || (!event.recoverable && event.durationNs === 0n))
+        this.changes.push({ ...event, timeNs: atNs ?? event.timeNs });
+    }
+  }
+}
+
+/** Merges blocks that are each sorted by time. With `isTimed` or several blocks, each write has only one time. */
+export function* inTimeOrder(
+  blocks: readonly Block[],
+  isTimed: boolean,
+): Generator<{ readonly atNs: bigint; readonly body: WriteBody }> {
+  const cursors = blocks.filter(({ length }) => length > 0).map((block) => ({ block, row: 0 }));
+  const isStepped = isTimed || cursors.length > 1;
+  const timeOf = ({ block, row }: (typeof cursors)[number]): bigint =>
+    timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
+  for (let [next] = cursors; next !== undefined; [next] = cursors) {
+    for (const cursor of cursors) if (cursor !== next && timeOf(cursor) < timeOf(next)) next = cursor;
+    const { block, row } = next;
+    const [atNs, limit] = [timeOf(next), Math.min(block.length, row + sliceRows)];
+    next.row = isStepped ? sameTimeEnd(block, row, limit) : limit;
+    const rowCount = next.row - row;
+    yield { atNs, body: { blocks: [part(block, row, next.row)], runs: [0, rowCount], rowCount } };
+    if (next.row === block.length) cursors.splice(cursors.indexOf(next), 1);
+  }
+}
+
+/** Why a backtest can't run this script, or undefined. */
+export function backtestRefusal({ nodes }: PipelineDefinition): string | undefined {
+  if (nodes.some(writesInto)) return 'a backtest only reads, so its queries must not have INTO';
+  return nodes.some(({ kind }) => kind === 'queryFlux')
+    ? 'a backtest only reads, and a Flux script may write; record the task and replay it instead'
+    : undefined;
+}
+
+function prepareAlert(node: AlertNode): void {
+  // The handlers of such a node are global ones, in a configuration that a backtest doesn't know.
+  if (node.topic === '' && node.handlers.length === 0) node.topic = 'backtest';
+  // Nobody reads the details, and the default ones take longer to render than all the rest.
+  if (node.details === new AlertNode(node.graph, node.wants).details) node.details = '';
+}
+
+/** True if the node's result depends on when points arrive, or on how they are divided into writes. */
+function dependsOnArrival(node: PipelineNode): boolean {
+  if (node.parents.length > 1 || node.kind === 'stats' || node.kind === 'barrier') return true;
+  if (node instanceof AlertNode && node.inhibits.length > 0) return true;
+  return lambdasOf(node).some((lambda) => partsOf(lambda).some((each) => each.kind === 'call' && each.name === 'now'));
+}
+
+function writesInto(node: PipelineNode): boolean {
+  const select = node instanceof QueryNode ? parseSelect(node.query) : undefined;
+  return select?.ok === true && select.value.into !== undefined;
+}

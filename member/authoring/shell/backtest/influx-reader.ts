@@ -1,0 +1,203 @@
+/** Sends a backtest's queries to InfluxDB. Every answer has a size limit, so that no query can exhaust the memory. */
+import { Agent, request, type IncomingMessage } from 'node:http';
+import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
+import { errorText } from '../../../base/error-text.ts';
+import { isInfluxdb3, mayBeEmpty } from '../../../influx/answer-documents.ts';
+import type { FieldType } from '../../../influx/block.ts';
+import { seriesIn } from '../../../influx/select-answer.ts';
+import { listOf, parseObject, textOf } from '../../../influx/json-object.ts';
+import type { Dbrp } from '../../../pipeline/definition.ts';
+import { quoted, type StoredMeasurement } from '../../backtest/stream-query.ts';
+
+export interface RawAnswer {
+  readonly isPacked: boolean;
+  readonly body: Buffer;
+}
+
+/** The answer has exceeded its limit. A query for a shorter time may work. */
+export class AnswerTooLarge extends Error {}
+
+export class Unreachable extends Error {}
+
+export class LoginRefused extends Error {
+  /** InfluxDB's answer, without the advice that the message adds. */
+  readonly refusal: string;
+
+  constructor(refusal: string) {
+    super(`${refusal}. Give a user and a password, or a token as the password without a user`);
+    this.refusal = refusal;
+  }
+}
+
+const answerLimitBytes = 64 << 20;
+/** A ping costs InfluxDB nothing, so it shows early that nobody answers. */
+const pingLimitMs = 10_000;
+const packed = 'application/x-msgpack';
+const fieldTypes: Readonly<Record<string, FieldType>> = {
+  integer: 'int',
+  unsigned: 'int',
+  string: 'string',
+  boolean: 'bool',
+};
+
+/**
+ * InfluxDB 3 has databases named `DB/RP` instead of retention policies, and no MessagePack that we can read. Up to 3.6,
+ * it takes only one statement in a request. A hosted service names no version, and may be of either kind.
+ */
+type Dialect = '1 or 2' | '3' | 'unnamed';
+
+export class InfluxReader {
+  private readonly url: URL;
+  private readonly pingUrl: URL;
+  private readonly agent: Agent;
+  /** A password without a user is an API token. */
+  private readonly login: { readonly Authorization?: string };
+  private readonly silenceLimitMs: number;
+  private known: Promise<Dialect> | undefined;
+  /** After one timeout, later queries fail at once. */
+  private timeout: Error | undefined;
+
+  /** @throws if the address is not valid. The error doesn't quote it, because it may contain a password. */
+  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000) {
+    this.silenceLimitMs = silenceLimitMs;
+    const url = URL.canParse(address) ? new URL(address) : null;
+    if (url === null || !/^https?:$/.test(url.protocol))
+      throw new Error("InfluxDB's address must be a URL such as http://localhost:8086");
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/query`;
+    url.searchParams.set('chunked', 'true');
+    this.url = url;
+    this.pingUrl = new URL('ping', url);
+    const isToken = url.username === '' && url.password !== '';
+    this.login = isToken ? { Authorization: `Token ${decodeURIComponent(url.password)}` } : {};
+    this.agent =
+      url.protocol === 'https:' ? new HttpsAgent({ keepAlive: true, ...tls() }) : new Agent({ keepAlive: true });
+  }
+
+  close(): void {
+    this.agent.destroy();
+  }
+
+  async mayBeVersion3(): Promise<boolean> {
+    return (await this.dialect()) !== '1 or 2';
+  }
+
+  private dialect(): Promise<Dialect> {
+    return (this.known ??= this.askForDialect());
+  }
+
+  private async askForDialect(): Promise<Dialect> {
+    const ping = await this.send(this.pingUrl, null, false);
+    const told = parseObject((await this.bodyOf(ping)).toString());
+    const version = textOf(ping.headers['x-influxdb-version'] ?? told?.['version']);
+    if (isInfluxdb3(version)) return '3';
+    if (/^v?[12]\./.test(version)) return '1 or 2';
+    if (ping.statusCode !== 401 && ping.statusCode !== 403) return 'unnamed';
+    // Version 3 has a permission for `/ping`, which a token for one database lacks. Only 1 and 2 name themselves in
+    // the answer to a query.
+    const answer = await this.send(this.url, 'q=SHOW+DATABASES', false);
+    await this.bodyOf(answer);
+    return answer.headers['x-influxdb-version'] === undefined ? '3' : '1 or 2';
+  }
+
+  /** Describes the measurements with these names. An empty name stands for all of them. */
+  async measurements(place: Dbrp, names: readonly string[]): Promise<readonly StoredMeasurement[]> {
+    const dialect = await this.dialect();
+    return this.describe(place, names, dialect === '3').catch((error: unknown) => {
+      if (dialect !== 'unnamed' || error instanceof LoginRefused) throw error;
+      return this.describe(place, names, true);
+    });
+  }
+
+  private async describe(
+    { db, rp }: Dbrp,
+    names: readonly string[],
+    isVersion3: boolean,
+  ): Promise<readonly StoredMeasurement[]> {
+    const on = quoted(isVersion3 && rp !== 'autogen' && rp !== 'default' ? `${db}/${rp}` : db);
+    const from = (names.includes('') ? ['/./'] : [...new Set(names)].map(quoted))
+      .map((name) => (isVersion3 ? name : `${quoted(rp)}.${name}`))
+      .join(', ');
+    const keys = async (kind: string): Promise<ReadonlyMap<string, readonly (readonly string[])[]>> => {
+      const { body } = await this.query(`SHOW ${kind} KEYS ON ${on} FROM ${from}`, db, false);
+      const found = new Map<string, (readonly string[])[]>();
+      for (const series of seriesIn(body.toString())) {
+        const name = textOf(series['name']);
+        found.set(name, [
+          ...(found.get(name) ?? []),
+          ...listOf(series['values']).map((row) => listOf(row).map(textOf)),
+        ]);
+      }
+      return found;
+    };
+    const [fields, tags] = [await keys('FIELD'), await keys('TAG')];
+    return [...fields].map(([name, rows]) => ({
+      db,
+      rp,
+      name,
+      fields: new Map(rows.map(([field = '', type = '']) => [field, fieldTypes[type] ?? 'float'])),
+      tags: (tags.get(name) ?? []).map(([tag = '']) => tag),
+    }));
+  }
+
+  async query(statement: string, db: string, mayPack: boolean): Promise<RawAnswer> {
+    const isVersion3 = (await this.dialect()) === '3';
+    // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
+    const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });
+    const response = await this.send(this.url, form.toString(), mayPack && !(await this.mayBeVersion3()));
+    const body = await this.bodyOf(response);
+    const isPacked = response.headers['content-type']?.startsWith(packed) === true;
+    if (response.statusCode === 200) {
+      if (body.length > 0 || isVersion3 || mayBeEmpty(response.headers)) return { isPacked, body };
+      throw new Error(`InfluxDB at ${this.url.host} gave an empty answer`);
+    }
+    const stated = body
+      .toString()
+      .replace(/[^ -~]+/g, ' ')
+      .replace(/^\W*error\W*|["}\s]+$/g, '')
+      .slice(0, 300);
+    const refusal = `InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}`;
+    throw response.statusCode === 401 || response.statusCode === 403 ? new LoginRefused(refusal) : new Error(refusal);
+  }
+
+  /** Without a form, it sends a GET request. */
+  private send(url: URL, form: string | null, mayPack: boolean): Promise<IncomingMessage> {
+    if (this.timeout !== undefined) return Promise.reject(this.unreachable(this.timeout));
+    const limitMs = Math.min(this.silenceLimitMs, form === null ? pingLimitMs : Infinity);
+    const headers = {
+      ...this.login,
+      Accept: mayPack ? packed : 'application/json',
+      'Content-Type': 'application/x-www-form-urlencoded',
+    };
+    return new Promise((resolve, reject) => {
+      const sent = request(
+        url,
+        { method: form === null ? 'GET' : 'POST', agent: this.agent, headers, timeout: limitMs },
+        resolve,
+      );
+      sent.on('timeout', () => sent.destroy((this.timeout = new Error(`no answer for ${limitMs / 1_000} s`))));
+      sent.on('error', (error) => reject(this.unreachable(error)));
+      sent.end(form ?? undefined);
+    });
+  }
+
+  private bodyOf(response: IncomingMessage): Promise<Buffer> {
+    return new Promise((resolve, reject) => {
+      const chunks: Buffer[] = [];
+      let length = 0;
+      response.on('data', (chunk: Buffer) => {
+        chunks.push(chunk);
+        length += chunk.length;
+        if (length <= answerLimitBytes) return;
+        reject(new AnswerTooLarge(`one answer from InfluxDB has more than ${answerLimitBytes >> 20} MiB`));
+        response.destroy();
+      });
+      response.on('error', (error) => reject(this.unreachable(error)));
+      response.on('end', () => resolve(Buffer.concat(chunks, length)));
+    });
+  }
+
+  private unreachable(error: Error): Error {
+    const cause = error instanceof AggregateError ? error.errors.map(errorText).join('; ') : error.message;
+    return new Unreachable(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
+  }
+}

@@ -1,0 +1,195 @@
+/** Tries the old and the new version of a batch task on InfluxDB, for a plan. It only reads. */
+import type { ScriptVersion } from '../../../api/backtest.ts';
+import type { TaskTrial, TrialResult } from '../../../api/trial.ts';
+import { ignoredRules } from '../../../base/check-ignore.ts';
+import { nearest } from '../../../config/nearest.ts';
+import { parseSelect } from '../../../influx/influxql/parse.ts';
+import { printExpression } from '../../../influx/influxql/print.ts';
+import { isSubquery, operandsOf, type Expression, type SelectStatement } from '../../../influx/influxql/tree.ts';
+import type { Dbrp } from '../../../pipeline/definition.ts';
+import { QueryNode } from '../../../pipeline/nodes/query/query.ts';
+import type { ScriptRun } from '../../backtest/script-run.ts';
+import { quoted } from '../../backtest/stream-query.ts';
+import { parseLambda } from '../../../tick/syntax/parser.ts';
+import { BatchQueries } from './data-pieces.ts';
+import { emptyFilterReason, passingSeries } from './empty-filter.ts';
+import { seriesText, type RecentPoints } from './recent-points.ts';
+import { doubt, noRecentData, note } from './trial-results.ts';
+import type { StartRun } from './stream-trial.ts';
+
+export async function tryQueries(
+  { draft, deployed }: TaskTrial,
+  start: StartRun,
+  recent: RecentPoints,
+): Promise<TrialResult> {
+  const fresh = await tried(draft, start, recent);
+  const unknown = await unknownName(fresh.run, recent);
+  if (unknown !== undefined) return doubt(unknown);
+  const [trouble] = fresh.run.troubles();
+  if (trouble !== undefined) return doubt(`On the answers to its last queries, ${trouble}`);
+  // An old version whose query fails says nothing about the new one.
+  const before =
+    deployed === null || deployed === 'hidden' ? null : await tried(deployed, start, recent).catch(() => null);
+  const lost = lostSeries(before?.series, fresh.series);
+  const ignored = ignoredRules({ text: draft.script });
+  if (lost.length > 0 && !ignored.includes('fewer-series'))
+    return doubt(
+      `Its query no longer gives ${lost.length} series, such as ${lost.slice(0, 3).join(' and ')}. If you mean that, add // check-ignore: fewer-series.`,
+    );
+  if (fresh.points > 0)
+    return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
+  const old = before?.points ?? 0;
+  const lack = fresh.everyMs === 0 ? 'query has a cron schedule, and was not run' : 'query gives no points now';
+  const reason =
+    (before === null || before.series.size > 0 ? fresh.day.emptyReason : undefined) ??
+    (old > 0 && !fresh.day.asksForValues ? `Its query gives no points. The old version's gives ${old}.` : undefined);
+  if (reason !== undefined && !ignored.includes('selects-nothing'))
+    return doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
+  return fresh.day.newestMs === undefined
+    ? noRecentData(`its ${lack}`)
+    : note(`Its ${lack}, so only a test can prove the rest.`);
+}
+
+/** Each query runs for the last times at which it was due. If that gives nothing, it runs for when its data last came. */
+async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoints) {
+  const now = await answered(version, start, recent);
+  const day = await dayOf(now.run, recent);
+  const result =
+    now.points > 0 || day.newestMs === undefined
+      ? now
+      : await answered(version, start, { influx: recent.influx, toMs: day.newestMs + Math.ceil(now.everyMs / 2) });
+  return { ...result, day, series: day.series ?? result.series };
+}
+
+async function answered(
+  version: ScriptVersion,
+  start: StartRun,
+  { toMs, influx }: Pick<RecentPoints, 'toMs' | 'influx'>,
+) {
+  const run = start(version, toMs);
+  const nodes = run.definition.nodes.filter((node) => node instanceof QueryNode);
+  // A cron schedule has no interval, so its query is left to the check of its names.
+  const everyMs = Math.max(0, ...nodes.map(({ everyNs, offsetNs }) => Number((2n * everyNs + offsetNs) / 1_000_000n)));
+  let [points, queries] = [0, 0];
+  const series = new Set<string>();
+  for await (const { query, stopNs, batches } of new BatchQueries(influx, run, { fromMs: toMs - everyMs, toMs }).until(
+    toMs,
+  )) {
+    for (const batch of batches) run.collect(query, batch, stopNs);
+    for (const { tags } of batches) series.add(seriesText(tags));
+    points += batches.reduce((sum, { timesNs }) => sum + timesNs.length, 0);
+    if (++queries >= mostQueries) break;
+  }
+  return { run, points, series, everyMs };
+}
+
+/** If the two have none in common, the grouping has changed, or the query gives nothing at all. */
+function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<string>): readonly string[] {
+  const lost = [...(before ?? [])].filter((one) => !after.has(one)).sort();
+  return lost.length === before?.size ? [] : lost;
+}
+
+const mostQueries = 20;
+
+interface PlainQuery {
+  readonly node: QueryNode;
+  readonly select: SelectStatement;
+  readonly place: Dbrp;
+  readonly name: string;
+}
+
+/** The queries that read one measurement, which they name. */
+export function plainQueries({ definition, dbrps }: Pick<ScriptRun, 'definition' | 'dbrps'>): readonly PlainQuery[] {
+  return definition.nodes
+    .filter((one) => one instanceof QueryNode)
+    .flatMap((node) => {
+      const select = parseSelect(node.query);
+      const [source, ...others] = select.ok ? select.value.sources : [];
+      if (!select.ok || source === undefined || others.length > 0 || isSubquery(source) || source.name === '')
+        return [];
+      const place = { db: source.database || (dbrps[0]?.db ?? ''), rp: source.retentionPolicy || (dbrps[0]?.rp ?? '') };
+      return [{ node, select: select.value, place, name: source.name }];
+    });
+}
+
+/** InfluxDB answers a query for a field that doesn't exist with nothing, and without an error. */
+async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string | undefined> {
+  for (const { node, select, place, name: measurement } of plainQueries(run)) {
+    const [stored] = await recent.described(place, measurement);
+    if (stored === undefined) return `InfluxDB has no measurement "${measurement}" in ${place.db}.${place.rp}.`;
+    const { fields, condition } = select;
+    const known = [...stored.fields.keys(), ...stored.tags, 'time'];
+    const name = [
+      ...[...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])].flatMap(namesIn),
+      ...node.dimensions.flatMap((one) => (one.type === 'string' ? [one.value] : [])),
+    ].find((one) => !known.includes(one));
+    if (name === undefined) continue;
+    const meant = nearest(name, known);
+    return `The measurement "${measurement}" has no field or tag "${name}".${meant === null ? '' : ` Did you mean "${meant}"?`}`;
+  }
+  return undefined;
+}
+
+interface Day {
+  /** The groups that the queries give once their values fit. Undefined unless all queries are plain. */
+  series: Set<string> | undefined;
+  /** Just after the last point with the queries' fields. */
+  newestMs?: number;
+  /** Names the condition on tags that no series meets. */
+  emptyReason?: string | undefined;
+  /** True if a condition on a field or the time may rightly select nothing. */
+  asksForValues: boolean;
+}
+
+/** What the last day has for a script's queries. */
+async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
+  const queries = plainQueries(run);
+  const arePlain = queries.length === run.definition.nodes.filter((node) => node instanceof QueryNode).length;
+  const day: Day = { series: arePlain ? new Set() : undefined, asksForValues: false };
+  for (const { node, select, place, name } of queries)
+    for (const stored of await recent.described(place, name)) {
+      const named = select.fields
+        .flatMap(({ expression }) => namesIn(expression))
+        .filter((one) => stored.fields.has(one));
+      const fields = named.length === 0 ? undefined : [...new Set(named)];
+      const { seconds, length } = await recent.newest(stored, fields);
+      if (length > 0) day.newestMs = Math.max(day.newestMs ?? 0, ((seconds[length - 1] ?? 0) + 1) * 1_000);
+      day.asksForValues ||= (select.condition ? namesIn(select.condition) : []).some(
+        (one) => !stored.tags.includes(one),
+      );
+      // In a query, a tag that a series lacks is empty.
+      const empty = Object.fromEntries(stored.tags.map((tag) => [tag, '']));
+      const series = (await recent.series(stored, fields)).map((tags) => ({ ...empty, ...tags }));
+      const input = { series, fields: new Set(stored.fields.keys()) };
+      const condition = parseLambda((select.condition && tagLambda(select.condition, stored.tags)) ?? 'TRUE');
+      if (condition.ok) day.emptyReason ??= emptyFilterReason(condition.value, input);
+      const by = node.dimensions.flatMap((one) =>
+        one.type === 'string' ? [one.value] : one.type === 'star' ? stored.tags : [],
+      );
+      for (const tags of condition.ok ? passingSeries(condition.value, input) : series)
+        day.series?.add(seriesText(Object.fromEntries(by.map((tag) => [tag, tags[tag] ?? '']))));
+    }
+  return day;
+}
+
+/** What a query's condition demands of the tags, in TICKscript. */
+export function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {
+  if (condition.kind === 'paren') return tagLambda(condition.inner, tags);
+  if (condition.kind !== 'binary') return undefined;
+  const { operator, left, right } = condition;
+  if (operator === 'AND' || operator === 'OR') {
+    const sides = [left, right].flatMap((side) => tagLambda(side, tags) ?? []);
+    if (operator === 'AND') return sides.join(' AND ') || undefined;
+    return sides.length === 2 ? `(${sides.join(' OR ')})` : undefined;
+  }
+  const isPlain = right.kind === 'regex' || (right.kind === 'string' && !right.value.includes('\\'));
+  return left.kind === 'reference' && tags.includes(left.name) && isPlain
+    ? `${quoted(left.name)} ${operator === '=' ? '==' : operator} ${printExpression(right)}`
+    : undefined;
+}
+
+function namesIn(expression: Expression): readonly string[] {
+  return operandsOf(expression).flatMap((one) =>
+    one.kind === 'call' ? one.args.flatMap(namesIn) : one.kind === 'reference' ? [one.name] : [],
+  );
+}

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { projectFolder } from '../../../shell/testing/project-folder.ts';
+import { checkFiles, filesBelow } from './check-files.ts';
+import { readProject } from './read-project.ts';
+
+const rollUp = `batch|query('SELECT sum(n) FROM d.r.m').period(1m).every(1m)|influxDBOut()`;
+const pager = { 'handlers/pager.yaml': 'topic: t\nid: pager\nkind: teams\nmatch: level() != WARNING' };
+const warns = (before: string, more = '') => `stream|from()${before}|alert().warn(lambda: TRUE)${more}.topic('t')`;
+
+test.each([
+  ['a roll-up', { 'a.tick': rollUp }, ['unaligned']],
+  ['a roll-up on one member', { 'a.tick': rollUp, 'a.yaml': 'members: [kapacitor-1]' }, []],
+  ['a roll-up from a template', { 'templates/t.tick': rollUp, 'a.yaml': 'template-id: t' }, ['unaligned']],
+  ['a quoted star', { 'a.tick': warns(".groupBy('*')") }, ['quoted-star']],
+  ['an unheard rule with a log', { ...pager, 'a.tick': warns('', ".log('/tmp/a')") }, ['never-matches']],
+  ['an unheard rule with a UDF', { ...pager, 'a.tick': warns('@score()') }, ['never-matches']],
+])('%s warns only from version 5 on', (_name, files, expected) => {
+  const found = (version: number) =>
+    checkFiles(filesBelow(projectFolder({ ...files, 'kapacitor-lab.yaml': `version: ${version}` })).found, {
+      isCluster: true,
+    })
+      .flatMap(({ findings }) => findings)
+      .filter(({ rule }) => rule !== 'udf')
+      .map(({ severity, rule }) => `${severity} ${rule}`);
+  expect([found(5), found(4)]).toEqual(['warning', 'note'].map((kind) => expected.map((rule) => `${kind} ${rule}`)));
+});
+
+test.each([
+  [5, 'stream|from()', 'metrics.week'],
+  [5, 'stream|from()@score()', 'metrics.week'],
+  [4, 'stream|from()', 'telegraf.autogen'],
+  [5, "stream|from().database('telegraf')", 'telegraf.autogen'],
+  [5, 'dbrp "own"."autogen"\nstream|from()', 'own.autogen'],
+])("in version %i, %j reads %s with the environment's dbrp", (version, start, place) => {
+  const dir = projectFolder({
+    'kapacitor-lab.yaml': `version: ${version}`,
+    'environments/prod.yaml': 'dbrp: metrics.week',
+    'a.tick': `${start}|alert()`,
+  });
+  const [{ definition, guessesDatabase }] = readProject(dir, { environment: 'prod' }).files;
+  expect(definition.body.dbrps.map(({ db, rp }) => `${db}.${rp}`)).toEqual([place]);
+  expect(guessesDatabase).toBe(!start.startsWith('dbrp'));
+});
