@@ -1,7 +1,7 @@
 /**
  * Answers a subset of InfluxQL's SELECT from points in memory, for labs, *Try* and tests (queries.md). It is no database:
  * whatever it can't answer exactly as InfluxDB does, it refuses by name. Every extension needs a draw in
- * `member/daemon/select.system.test.ts`, which compares it with a real one.
+ * `member/daemon/tests/select.system.test.ts`, which compares it with a real one.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import { grouped } from '../../base/grouped.ts';
