@@ -4,6 +4,8 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { z } from 'zod';
+import { ApiClient } from '../../member/api/client.ts';
+import { httpTransport, withoutCredentials } from './api-transport.ts';
 import { memberDuties, type MemberDuties } from '../../member/api/duties.ts';
 import { memberReport } from '../../member/api/member-report.ts';
 import { dutiesPath, topicPath } from '../../member/api/paths.ts';
@@ -67,13 +69,14 @@ export interface HandlerDefinition {
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-export class MemberClient {
+export class MemberClient extends ApiClient {
   private readonly root: string;
   private readonly base: string;
   private readonly access: Access;
 
   /** `api` is the member's base URL, such as `http://127.0.0.1:19092`. */
   constructor(api: string, access: Access = {}) {
+    super(withoutCredentials(new URL(api)), httpTransport(new URL(api), access));
     this.root = api;
     this.base = `${api}/kapacitor/v1`;
     this.access = access;

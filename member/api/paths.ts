@@ -3,6 +3,21 @@ export const basePath = '/kapacitor/v1';
 export const previewPath = '/kapacitor/v1preview';
 
 /** These are relative to `basePath`. */
+export const pingPath = '/ping';
+export const tasksPath = '/tasks';
+export const templatesPath = '/templates';
+export const topicsPath = '/alerts/topics';
+export const recordingsPath = '/recordings';
+export const replaysPath = '/replays';
+export const configPath = '/config';
+export const serviceTestsPath = '/service-tests';
+export const debugVarsPath = '/debug/vars';
+export const fluxTasksPath = '/api/v2/tasks';
+export const clusterPath = '/cluster';
+export const membersPath = '/cluster/members';
+export const clusterTopicsPath = '/cluster/topics';
+export const trafficPath = '/cluster/traffic';
+export const handlerTestsPath = '/cluster/handler-tests';
 export const loadedPath = '/cluster/loaded';
 export const dutiesPath = '/cluster/duties';
 export const eventsPath = '/cluster/events';
@@ -22,7 +37,8 @@ export const summaryPath = '/alerts/history/summary';
 export const sendAgainPath = '/alerts/send-again';
 
 /** Like the paths above. A topic and an alert's ID can be any text (http-api.md#alert-topics). */
-export const topicPath = (topic: string): string => `/alerts/topics/${segmentOf(topic)}`;
+export const topicPath = (topic: string): string => `${topicsPath}/${segmentOf(topic)}`;
+export const handlersPath = (topic: string): string => `${topicPath(topic)}/handlers`;
 export const eventPath = (topic: string, id: string): string => `${topicPath(topic)}/events/${segmentOf(id)}`;
 export const handlerPath = (topic: string, id: string): string => `${topicPath(topic)}/handlers/${segmentOf(id)}`;
 

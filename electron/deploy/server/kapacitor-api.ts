@@ -2,6 +2,8 @@
  * A client for the HTTP API of any Kapacitor server, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL.
  */
 import type { ZodType } from 'zod';
+import { ApiClient } from '../../../member/api/client.ts';
+import { retryingTransport, withoutCredentials } from '../../watch/api-transport.ts';
 import { hideSecrets } from '../../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Get } from '../../contract/api-answers.ts';
@@ -46,16 +48,18 @@ type ApiAccess = Access &
 
 const limitMs = 15_000;
 
-export class KapacitorApi {
-  /** The URL without credentials. Only this form may be printed or saved. */
-  readonly shown: string;
+export class KapacitorApi extends ApiClient {
   private readonly url: URL;
   private readonly access: ApiAccess;
 
   private constructor(url: URL, access: ApiAccess) {
+    const { audit, ...connection } = access;
+    super(withoutCredentials(url), retryingTransport(url, connection), {
+      audit: audit && ((_api, change) => audit(this, change)),
+      remembersRoutes: true,
+    });
     this.url = url;
     this.access = access;
-    this.shown = `${url.protocol}//${url.host}${url.pathname.replace(/\/$/, '')}`;
   }
 
   /**

@@ -1,0 +1,34 @@
+/** The routes about the server itself (http-api.md#server). */
+import { z } from 'zod';
+import { loginReport } from '../login.ts';
+import { debugVarsPath, loginPath, pingPath } from '../paths.ts';
+import { FieldTable } from './field-table.ts';
+import { ignoredBody, read } from './route.ts';
+
+export const ping = read(pingPath, ignoredBody);
+export const getLogin = read(loginPath, loginReport);
+
+const count = z.number().default(0);
+
+const statistic = z.object({
+  name: z.string(),
+  tags: z.record(z.string(), z.string()),
+  values: z.object({ points_received: count, collected: count }).prefault({}),
+});
+
+export const debugVars = z.object({
+  version: z.string(),
+  cluster_id: z.string(),
+  server_id: z.string(),
+  /** The statistics, under keys that mean nothing. */
+  kapacitor: z.record(z.string(), statistic),
+});
+
+export type DebugVars = z.output<typeof debugVars>;
+
+const varsTable = new FieldTable(debugVars);
+
+/** With thousands of tasks the response has megabytes, whichever fields are read. */
+export function getDebugVars<Field extends keyof DebugVars>(fields: readonly Field[]) {
+  return read(debugVarsPath, varsTable.pick(fields));
+}

@@ -1,0 +1,65 @@
+/** The routes for topics, their events and their handlers (http-api.md#alert-topics). */
+import { z } from 'zod';
+import { handlerChecksPath } from '../handler-check.ts';
+import { eventPath, handlerPath, handlersPath, handlerTestsPath, topicPath, topicsPath } from '../paths.ts';
+import { answeredWith, change, listOrNull, read, readItem, withQuery } from './route.ts';
+
+export const topicBody = z.object({
+  id: z.string(),
+  level: z.string().default('OK'),
+  collected: z.number().default(0),
+});
+export const topicList = z.object({ topics: z.array(topicBody) });
+
+export const listTopics = read(topicsPath, topicList);
+export const deleteTopic = (topic: string) => change('DELETE', topicPath(topic));
+
+export const eventBody = z.object({
+  id: z.string(),
+  state: z.object({
+    level: z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']),
+    message: z.string().default(''),
+    time: z.string(),
+    duration: z.string(),
+  }),
+});
+export const eventList = z.object({ events: listOrNull(eventBody) });
+
+export const listEvents = (topic: string) => readItem(`${topicPath(topic)}/events`, eventList);
+
+/** Ends an alert, so that its handlers get OK. */
+export function clearEvent(topic: string, id: string, author?: string) {
+  return change('DELETE', withQuery(eventPath(topic, id), { author }));
+}
+
+export const handlerBody = z.object({
+  id: z.string(),
+  kind: z.string(),
+  match: z.string().default(''),
+  options: z.record(z.string(), z.json()).nullable().default(null),
+});
+export const handlerList = z.object({ handlers: z.array(handlerBody) });
+
+export const listHandlers = (topic: string) => readItem(handlersPath(topic), handlerList);
+export const getHandler = (topic: string, id: string) => readItem(handlerPath(topic, id), handlerBody);
+export const createHandler = (topic: string, handler: object) => change('POST', handlersPath(topic), handler);
+export const replaceHandler = (topic: string, id: string, handler: object) =>
+  change('PUT', handlerPath(topic, id), handler);
+export const deleteHandler = (topic: string, id: string) => change('DELETE', handlerPath(topic, id));
+
+export const handlerCheck = z.object({
+  /** Continues the sentence "It can't send, because". Null if it can. */
+  problem: z.string().nullable(),
+  /** The kinds of handlers that every alert node gets. A member before 0.8.0 doesn't say. */
+  globals: z.array(z.string()).optional(),
+});
+
+/** Asks whether the configuration lets a kind of handler send. `entry` names a workspace, an endpoint or the like. */
+export const checkHandler = (kind: string, entry?: string) => read(handlerChecksPath, handlerCheck, { kind, entry });
+
+export const handlerTestResult = z.object({ error: z.string().nullable(), 'duration-ms': z.number().default(0) });
+
+/** Sends a test alert through one handler. */
+export function testHandler(test: { readonly topic: string; readonly handler: string; readonly level?: string }) {
+  return answeredWith(handlerTestResult, change('POST', handlerTestsPath, test));
+}
