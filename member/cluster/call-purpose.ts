@@ -1,8 +1,8 @@
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Adding } from './adding.ts';
-import type { HandlerChanging } from './handler-changing.ts';
-import type { HandlerEntry } from './handler-entry.ts';
+import type { PendingTableChange } from './table-changing.ts';
+import type { TableEntry } from './table-entry.ts';
 import type { Removing } from './removing.ts';
 
 /** Why a call to another member was made. This determines which part of the core gets the result. */
@@ -25,11 +25,11 @@ export type CallPurpose =
   | {
       readonly kind: 'push-handlers';
       readonly member: MemberId;
-      readonly entries: readonly HandlerEntry[];
-      readonly rest: readonly HandlerEntry[];
-      readonly changing: HandlerChanging | null;
+      readonly entries: readonly TableEntry[];
+      readonly rest: readonly TableEntry[];
+      readonly changing: PendingTableChange | null;
     }
   | { readonly kind: 'draining'; readonly removing: Removing; readonly member: MemberId }
   | { readonly kind: 'telling'; readonly member: MemberId }
   | { readonly kind: 'farewell'; readonly removing: Removing; readonly member: MemberId }
-  | { readonly kind: 'probing'; readonly changing: HandlerChanging; readonly member: MemberId };
+  | { readonly kind: 'probing'; readonly changing: PendingTableChange; readonly member: MemberId };

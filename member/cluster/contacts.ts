@@ -8,7 +8,7 @@ import type { MemberId } from '../base/ids.ts';
 import { randomFloat } from '../base/random.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
-import type { HandlerReplication } from './handler-replication.ts';
+import type { TableReplication } from './table-replication.ts';
 import { atIp } from './host-port.ts';
 import type { KeyRotation } from './key-rotation.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
@@ -45,7 +45,7 @@ const longestBackoffMs = 10_000;
 export class Contacts {
   readonly #context: ClusterContext;
   readonly #keeper: MembershipKeeper;
-  readonly #handlers: HandlerReplication;
+  readonly #replication: TableReplication;
   readonly #remover: Remover;
   readonly #keys: KeyRotation;
   readonly #isInviting: (member: MemberId) => boolean;
@@ -56,7 +56,7 @@ export class Contacts {
     context: ClusterContext,
     parts: {
       keeper: MembershipKeeper;
-      handlers: HandlerReplication;
+      replication: TableReplication;
       remover: Remover;
       keys: KeyRotation;
       isInviting: (member: MemberId) => boolean;
@@ -64,7 +64,7 @@ export class Contacts {
   ) {
     this.#context = context;
     this.#keeper = parts.keeper;
-    this.#handlers = parts.handlers;
+    this.#replication = parts.replication;
     this.#remover = parts.remover;
     this.#keys = parts.keys;
     this.#isInviting = parts.isInviting;
@@ -130,7 +130,7 @@ export class Contacts {
       }
       this.#keys.heard(member, result.value);
       this.#keeper.take(membership);
-      this.#handlers.compareWith(member, handlersDigest);
+      this.#replication.compareWith(member, handlersDigest);
     } else {
       if (contact !== undefined) failed(contact.sync, this.#context.nowMs);
       this.#readFailure(member, result);

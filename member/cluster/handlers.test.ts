@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import type { HandlerChange } from './cluster-io.ts';
-import type { HandlerDefinition } from './handler-entry.ts';
+import type { HandlerDefinition } from './table-entry.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 
 function three(world: CoreWorld, overrides: CoreOverrides = {}): { a: CoreBox; b: CoreBox; c: CoreBox } {

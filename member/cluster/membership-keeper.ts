@@ -3,11 +3,11 @@ import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { Refusal } from './credentials.ts';
-import { membershipKey } from './handler-entry.ts';
+import { membershipKey } from './table-entry.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
 import type { Namesake } from './namesake.ts';
 import { findSettingsMismatches } from './settings-agreement.ts';
-import { deletion, handlerJson, memberWrite, removedWrite } from './stored-state.ts';
+import { deletion, entryJson, memberWrite, removedWrite } from './stored-state.ts';
 
 const askTimeoutMs = 2_000;
 
@@ -159,15 +159,15 @@ export class MembershipKeeper {
       epoch: removal.epoch,
       by: removal.by,
       atWallMs: context.wallMs,
-      handlers: context.handlers
+      handlers: context.table
         .entries()
         .filter(({ definition }) => definition !== null)
-        .map(handlerJson),
+        .map(entryJson),
     });
     for (const { id } of context.membership.members())
       context.write(deletion('cluster-members', id), deletion('cluster-statuses', id));
     for (const id of context.invitations.keys()) context.write(deletion('cluster-invitations', id));
-    context.dropAllHandlers();
+    context.dropAllEntries();
     context.depart(removal.epoch);
     context.departure = { clusterId: left, epoch: removal.epoch };
     context.write(removedWrite({ ...removal, isTold: true }));
@@ -200,7 +200,7 @@ export class MembershipKeeper {
   collectTombstones(): void {
     const context = this.#context;
     const memberships = context.membership.members().map(({ id, epoch }) => membershipKey(id, epoch));
-    for (const tombstone of context.handlers.oldTombstones()) {
+    for (const tombstone of context.table.oldTombstones()) {
       const { acks } = tombstone;
       if (memberships.every((membership) => acks.includes(membership))) context.collectTombstone(tombstone);
     }

@@ -1,7 +1,7 @@
 /** The requests and responses that members exchange about the cluster. All of them are validated on arrival. */
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { ClusterKey } from './cluster-key.ts';
-import type { HandlerEntry, HandlerSummary, TombstoneAcks } from './handler-entry.ts';
+import type { TableEntry, EntrySummary, TombstoneAcks } from './table-entry.ts';
 import type { KeyState } from './key-rotation.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
 import type { VersionRanges } from './versions.ts';
@@ -67,7 +67,7 @@ export interface InviteRequest {
   readonly epoch: number;
   readonly versions: VersionRanges;
   readonly membership: MembershipState;
-  readonly handlers: readonly HandlerEntry[];
+  readonly handlers: readonly TableEntry[];
 }
 
 export type InviteRefusal =
@@ -124,7 +124,7 @@ export interface SyncMembersRequest {
 export interface SyncHandlersReply {
   readonly kind: 'sync-handlers';
   /** Entries that the caller lacks or has an older version of, up to 1 MiB. */
-  readonly newer: readonly HandlerEntry[];
+  readonly newer: readonly TableEntry[];
   readonly hasMore: boolean;
   /** Keys of the entries that the caller should send. */
   readonly wanted: readonly string[];
@@ -155,8 +155,8 @@ export type ClusterRequest =
   | InviteRequest
   | SettleRequest
   | SyncMembersRequest
-  | { readonly kind: 'sync-handlers'; readonly summary: readonly HandlerSummary[] }
-  | { readonly kind: 'push-handlers'; readonly entries: readonly HandlerEntry[] }
+  | { readonly kind: 'sync-handlers'; readonly summary: readonly EntrySummary[] }
+  | { readonly kind: 'push-handlers'; readonly entries: readonly TableEntry[] }
   | TellRemovedRequest
   /**
    * Asks a member that is about to be removed to send all its queued alerts and report how many are left. Repeated

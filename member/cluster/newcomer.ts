@@ -5,10 +5,10 @@
 import { present } from '../base/assert.ts';
 import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import { isSameDefinition } from './handler-table.ts';
+import { isSameDefinition } from './replicated-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloReply, HelloRequest, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
-import { handlerJson, memberWrite, removedWrite } from './stored-state.ts';
+import { entryJson, memberWrite, removedWrite } from './stored-state.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
@@ -123,9 +123,9 @@ export class Newcomer {
    * a secret, is unreachable from outside, or has nothing to protect (rule D28).
    */
   #belongings(): string | null {
-    const { options, handlers, upMs } = this.#context;
+    const { options, table, upMs } = this.#context;
     if (!options.isReachableFromOutside || options.joinSecret !== '') return null;
-    if (handlers.definitions().length > 0) return 'it has topic handlers';
+    if (table.definitions().length > 0) return 'it has topic handlers';
     if (upMs >= openForMs) return 'it was started more than an hour ago';
     return options.belongings();
   }
@@ -187,17 +187,17 @@ export class Newcomer {
    */
   #mergeHandlers(request: InviteRequest): readonly string[] {
     const context = this.#context;
-    const own = context.handlers.handlerEntries();
-    context.dropAllHandlers();
+    const own = context.table.handlerEntries();
+    context.dropAllEntries();
     for (const entry of request.handlers) {
       context.clock.observe(entry.stamp);
-      context.saveHandler(entry);
+      context.saveEntry(entry);
     }
     const setAside = own.filter(({ key, definition }) => {
       if (definition === null) return false;
-      const held = context.handlers.definition(key);
+      const held = context.table.definition(key);
       if (held !== undefined) return !isSameDefinition(held, definition);
-      context.saveHandler({ key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] });
+      context.saveEntry({ key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] });
       return false;
     });
     if (setAside.length === 0) return [];
@@ -207,7 +207,7 @@ export class Newcomer {
       epoch: request.epoch,
       by: request.adder,
       atWallMs: context.wallMs,
-      handlers: setAside.map(handlerJson),
+      handlers: setAside.map(entryJson),
     });
     for (const { definition } of setAside) {
       if (definition === null) continue;

@@ -237,7 +237,7 @@ export class Remover {
     const request = {
       kind: 'sync-members',
       membership: { members: peers, removed: [...context.membership.removed(), removal] },
-      handlersDigest: context.handlers.digest(),
+      handlersDigest: context.table.digest(),
       keys: [],
       sendingKey: '',
     } as const;

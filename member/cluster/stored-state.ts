@@ -6,10 +6,10 @@ import type { JsonValue, StoreRows, StoreWrite } from '../base/store.ts';
 import type { ClusterTable } from './cluster-io.ts';
 import { originalKeyId, type ClusterKey } from './cluster-key.ts';
 import { digest } from '../base/digest.ts';
-import { isTaskKey, type HandlerEntry } from './handler-entry.ts';
+import { isTaskKey, type TableEntry } from './table-entry.ts';
 import type { MemberRecord, RemovedRecord } from './member-record.ts';
 import type { ClusterState } from './messages.ts';
-import { areClusterKeys, isHandlerEntry, isMemberRecord, isRemovedRecord } from './message-reader.ts';
+import { areClusterKeys, isTableEntry, isMemberRecord, isRemovedRecord } from './message-reader.ts';
 
 /** This member's identity and the cluster that it belongs to (rule D1). */
 export interface Identity {
@@ -58,7 +58,7 @@ export interface StoredState {
   readonly departed: ReadonlyMap<ClusterId, Departure>;
   readonly invitations: readonly Invitation[];
   readonly statuses: ReadonlyMap<MemberId, 'alive' | 'dead' | 'left'>;
-  readonly handlers: readonly HandlerEntry[];
+  readonly handlers: readonly TableEntry[];
 }
 
 /** On failure, the error identifies the unreadable row. The member must not start with incomplete state. */
@@ -94,7 +94,7 @@ export function readStoredState(rows: (table: ClusterTable) => StoreRows): Resul
       ),
     ),
     handlers: (['cluster-handlers', 'cluster-tasks'] as const).flatMap((table) =>
-      read(table, (_key, value) => (isHandlerEntry(value) ? value : undefined)),
+      read(table, (_key, value) => (isTableEntry(value) ? value : undefined)),
     ),
   };
   const first = problems[0];
@@ -130,22 +130,22 @@ export function invitationWrite(invitation: Invitation): StoreWrite {
   return { table: 'cluster-invitations', key: invitation.member, value: { ...invitation } };
 }
 
-export function handlerWrite(entry: HandlerEntry): StoreWrite {
-  return { ...handlerDeletion(entry.key), value: handlerJson(entry) };
+export function entryWrite(entry: TableEntry): StoreWrite {
+  return { ...entryDeletion(entry.key), value: entryJson(entry) };
 }
 
 /** Tasks have their own table in the store, because releases before 0.8.0 can't read their entries. */
-export function handlerDeletion(key: string): StoreWrite {
-  return deletion(isTaskKey(key) ? 'cluster-tasks' : 'cluster-handlers', handlerRowKey(key));
+export function entryDeletion(key: string): StoreWrite {
+  return deletion(isTaskKey(key) ? 'cluster-tasks' : 'cluster-handlers', entryRowKey(key));
 }
 
-export function handlerJson({ key, stamp, definition, save, acks }: HandlerEntry): JsonValue {
+export function entryJson({ key, stamp, definition, save, acks }: TableEntry): JsonValue {
   const saved = save && { save: { ...save, after: save.after.map((one) => ({ ...one })) } };
   return { key, stamp: { ...stamp }, definition: definition === null ? null : { ...definition }, ...saved, acks };
 }
 
 /** Row keys are limited to 1024 bytes, so long keys are truncated and a digest is appended. */
-function handlerRowKey(key: string): string {
+function entryRowKey(key: string): string {
   return key.length <= 300 ? key : `${key.slice(0, 250)}#${digest([key])}`;
 }
 

@@ -4,7 +4,7 @@
  */
 import { isObject } from '../base/shape.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
-import { isHandlerEntry, isMemberRecord, isRemovedRecord } from '../cluster/message-reader.ts';
+import { isTableEntry, isMemberRecord, isRemovedRecord } from '../cluster/message-reader.ts';
 import type { ClusterRequest, ClusterResponse } from '../cluster/messages.ts';
 import type { PeerRequest } from '../alerts/wire/messages.ts';
 import type { SimStore } from '../daemon/compose/virtual/sim-store.ts';
@@ -38,7 +38,7 @@ function checkCluster(store: SimStore, request: ClusterRequest, response: Cluste
       return isStored ? null : `membership of cluster ${request.clusterId}`;
     }
     case 'push-handlers': {
-      const rows = Array.from<unknown>(store.rows('cluster-handlers').values()).filter(isHandlerEntry);
+      const rows = Array.from<unknown>(store.rows('cluster-handlers').values()).filter(isTableEntry);
       for (const entry of request.entries) {
         const row = rows.find(({ key }) => key === entry.key);
         const isCovered = row !== undefined && compareStamps(row.stamp, entry.stamp) >= 0;

@@ -18,7 +18,7 @@ export const saveBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a tombstone is dropped once all members have it, so a backup brings its task back (rule D46)',
-    file: 'cluster/handler-table.ts',
+    file: 'cluster/replicated-table.ts',
     right: 'tasks: keptTaskTombstones',
     wrong: 'tasks: 1',
     seed: 92,
@@ -32,14 +32,14 @@ export const saveBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a member that is cut off refuses to enable a task (rule D46)',
-    file: 'cluster/handler-changing.ts',
+    file: 'cluster/table-changing.ts',
     right: 'isEnabling || 2 * reached >= all',
     wrong: '2 * reached >= all',
     seed: 369,
   },
   {
     name: 'an enabling on a member that is cut off undoes what the others have saved (rule D46)',
-    file: 'cluster/handler-changing.ts',
+    file: 'cluster/table-changing.ts',
     right: '2 * reached >= all ? clock.next',
     wrong: 'true ? clock.next',
     seed: 369,

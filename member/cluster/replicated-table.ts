@@ -8,10 +8,10 @@ import {
   isTaskKey,
   isTombstone,
   type HandlerDefinition,
-  type HandlerEntry,
-  type HandlerSummary,
+  type TableEntry,
+  type EntrySummary,
   type TombstoneAcks,
-} from './handler-entry.ts';
+} from './table-entry.ts';
 import { compareStamps, type HybridClock, type Stamp } from './hybrid-clock.ts';
 
 /** The maximum size of the entries in one sync message, in bytes of JSON. */
@@ -25,8 +25,8 @@ const usualKeptTombstones = 500;
 const keptTaskTombstones = 10_000;
 const rememberedTombstones = 10_000;
 
-export class HandlerTable {
-  readonly #entries = new Map<string, HandlerEntry>();
+export class ReplicatedTable {
+  readonly #entries = new Map<string, TableEntry>();
   /** The keys of the tombstones, so that a save need not look through thousands of tasks. */
   readonly #tombstones = { handlers: new Set<string>(), tasks: new Set<string>() };
   /**
@@ -39,7 +39,7 @@ export class HandlerTable {
   #digest: string | undefined;
   #definitions: readonly HandlerDefinition[] | undefined;
 
-  constructor(clock: HybridClock, stored: readonly HandlerEntry[], keptTombstones = usualKeptTombstones) {
+  constructor(clock: HybridClock, stored: readonly TableEntry[], keptTombstones = usualKeptTombstones) {
     this.#clock = clock;
     this.#keptTombstones = { handlers: keptTombstones, tasks: keptTaskTombstones };
     for (const entry of stored) {
@@ -48,7 +48,7 @@ export class HandlerTable {
     }
   }
 
-  get(key: string): HandlerEntry | undefined {
+  get(key: string): TableEntry | undefined {
     return this.#entries.get(key);
   }
 
@@ -56,15 +56,15 @@ export class HandlerTable {
     return this.#entries.get(key)?.definition ?? undefined;
   }
 
-  entries(): readonly HandlerEntry[] {
+  entries(): readonly TableEntry[] {
     return [...this.#entries.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
-  handlerEntries(): readonly HandlerEntry[] {
+  handlerEntries(): readonly TableEntry[] {
     return this.entries().filter(({ key }) => !isTaskKey(key));
   }
 
-  taskEntries(): readonly HandlerEntry[] {
+  taskEntries(): readonly TableEntry[] {
     return this.entries().filter(({ key }) => isTaskKey(key));
   }
 
@@ -89,7 +89,7 @@ export class HandlerTable {
    * future is accepted. Our own later changes then get an even later timestamp, so a peer's wrong clock can't block
    * them.
    */
-  apply(entry: HandlerEntry): boolean {
+  apply(entry: TableEntry): boolean {
     this.#clock.observe(entry.stamp);
     const held = this.#entries.get(entry.key);
     if (held !== undefined && !isLaterEntry(entry, held)) return false;
@@ -97,7 +97,7 @@ export class HandlerTable {
     return true;
   }
 
-  put(entry: HandlerEntry): void {
+  put(entry: TableEntry): void {
     this.#entries.set(entry.key, entry);
     this.#changed(entry.key, isTombstone(entry));
   }
@@ -116,7 +116,7 @@ export class HandlerTable {
   }
 
   /** Call this just before a tombstone is dropped because every member has it. */
-  noteCollected({ key, stamp }: HandlerEntry): void {
+  noteCollected({ key, stamp }: TableEntry): void {
     this.#collected.delete(key);
     this.#collected.set(key, stamp);
     for (const oldest of this.#collected.keys()) {
@@ -126,7 +126,7 @@ export class HandlerTable {
   }
 
   /** The entry itself, or the dropped tombstone that has replaced it. */
-  latest(entry: HandlerEntry): HandlerEntry {
+  latest(entry: TableEntry): TableEntry {
     const stamp = this.#collected.get(entry.key);
     const isDeleted = stamp !== undefined && compareStamps(entry.stamp, stamp) < 0;
     return isDeleted ? { key: entry.key, stamp, definition: null, acks: [] } : entry;
@@ -137,19 +137,19 @@ export class HandlerTable {
     this.#collected.clear();
   }
 
-  tombstones(): readonly HandlerEntry[] {
+  tombstones(): readonly TableEntry[] {
     return this.#entriesOf([...this.#tombstones.handlers, ...this.#tombstones.tasks]);
   }
 
   /** The tombstones that are old enough to be dropped once all members have acknowledged them. */
-  oldTombstones(): readonly HandlerEntry[] {
+  oldTombstones(): readonly TableEntry[] {
     const { handlers, tasks } = this.#tombstones;
     const keys = tasks.size > this.#keptTombstones.tasks ? [...handlers, ...tasks] : [...handlers];
     return this.#entriesOf(keys).filter(this.droppable());
   }
 
   /** Returns a function that tests whether a tombstone is that old. The newest ones are always kept. */
-  droppable(): (tombstone: Pick<HandlerEntry, 'key' | 'stamp'>) => boolean {
+  droppable(): (tombstone: Pick<TableEntry, 'key' | 'stamp'>) => boolean {
     const ofHandlers = this.#oldestKept(this.#tombstones.handlers, this.#keptTombstones.handlers);
     const ofTasks = this.#oldestKept(this.#tombstones.tasks, this.#keptTombstones.tasks);
     return ({ key, stamp }) => {
@@ -164,7 +164,7 @@ export class HandlerTable {
     return stamps.sort((a, b) => compareStamps(b, a))[count - 1];
   }
 
-  #entriesOf(keys: readonly string[]): readonly HandlerEntry[] {
+  #entriesOf(keys: readonly string[]): readonly TableEntry[] {
     return keys.flatMap((key) => this.#entries.get(key) ?? []);
   }
 
@@ -172,7 +172,7 @@ export class HandlerTable {
    * Adds acknowledgements to a tombstone and returns the updated entry. Returns undefined if none of them is new, or if
    * that tombstone has since been replaced or dropped.
    */
-  acknowledge(acks: TombstoneAcks): HandlerEntry | undefined {
+  acknowledge(acks: TombstoneAcks): TableEntry | undefined {
     const held = this.#entries.get(acks.key);
     if (held === undefined || !isTombstone(held) || compareStamps(held.stamp, acks.stamp) !== 0) return undefined;
     const union = [...new Set([...held.acks, ...acks.acks])].sort();
@@ -182,7 +182,7 @@ export class HandlerTable {
     return entry;
   }
 
-  summary(): readonly HandlerSummary[] {
+  summary(): readonly EntrySummary[] {
     return this.entries().map((entry) => ({
       key: entry.key,
       stamp: entry.stamp,
@@ -195,8 +195,8 @@ export class HandlerTable {
    * Compares the local entries with a peer's summary. Returns the entries that the peer lacks, and the keys of the
    * entries that the peer should send.
    */
-  compare(summary: readonly HandlerSummary[]): {
-    readonly newer: readonly HandlerEntry[];
+  compare(summary: readonly EntrySummary[]): {
+    readonly newer: readonly TableEntry[];
     readonly hasMore: boolean;
     readonly wanted: readonly string[];
   } {
@@ -217,13 +217,13 @@ export class HandlerTable {
 }
 
 /** A member that is catching up must stop what was deleted, and know the handlers and templates, before it starts tasks. */
-function turnOf(entry: HandlerEntry): number {
+function turnOf(entry: TableEntry): number {
   if (!isTaskKey(entry.key) || isTombstone(entry)) return 0;
   return entry.key.startsWith('/templates/') ? 1 : 2;
 }
 
 /** As many entries as fit into one message, but at least one. */
-export function takeChunk(entries: readonly HandlerEntry[]): readonly HandlerEntry[] {
+export function takeChunk(entries: readonly TableEntry[]): readonly TableEntry[] {
   let bytes = 0;
   for (let i = 0; i < entries.length; i++) {
     // A UTF-16 unit takes at most three bytes in UTF-8.
@@ -245,6 +245,6 @@ function canonical(value: unknown): string {
   return `{${entries.map(([name, entry]) => `${JSON.stringify(name)}:${canonical(entry)}`).join()}}`;
 }
 
-function stampText({ ms, counter, by }: HandlerEntry['stamp']): string {
+function stampText({ ms, counter, by }: TableEntry['stamp']): string {
   return `${ms}.${counter}.${by}`;
 }

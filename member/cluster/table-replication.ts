@@ -5,23 +5,23 @@
 import type { MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
-import type { HandlerChanging } from './handler-changing.ts';
+import type { PendingTableChange } from './table-changing.ts';
 import {
   isTaskKey,
   isTombstone,
   membershipKey,
   splitHandlerKey,
-  type HandlerEntry,
-  type HandlerSummary,
+  type TableEntry,
+  type EntrySummary,
   type TombstoneAcks,
-} from './handler-entry.ts';
-import { takeChunk } from './handler-table.ts';
+} from './table-entry.ts';
+import { takeChunk } from './replicated-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
-import { handlerWrite } from './stored-state.ts';
+import { entryWrite } from './stored-state.ts';
 
 const pushTimeoutMs = 5_000;
 
-export class HandlerReplication {
+export class TableReplication {
   readonly #context: ClusterContext;
   readonly #keeper: MembershipKeeper;
   /**
@@ -39,7 +39,7 @@ export class HandlerReplication {
   }
 
   /** Stores a local change durably, applies it, and sends it to the other members. */
-  changeHere(entries: readonly HandlerEntry[], changing: HandlerChanging): void {
+  changeHere(entries: readonly TableEntry[], changing: PendingTableChange): void {
     for (const entry of entries) this.#put(entry);
     for (const peer of this.#context.peers()) {
       const isAwaited = this.#context.statuses.of(peer.id).status === 'alive';
@@ -51,33 +51,33 @@ export class HandlerReplication {
 
   /** Compares the hash of this member's handlers with the hash that the peer sent in a regular sync. */
   compareWith(member: MemberId, theirDigest: string): void {
-    const { handlers } = this.#context;
+    const { table } = this.#context;
     const record = this.#context.membership.get(member);
     if (record === undefined) return;
-    if (handlers.digest() !== theirDigest) return this.#compare(member, record.rpc);
+    if (table.digest() !== theirDigest) return this.#compare(member, record.rpc);
     this.#rounds.delete(member);
     this.#noteFetched(member);
     // The hashes match, so the peer has stored every tombstone that this member has.
-    const tombstones = handlers.tombstones();
+    const tombstones = table.tombstones();
     if (tombstones.length === 0) return;
     this.#acknowledge(tombstones, [membershipKey(member, record.epoch), this.#ownMembership()]);
     this.#keeper.collectTombstones();
   }
 
-  answerSync(token: number, summary: readonly HandlerSummary[]): void {
-    const { handlers } = this.#context;
+  answerSync(token: number, summary: readonly EntrySummary[]): void {
+    const { table } = this.#context;
     const own = this.#ownMembership();
     const collected = summary
-      .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
+      .filter((item) => item.isDeleted && item.acks.includes(own) && table.get(item.key) === undefined)
       // The peer has a tombstone that this member once acknowledged but no longer stores. Either this member dropped it
       // on purpose, or it was lost in a restore from backup. A restore would also have lost all newer tombstones, so
       // `droppable` tells the two cases apart by checking that this member still has enough newer ones.
-      .filter(handlers.droppable())
+      .filter(table.droppable())
       .map(({ key }) => key);
     const isCollected = new Set(collected);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item);
-    const { newer, hasMore, wanted } = handlers.compare(summary);
-    const acks = handlers
+    const { newer, hasMore, wanted } = table.compare(summary);
+    const acks = table
       .tombstones()
       .map(({ key, stamp, acks: held }) => ({ key, stamp, acks: [...new Set([...held, own])] }));
     this.#keeper.collectTombstones();
@@ -91,7 +91,7 @@ export class HandlerReplication {
     });
   }
 
-  answerPush(token: number, entries: readonly HandlerEntry[]): void {
+  answerPush(token: number, entries: readonly TableEntry[]): void {
     this.#take(entries);
     this.#context.answer(token, { kind: 'push-handlers' });
   }
@@ -106,7 +106,7 @@ export class HandlerReplication {
     for (const acks of reply.acks) this.#acknowledgeSame(acks);
     for (const key of reply.collected) this.#dropCollected(key);
     this.#keeper.collectTombstones();
-    const wanted = reply.wanted.flatMap((key) => this.#context.handlers.get(key) ?? []);
+    const wanted = reply.wanted.flatMap((key) => this.#context.table.get(key) ?? []);
     if (wanted.length > 0) this.#push(member, record.rpc, wanted, null);
     const round = this.#rounds.get(member) ?? 0;
     this.#rounds.set(member, round + 1);
@@ -116,12 +116,7 @@ export class HandlerReplication {
   }
 
   /** Handles the result of `push-handlers`. Returns true if the peer has accepted everything. */
-  pushed(
-    member: MemberId,
-    entries: readonly HandlerEntry[],
-    rest: readonly HandlerEntry[],
-    result: CallResult,
-  ): boolean {
+  pushed(member: MemberId, entries: readonly TableEntry[], rest: readonly TableEntry[], result: CallResult): boolean {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'push-handlers') return false;
     const tombstones = entries.filter(isTombstone);
@@ -143,11 +138,11 @@ export class HandlerReplication {
   }
 
   #compare(member: MemberId, rpc: string): void {
-    const request = { kind: 'sync-handlers', summary: this.#context.handlers.summary() } as const;
+    const request = { kind: 'sync-handlers', summary: this.#context.table.summary() } as const;
     this.#context.call({ kind: 'sync-handlers', member }, rpc, request, pushTimeoutMs);
   }
 
-  #push(member: MemberId, rpc: string, entries: readonly HandlerEntry[], changing: HandlerChanging | null): void {
+  #push(member: MemberId, rpc: string, entries: readonly TableEntry[], changing: PendingTableChange | null): void {
     const chunk = takeChunk(entries);
     const purpose = {
       kind: 'push-handlers',
@@ -160,11 +155,11 @@ export class HandlerReplication {
   }
 
   /** Merges another member's entries. */
-  #take(entries: readonly HandlerEntry[]): void {
+  #take(entries: readonly TableEntry[]): void {
     const context = this.#context;
-    for (const entry of entries.map((one) => context.handlers.latest(one))) {
-      const held = context.handlers.get(entry.key);
-      if (context.handlers.apply(entry)) {
+    for (const entry of entries.map((one) => context.table.latest(one))) {
+      const held = context.table.get(entry.key);
+      if (context.table.apply(entry)) {
         this.#observe(entry, held);
         this.#put(entry);
       } else if (isTombstone(entry)) {
@@ -174,18 +169,18 @@ export class HandlerReplication {
     this.#keeper.collectTombstones();
   }
 
-  #put(entry: HandlerEntry): void {
+  #put(entry: TableEntry): void {
     const acks = isTombstone(entry) ? [...new Set([...entry.acks, this.#ownMembership()])].sort() : [];
-    this.#context.saveHandler({ ...entry, acks });
+    this.#context.saveEntry({ ...entry, acks });
   }
 
-  #acknowledge(tombstones: readonly HandlerEntry[], acks: readonly string[]): void {
+  #acknowledge(tombstones: readonly TableEntry[], acks: readonly string[]): void {
     for (const { key, stamp } of tombstones) this.#acknowledgeSame({ key, stamp, acks });
   }
 
   #acknowledgeSame(acks: TombstoneAcks): void {
-    const entry = this.#context.handlers.acknowledge(acks);
-    if (entry !== undefined) this.#context.write(handlerWrite(entry));
+    const entry = this.#context.table.acknowledge(acks);
+    if (entry !== undefined) this.#context.write(entryWrite(entry));
   }
 
   /**
@@ -193,11 +188,11 @@ export class HandlerReplication {
    * every member has acknowledged it.
    */
   #dropCollected(key: string): void {
-    const held = this.#context.handlers.get(key);
+    const held = this.#context.table.get(key);
     if (held !== undefined && isTombstone(held)) this.#context.collectTombstone(held);
   }
 
-  #observe(entry: HandlerEntry, held: HandlerEntry | undefined): void {
+  #observe(entry: TableEntry, held: TableEntry | undefined): void {
     const isNew = held === undefined || held.definition === null;
     if (isTaskKey(entry.key) || (entry.definition === null && isNew)) return;
     const change = entry.definition === null ? 'deleted' : isNew ? 'created' : 'updated';

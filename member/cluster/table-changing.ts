@@ -9,11 +9,11 @@ import type { MemberId } from '../base/ids.ts';
 import { describeClockFault, findClockFault, type ClockSeen } from './clock-check.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult, ClusterError, HandlerChange, TasksChange } from './cluster-io.ts';
-import { handlerKey, splitHandlerKey, type HandlerDefinition, type HandlerEntry } from './handler-entry.ts';
-import type { HandlerReplication } from './handler-replication.ts';
+import { handlerKey, splitHandlerKey, type HandlerDefinition, type TableEntry } from './table-entry.ts';
+import type { TableReplication } from './table-replication.ts';
 
-/** A handler change that is in progress. */
-export interface HandlerChanging {
+/** A change of a handler or of shared tasks that is in progress. */
+export interface PendingTableChange {
   readonly request: number;
   readonly change: HandlerChange | TasksChange;
   /**
@@ -32,21 +32,21 @@ export interface HandlerChanging {
 const probeTimeoutMs = 2_000;
 const spreadMs = 1_000;
 
-export class HandlerChanger {
+export class TableChanger {
   readonly #context: ClusterContext;
-  readonly #replication: HandlerReplication;
-  readonly #changings = new Set<HandlerChanging>();
+  readonly #replication: TableReplication;
+  readonly #changings = new Set<PendingTableChange>();
 
-  constructor(context: ClusterContext, replication: HandlerReplication) {
+  constructor(context: ClusterContext, replication: TableReplication) {
     this.#context = context;
     this.#replication = replication;
   }
 
-  start(request: number, change: HandlerChanging['change'], owners: readonly MemberId[]): void {
+  start(request: number, change: PendingTableChange['change'], owners: readonly MemberId[]): void {
     const context = this.#context;
     const problem = this.#problem(change);
     if (problem !== null) return context.fail(request, problem.code, problem.message);
-    const changing: HandlerChanging = {
+    const changing: PendingTableChange = {
       request,
       change,
       owners: new Set(owners),
@@ -65,7 +65,7 @@ export class HandlerChanger {
     if (changing.waiting.size === 0) this.#probed(changing);
   }
 
-  probeEnded(changing: HandlerChanging, member: MemberId, result: CallResult): void {
+  probeEnded(changing: PendingTableChange, member: MemberId, result: CallResult): void {
     if (!this.#changings.has(changing) || changing.phase !== 'probing' || !changing.waiting.delete(member)) return;
     if (!result.ok && changing.owners.has(member)) changing.silent.push(member);
     if (result.ok && result.value.kind === 'probe' && result.value.wallMs !== null)
@@ -76,7 +76,7 @@ export class HandlerChanger {
     if (changing.waiting.size === 0) this.#probed(changing);
   }
 
-  pushEnded(changing: HandlerChanging, member: MemberId): void {
+  pushEnded(changing: PendingTableChange, member: MemberId): void {
     if (changing.phase === 'spreading') changing.waiting.delete(member);
   }
 
@@ -102,19 +102,19 @@ export class HandlerChanger {
   }
 
   /** Why the change can't be made, using Kapacitor 1.5.4's error message. Null if the change is allowed. */
-  #problem(change: HandlerChanging['change']): ClusterError | null {
-    const { handlers } = this.#context;
+  #problem(change: PendingTableChange['change']): ClusterError | null {
+    const { table } = this.#context;
     if (change.kind === 'tasks') return this.#tasksProblem(change);
     if (change.kind === 'delete') return null;
     const key = handlerKey(change.definition.topic, change.definition.id);
     if (change.kind === 'create') {
-      if (handlers.definition(key) === undefined) return null;
+      if (table.definition(key) === undefined) return null;
       const id = JSON.stringify(change.definition.id);
       return { code: 'failed', message: `cannot register handler, handler with ID ${id} already exists` };
     }
-    if (handlers.definition(handlerKey(change.topic, change.id)) === undefined)
+    if (table.definition(handlerKey(change.topic, change.id)) === undefined)
       return { code: 'not-found', message: `unknown handler: ${JSON.stringify(change.id)}` };
-    if (change.id !== change.definition.id && handlers.definition(key) !== undefined)
+    if (change.id !== change.definition.id && table.definition(key) !== undefined)
       return { code: 'failed', message: 'handler spec already exists' };
     return null;
   }
@@ -133,7 +133,7 @@ export class HandlerChanger {
     return { reached: statuses.filter((one) => one !== 'dead' && one !== 'left').length + 1, all: statuses.length + 1 };
   }
 
-  #probed(changing: HandlerChanging): void {
+  #probed(changing: PendingTableChange): void {
     const context = this.#context;
     const problem = this.#probeProblem(changing) ?? this.#problem(changing.change);
     if (problem !== null) {
@@ -146,7 +146,7 @@ export class HandlerChanger {
   }
 
   /** Returns an error if an owner did not respond to its probe, or if this member's clock is wrong. */
-  #probeProblem({ silent, clocks }: HandlerChanging): ClusterError | null {
+  #probeProblem({ silent, clocks }: PendingTableChange): ClusterError | null {
     if (silent.length > 0) {
       const statuses = silent.sort().map((member) => `status of ${member} is ${this.#statusOf(member)}`);
       return { code: 'failed', message: `could not verify liveness of topic owners: ${statuses.join(', ')}` };
@@ -166,11 +166,11 @@ export class HandlerChanger {
     return status === 'alive' ? 'suspect' : status;
   }
 
-  #entries(change: HandlerChanging['change']): readonly HandlerEntry[] {
+  #entries(change: PendingTableChange['change']): readonly TableEntry[] {
     if (change.kind === 'tasks') return this.#taskEntries(change);
     if (change.kind === 'delete') {
       const key = handlerKey(change.topic, change.id);
-      return this.#context.handlers.definition(key) === undefined ? [] : [this.#entry(key, null, 'deleted')];
+      return this.#context.table.definition(key) === undefined ? [] : [this.#entry(key, null, 'deleted')];
     }
     const key = handlerKey(change.definition.topic, change.definition.id);
     if (change.kind === 'create') return [this.#entry(key, change.definition, 'created')];
@@ -182,18 +182,18 @@ export class HandlerChanger {
   }
 
   /** An enabling that is let through on a member that is cut off must lose against whatever the others save meanwhile. */
-  #taskEntries({ saves }: TasksChange): readonly HandlerEntry[] {
-    const { clock, handlers, wallMs, self } = this.#context;
+  #taskEntries({ saves }: TasksChange): readonly TableEntry[] {
+    const { clock, table, wallMs, self } = this.#context;
     const { reached, all } = this.#reach();
     return saves.map(({ key, save }) => {
-      const { ms = 0, counter = 0 } = handlers.get(key)?.stamp ?? {};
+      const { ms = 0, counter = 0 } = table.get(key)?.stamp ?? {};
       const stamp = 2 * reached >= all ? clock.next(wallMs, self) : { ms, counter: counter + 1, by: self };
       clock.observe(stamp);
       return { key, stamp, definition: null, save, acks: [] };
     });
   }
 
-  #entry(key: string, definition: HandlerDefinition | null, change: 'created' | 'updated' | 'deleted'): HandlerEntry {
+  #entry(key: string, definition: HandlerDefinition | null, change: 'created' | 'updated' | 'deleted'): TableEntry {
     const context = this.#context;
     context.observe({ kind: 'handler-changed', ...splitHandlerKey(key), change, by: context.self });
     return { key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] };

@@ -38,7 +38,7 @@ export interface TaskSave {
  * One replicated handler, task or template, or a tombstone that marks its deletion (rule D12). If two entries have the
  * same key, the one with the later stamp wins.
  */
-export interface HandlerEntry {
+export interface TableEntry {
   /** `topic/id` for a handler, and otherwise `/tasks/id` or `/templates/id`. */
   readonly key: string;
   readonly stamp: Stamp;
@@ -50,7 +50,7 @@ export interface HandlerEntry {
 }
 
 /** The part of an entry that members compare during a sync. */
-export interface HandlerSummary {
+export interface EntrySummary {
   readonly key: string;
   readonly stamp: Stamp;
   readonly isDeleted: boolean;
@@ -78,7 +78,7 @@ export function isTaskKey(key: string): boolean {
   return key.startsWith('/');
 }
 
-export function isTombstone({ definition, save }: HandlerEntry): boolean {
+export function isTombstone({ definition, save }: TableEntry): boolean {
   return definition === null && !save?.row;
 }
 
