@@ -1,4 +1,5 @@
 /** Fetches an OAuth 2 access token, and keeps it in memory until shortly before it expires. */
+import { remembered } from '../../base/remembered.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { kindOfStatus } from '../../handlers/failure.ts';
 import type { DeliveryAnswer, HandlerPorts, HttpRequest } from '../../handlers/ports.ts';
@@ -12,6 +13,7 @@ const keyOf = ({ url, body }: HttpRequest): string => `${url} ${body}`;
 export class AccessToken {
   readonly #http: HandlerPorts['http'];
   #kept: { readonly key: string; readonly token: string; readonly untilMs: number } | undefined;
+  readonly #renewals = new Map<string, Promise<Result<string, DeliveryAnswer>>>();
 
   constructor(http: HandlerPorts['http']) {
     this.#http = http;
@@ -21,8 +23,25 @@ export class AccessToken {
     return this.#kept?.key === keyOf(request) && Date.now() < this.#kept.untilMs ? this.#kept.token : undefined;
   }
 
-  async renew(request: HttpRequest, limitMs: number): Promise<Result<string, DeliveryAnswer>> {
-    this.#kept = undefined;
+  /** Forgets a token that a server has refused, unless it has been replaced already. */
+  discard(token: string): void {
+    if (this.#kept?.token === token) this.#kept = undefined;
+  }
+
+  /** Returns the kept token, or else fetches one. Mails that are sent at the same time share that request. */
+  async obtain(request: HttpRequest, limitMs: number): Promise<Result<string, DeliveryAnswer>> {
+    const kept = this.kept(request);
+    if (kept !== undefined) return ok(kept);
+
+    const key = keyOf(request);
+    try {
+      return await remembered(this.#renewals, key, () => this.#renew(request, limitMs));
+    } finally {
+      this.#renewals.delete(key);
+    }
+  }
+
+  async #renew(request: HttpRequest, limitMs: number): Promise<Result<string, DeliveryAnswer>> {
     const answer = await this.#http(request, limitMs);
     if (!answer.ok) return err({ refusal: `cannot reach oauth-token-url: ${answer.error.reason}`, isTemporary: true });
     const { status, body } = answer.value;

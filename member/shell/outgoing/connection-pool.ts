@@ -17,6 +17,8 @@ export class SendTimeout extends Error {}
 interface Pooled<Connection> {
   readonly connection: Promise<Connection>;
   users: number;
+  /** True if it is closed as soon as nobody uses it. */
+  isRetired: boolean;
   idle: NodeJS.Timeout | undefined;
 }
 
@@ -54,8 +56,19 @@ export class ConnectionPool<Settings, Connection> {
       throw error;
     } finally {
       pooled.users--;
-      if (pooled.users === 0) pooled.idle = setTimeout(() => this.#drop(key, pooled), limits.idleMs).unref();
+      if (pooled.users === 0 && pooled.isRetired) this.#drop(key, pooled);
+      else if (pooled.users === 0) pooled.idle = setTimeout(() => this.#drop(key, pooled), limits.idleMs).unref();
     }
+  }
+
+  /** Closes the connection for these settings, once the messages that are using it have been answered. */
+  retire(settings: Settings): void {
+    const key = JSON.stringify(settings);
+    const pooled = this.#pool.get(key);
+    if (pooled === undefined) return;
+
+    pooled.isRetired = true;
+    if (pooled.users === 0) this.#drop(key, pooled);
   }
 
   close(): void {
@@ -64,7 +77,7 @@ export class ConnectionPool<Settings, Connection> {
 
   #add(key: string, settings: Settings): Pooled<Connection> {
     const connection = this.#open(settings, () => this.#drop(key, pooled));
-    const pooled: Pooled<Connection> = { connection, users: 0, idle: undefined };
+    const pooled: Pooled<Connection> = { connection, users: 0, isRetired: false, idle: undefined };
     this.#pool.set(key, pooled);
     return pooled;
   }

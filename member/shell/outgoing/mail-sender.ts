@@ -8,42 +8,62 @@ import { ConnectionPool, type PooledSender } from './connection-pool.ts';
 
 const implicitTlsPort = 465;
 const tooLargeCode = 552;
+/** The replies that demand a login or refuse one (RFC 4954). */
+const loginCodes: ReadonlySet<number> = new Set([530, 534, 535]);
 const dialLimitMs = 30_000;
 
 type Server = Omit<MailRequest['server'], 'idleMs' | 'tokenRequest'> & { readonly accessToken?: string };
 type Transport = Awaited<ReturnType<typeof open>>;
 
+interface MailAnswer extends DeliveryAnswer {
+  /** Set if the server has refused the login or the sender, and not this particular mail. */
+  readonly isAboutLogin?: true;
+}
+
 export function createMailSender(http: HandlerPorts['http']): PooledSender<MailRequest> {
   const connections = new ConnectionPool<Server, Transport>(open, (transport) => transport.close());
-  const token = new AccessToken(http);
-  return {
-    async send(request, limitMs) {
-      const { idleMs, tokenRequest, ...server } = request.server;
-      const work = (transport: Transport) => sendMail(transport, request);
-      if (tokenRequest === undefined) return connections.use(server, { limitMs, idleMs }, work);
-      const endMs = performance.now() + limitMs;
-      const leftMs = (): number => Math.max(1, Math.ceil(endMs - performance.now()));
-      // A session ends with its token, so each token gets its own connection.
-      const sendWith = async (accessToken: string): Promise<DeliveryAnswer> => {
-        const answer = await connections.use({ ...server, accessToken }, { limitMs: leftMs(), idleMs }, work);
-        return { ...answer, refusal: answer.refusal && hideSecrets(answer.refusal, [accessToken], '***') };
-      };
-      const kept = token.kept(tokenRequest);
-      const first = kept === undefined ? undefined : await sendWith(kept);
-      if (first !== undefined && !mayBlameLogin(first)) return first;
-      const renewed = await token.renew(tokenRequest, leftMs());
-      return renewed.ok ? sendWith(renewed.value) : renewed.error;
-    },
-    close: () => connections.close(),
-  };
+  const tokens = new AccessToken(http);
+  /** The settings of the last connection that has logged in with a token. */
+  let lastSession: Server | undefined;
+
+  async function sendWithToken(request: MailRequest, accessToken: string, limitMs: number): Promise<MailAnswer> {
+    const { idleMs, tokenRequest: _, ...server } = request.server;
+    const session = { ...server, accessToken };
+    // A session ends with its token, and Microsoft allows a mailbox only three connections.
+    if (lastSession !== undefined && lastSession.accessToken !== accessToken) connections.retire(lastSession);
+    lastSession = session;
+
+    const answer = await connections.use(session, { limitMs, idleMs }, (transport) => sendMail(transport, request));
+    // Servers have no common reply for a session that has ended early. The next login shows whether the token still works.
+    if (answer.isAboutLogin) connections.retire(session);
+    return { ...answer, refusal: answer.refusal && hideSecrets(answer.refusal, [accessToken], '***') };
+  }
+
+  async function send(request: MailRequest, limitMs: number): Promise<DeliveryAnswer> {
+    const { idleMs, tokenRequest, ...server } = request.server;
+    if (tokenRequest === undefined)
+      return connections.use(server, { limitMs, idleMs }, (transport) => sendMail(transport, request));
+
+    const endMs = performance.now() + limitMs;
+    const leftMs = (): number => Math.max(1, Math.ceil(endMs - performance.now()));
+
+    const keptToken = tokens.kept(tokenRequest);
+    if (keptToken !== undefined) {
+      const answer = await sendWithToken(request, keptToken, leftMs());
+      if (!answer.isAboutLogin || answer.isTemporary === true) return answer;
+      // Nobody has got the mail, so it is safe to send it again.
+      tokens.discard(keptToken);
+    }
+
+    const newToken = await tokens.obtain(tokenRequest, leftMs());
+    if (!newToken.ok) return newToken.error;
+    return sendWithToken(request, newToken.value, leftMs());
+  }
+
+  return { send, close: () => connections.close() };
 }
 
-/** Servers have no common reply for a token that has ended early. Nobody has got such a mail, so a repeat is safe. */
-function mayBlameLogin({ refusal, recipients, isTooLarge }: DeliveryAnswer): boolean {
-  return refusal !== null && recipients === undefined && isTooLarge !== true;
-}
-
-async function sendMail(transport: Transport, { message, without = [] }: MailRequest): Promise<DeliveryAnswer> {
+async function sendMail(transport: Transport, { message, without = [] }: MailRequest): Promise<MailAnswer> {
   const { from, to, subject, html } = message;
   const left = without.length === 0 ? undefined : (await addressesOf(to)).filter((one) => !without.includes(one));
   if (left?.length === 0) return recipientsAnswer([], []);
@@ -65,8 +85,15 @@ async function sendMail(transport: Transport, { message, without = [] }: MailReq
     if (!isRefusal(error)) throw error;
     const { message: refusal, responseCode: code, rejectedErrors } = error;
     if (rejectedErrors !== undefined) return recipientsAnswer([], rejectedErrors);
-    return { refusal, isTemporary: code < 500, isTooLarge: code === tooLargeCode };
+
+    const answer = { refusal, isTemporary: code < 500, isTooLarge: code === tooLargeCode };
+    return concernsLogin(code, error.command) ? { ...answer, isAboutLogin: true } : answer;
   }
+}
+
+function concernsLogin(code: number, command = ''): boolean {
+  if (code === tooLargeCode) return false;
+  return loginCodes.has(code) || command.startsWith('AUTH') || command === 'MAIL FROM';
 }
 
 async function open({ host, port, username, password, accessToken, isInsecure }: Server) {
@@ -98,6 +125,8 @@ async function addressesOf(to: readonly string[]): Promise<string[]> {
 
 interface ServerError extends Error {
   readonly responseCode?: number | undefined;
+  /** The command that the server has refused, such as `MAIL FROM`. */
+  readonly command?: string | undefined;
   readonly response?: string | undefined;
   readonly recipient?: string | undefined;
   /** Set if the server has refused every recipient. */

@@ -18,26 +18,32 @@ function tokenGate(isValid: (login: string) => boolean): (line: string) => strin
 }
 
 /**
- * A mail server for one test. `replies` has the next replies for each recipient's local part. Later ones are 250.
- * With `isValid`, it demands an XOAUTH2 login.
+ * A mail server for one test. `replies` has the next replies for each recipient's local part, and for the commands
+ * `MAIL` and `DATA`. Later ones accept. With `isValid`, it demands an XOAUTH2 login.
  */
 export async function mailServer(replies: Record<string, string[]>, isValid?: (login: string) => boolean) {
   /** The recipients of the accepted mails, and the subjects that each has got. */
   const got: string[] = [];
   const subjects: Record<string, string[]> = {};
+  const connections = { total: 0, open: 0 };
   const server = createServer((socket) => {
+    connections.total++;
+    connections.open++;
+    socket.on('close', () => connections.open--);
+
     const to: string[] = [];
     const gate = isValid && tokenGate(isValid);
     let [subject, isInMail] = ['', false];
     const reply = (line: string): string => {
       const name = /^RCPT TO:<(\w+)@/.exec(line)?.[1];
-      const own = replies[name ?? '']?.shift();
+      const own = replies[name ?? line.slice(0, 4)]?.shift();
+      if (line === 'RSET') to.length = 0;
       if (name !== undefined && own === undefined) to.push(name);
       for (const one of line === '.' ? to.splice(0) : []) {
         got.push(one);
         (subjects[one] ??= []).push(subject);
       }
-      isInMail = line === 'DATA';
+      isInMail = line === 'DATA' && own === undefined;
       return own ?? (isInMail ? '354 go on' : '250 ok');
     };
     socket.write('220 ready\r\n');
@@ -50,5 +56,5 @@ export async function mailServer(replies: Record<string, string[]>, isValid?: (l
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close());
-  return { port: (server.address() as AddressInfo).port, got, subjects };
+  return { port: (server.address() as AddressInfo).port, got, subjects, connections };
 }
