@@ -11,10 +11,14 @@ interface Allowance {
   readonly work: number;
   /** The work done up to the most recent check of the budget (see `lookEvery`). */
   spent: number;
+  /** Whether something else is to blame for a full memory. */
+  readonly isBlameless: (() => boolean) | undefined;
 }
 
 /** The number of work units between checks of the budget. */
 const lookEvery = 1_000_000;
+/** A step that does more work than this may fill the memory by itself, however little its task has retained. */
+const ordinaryWork = 20_000_000;
 
 /** Included in the error message of any task that was stopped because memory was nearly full. */
 export const stoppedForMemory = 'stopped, because the memory of this member is nearly full';
@@ -46,7 +50,7 @@ function look(rest: number): void {
   left[0] = lookEvery;
   if (current === undefined) return;
   current.spent += lookEvery - rest;
-  if (isMemoryFull())
+  if (isMemoryFull() && !isSpared(current))
     throw new TooMuchWork(`${stoppedForMemory}: a single step of the task would use up the remaining memory`);
   if (current.spent > current.work)
     throw new TooMuchWork(
@@ -54,9 +58,13 @@ function look(rest: number): void {
     );
 }
 
+function isSpared({ spent, isBlameless }: Allowance): boolean {
+  return spent <= ordinaryWork && isBlameless?.() === true;
+}
+
 /** Runs a function with its own budget, regardless of how much the caller has left. */
-export function allow<T>(work: number, run: () => T): T {
-  return within(work, run, false);
+export function allow<T>(work: number, run: () => T, isBlameless?: () => boolean): T {
+  return within(work, run, false, isBlameless);
 }
 
 /** Like `allow`, but the work also counts towards the caller's budget. */
@@ -64,10 +72,10 @@ export function allowPart<T>(work: number, run: () => T): T {
   return within(work, run, true);
 }
 
-function within<T>(work: number, run: () => T, isPart: boolean): T {
+function within<T>(work: number, run: () => T, isPart: boolean, isBlameless = current?.isBlameless): T {
   const outer = current;
   const outerLeft = left[0] ?? 0;
-  const mine: Allowance = { work, spent: 0 };
+  const mine: Allowance = { work, spent: 0, isBlameless };
   current = mine;
   left[0] = lookEvery;
   try {

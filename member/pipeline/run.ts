@@ -46,6 +46,8 @@ export interface PipelineRun {
    * writers.
    */
   backlog(): number;
+  /** Estimates the heap that its groups and buffered points take. It visits them all, so ask only when memory is short. */
+  retainedBytes(): number;
   /**
    * Call this if a node threw an exception and may therefore be in an inconsistent state. The task stops as if the node
    * had failed.

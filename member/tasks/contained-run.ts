@@ -29,6 +29,8 @@ export function startContained(start: () => Result<PipelineRun, string>): Result
 export interface ContainedRun {
   readonly run: PipelineRun;
   stack: string | undefined;
+  /** Whether another task retains more memory. A full heap then doesn't stop an ordinary step of this one. */
+  readonly hasLargerNeighbour?: () => boolean;
 }
 
 /**
@@ -38,7 +40,7 @@ export interface ContainedRun {
 export function contain<T>(contained: ContainedRun, step: (run: PipelineRun) => T, points = 0): T | undefined {
   const { run } = contained;
   try {
-    return allow(stepWork + pointWork * points, () => step(run));
+    return allow(stepWork + pointWork * points, () => step(run), contained.hasLargerNeighbour);
   } catch (thrown) {
     const problem = sizeProblem(thrown);
     // A stack trace is not useful if the script exceeded the work limit.

@@ -102,7 +102,8 @@ const kinds = {
       'or give Node more memory with NODE_OPTIONS=--max-old-space-size, then disable and enable the task',
     impact: 'member',
     effect: 'Its alerts are missing here.',
-    remedy: 'Group by tags with fewer values, or add memory. Then disable and enable the task.',
+    remedy:
+      'Group by tags with fewer values, keep fewer points in windows and joins, or add memory. Then disable and enable the task.',
     failsHealth: true,
   },
   'task-not-sharing': {

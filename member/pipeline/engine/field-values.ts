@@ -1,6 +1,7 @@
 import { grown } from '../../base/grown.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptPoint } from './kept-points.ts';
+import { rowsBytes } from './retained-bytes.ts';
 import type { Rows } from './rows.ts';
 
 /**
@@ -62,6 +63,13 @@ export class FieldValues {
   /** Number of skipped points. */
   get leftOut(): number {
     return this.missingBefore + this.missingAfter + this.refused.length + this.mistyped.length;
+  }
+
+  /** Estimates the values' share of the blocks that they keep alive. */
+  bufferedBytes(): number {
+    const [rows] = this.blocks;
+    if (rows === undefined || this.count === 0) return 0;
+    return (rowsBytes(rows) * this.count) / rows.length;
   }
 
   /** Clears the record of skipped points. Call this once they have been counted. */

@@ -7,6 +7,7 @@ import { rehouse, RehousingTurn } from './kept-points.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { Machine } from './machine.ts';
 import type { Barrier } from './machine.ts';
+import { pointBytes } from './retained-bytes.ts';
 import { RowOutput } from './row-output.ts';
 import type { Rows } from './rows.ts';
 import { TimeGrid } from './times.ts';
@@ -48,6 +49,14 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
 
   override heldGroups(): Iterable<number> {
     return this.moments.numbers();
+  }
+
+  override bufferedBytes(): number {
+    let bytes = 0;
+    for (const { points } of this.moments.values()) {
+      for (const point of points) bytes += pointBytes(point);
+    }
+    return bytes;
   }
 
   override cardinality(): number {

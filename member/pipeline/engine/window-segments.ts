@@ -4,6 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Column } from '../../tick/lambda/column.ts';
+import { rowsBytes } from './retained-bytes.ts';
 import { fieldOf } from './rows.ts';
 import type { Rows } from './rows.ts';
 import { RowsBuilder } from './rows-builder.ts';
@@ -90,6 +91,12 @@ export class WindowSegments {
     if (segment === undefined) return;
     this.rowCount += builder.length - segment.rows.length;
     segment.replaceRows(builder.finish());
+  }
+
+  bufferedBytes(): number {
+    let bytes = 0;
+    for (const segment of this.segments) if (segment !== undefined) bytes += rowsBytes(segment.rows);
+    return bytes;
   }
 
   finishAll(): void {

@@ -9,6 +9,7 @@ import type { Group } from '../engine/groups.ts';
 import { LatestPoints } from '../engine/latest-points.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { batchRow, pointRow } from '../engine/result-rows.ts';
+import { batchBytes } from '../engine/retained-bytes.ts';
 import { isUngrouped } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
@@ -84,6 +85,12 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
   override onBarrier(barrier: Barrier): void {
     this.show(barrier.group.number);
     super.onBarrier(barrier);
+  }
+
+  override bufferedBytes(): number {
+    let bytes = 0;
+    for (const batch of this.batches.values()) bytes += batchBytes(batch);
+    return bytes;
   }
 
   protected override forget(group: Group): void {

@@ -7,6 +7,7 @@ import type { Batch } from '../engine/batch.ts';
 import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
+import { batchBytes, queuedItemBytes, rowsBytes } from '../engine/retained-bytes.ts';
 import { allRows, compacted, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { isEarlier, zeroTimeSeconds } from '../engine/times.ts';
@@ -90,6 +91,14 @@ class UnionMachine extends Machine<UnionNode> {
       if (item.kind !== 'rows') yield (item.kind === 'batch' ? item.batch.header : item.barrier).group.number;
       else for (let i = item.next; i < item.count; i++) yield item.rows.groups[item.selected[i] ?? 0] ?? 0;
     }
+  }
+
+  override bufferedBytes(): number {
+    let bytes = 0;
+    for (const { waiting } of this.sources) {
+      for (const item of waiting) bytes += waitingBytes(item);
+    }
+    return bytes;
   }
 
   /** Passes on everything that is still waiting. */
@@ -192,6 +201,12 @@ class UnionMachine extends Machine<UnionNode> {
     const group = this.context.groups.ofBatch(this.node.rename, header.tags, header.group.dimensions.byName);
     return new PartBatch({ ...header, name: this.node.rename, group }, batch.parts());
   }
+}
+
+function waitingBytes(waiting: Waiting): number {
+  if (waiting.kind === 'batch') return batchBytes(waiting.batch);
+  if (waiting.kind === 'barrier') return queuedItemBytes;
+  return queuedItemBytes + rowsBytes(waiting.rows);
 }
 
 function timeOf(waiting: Waiting): Time {

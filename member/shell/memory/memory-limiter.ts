@@ -1,34 +1,52 @@
 /**
- * Keeps the member running when its memory is nearly full, by stopping the task that keeps state for the most groups.
- * For example, a task may group by a tag that has a new value for each request. Without this limit, such a task would
- * crash the member, and crash it again after each restart.
+ * Keeps the member running when its memory is nearly full, by stopping the task that retains the most. For example, a
+ * task may group by a tag that has a new value for each request, or keep a week of points in a window. Without this
+ * limit, such a task would crash the member, and crash it again after each restart.
  */
 import { isErrorOf } from '../../base/error-words.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { stoppedForMemory } from '../../base/work.ts';
+import type { TaskSize } from '../../tasks/task-runner.ts';
 import type { TaskService } from '../tasks/task-service.ts';
 import { watchHeap } from './heap.ts';
 
-const advice = 'Group by tags with fewer values, or give Node more memory with NODE_OPTIONS=--max-old-space-size';
+const advice =
+  'Group by tags with fewer values, keep fewer points in windows and joins, or give Node more memory with NODE_OPTIONS=--max-old-space-size';
+
+/** An unanswered request can keep a stopped task's memory alive. That must not switch the limiter off for good. */
+const longestWaitMs = 30_000;
 
 export class MemoryLimiter {
   private readonly tasks: TaskService;
   private readonly heap = watchHeap((isFull) => this.check(isFull));
-  private isFull = false;
+  /** The stopped tasks whose memory has not been collected yet, each with the time until which it is waited for. */
+  private readonly uncollected = new Map<string, number>();
+  private readonly finalizer = new FinalizationRegistry((id: string) => this.uncollected.delete(id));
+  private wasFull = false;
 
   constructor(tasks: TaskService) {
     this.tasks = tasks;
   }
 
   /**
-   * Called after each garbage collection. Stops a task only if two collections in a row leave too little memory. One is
-   * not enough: if a task was just stopped, the collection may have started too early to free that task's memory.
+   * Called after each full garbage collection. Stops a task only if two collections in a row leave too little memory,
+   * because a collection misses what has become garbage since it began.
    */
   private check(isFull: boolean): void {
-    const isStillFull = isFull && this.isFull;
-    this.isFull = isFull && !isStillFull;
-    if (isStillFull)
-      this.tasks.endLargest((groups) => `${stoppedForMemory}: it keeps state for ${groups} groups. ${advice}`);
+    if (this.awaitsCollection()) return;
+
+    const isStillFull = isFull && this.wasFull;
+    this.wasFull = isFull && !isStillFull;
+    if (!isStillFull) return;
+
+    const ended = this.tasks.endLargest(explainStop);
+    if (ended === undefined) return;
+    this.uncollected.set(ended.id, performance.now() + longestWaitMs);
+    this.finalizer.register(ended.run, ended.id);
+  }
+
+  private awaitsCollection(): boolean {
+    return [...this.uncollected.values()].some((untilMs) => performance.now() < untilMs);
   }
 
   warnings(): readonly Warning[] {
@@ -47,4 +65,10 @@ export class MemoryLimiter {
   dispose(): void {
     this.heap.dispose();
   }
+}
+
+function explainStop({ groups, bytes }: TaskSize): string {
+  const groupCount = groups === 1 ? '1 group' : `${groups} groups`;
+  const megabytes = Math.ceil(bytes / 1e6);
+  return `${stoppedForMemory}: it keeps state for ${groupCount}, about ${megabytes} MB. ${advice}`;
 }

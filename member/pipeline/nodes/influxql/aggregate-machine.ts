@@ -101,6 +101,12 @@ export class AggregateMachine extends InfluxqlMachine {
     this.emitRows(builder.finish(), allRows(builder.length), builder.length);
   }
 
+  override bufferedBytes(): number {
+    let bytes = super.bufferedBytes();
+    for (const { values } of this.collecting.values()) bytes += values.bufferedBytes();
+    return bytes;
+  }
+
   private rehouse(): void {
     const kept = Array.from(this.collecting.values(), ({ values }) => ({ values, points: values.points() }));
     rehouse(kept.flatMap(({ points }) => points));

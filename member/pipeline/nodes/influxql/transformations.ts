@@ -12,6 +12,8 @@ export interface TransformedPoint {
 
 /** The state of one group. */
 export interface Transformer {
+  /** The earlier values, if it keeps a list of them. */
+  readonly held?: readonly Cell[];
   add(value: Cell, seconds: number, nanos: number): void;
   /** Undefined if there is no result yet. */
   result(): TransformedPoint | undefined;
@@ -116,7 +118,7 @@ class CumulativeSum implements Transformer {
 class MovingAverage implements Transformer {
   private readonly window: number;
   private readonly type: ValueType;
-  private readonly held: Cell[] = [];
+  readonly held: Cell[] = [];
   private position = 0;
   private sum: Cell = 0;
   private seconds = 0;

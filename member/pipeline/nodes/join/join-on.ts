@@ -1,7 +1,7 @@
 import type { KeptPoint } from '../../engine/kept-points.ts';
 import { isEarlier } from '../../engine/times.ts';
 import type { Time } from '../../engine/times.ts';
-import { areEqual } from './join-group.ts';
+import { areEqual, joinableBytes } from './join-group.ts';
 import type { Joinable } from './join-group.ts';
 
 /** A point or batch that has arrived from the parent node `source`, but has not been passed on for joining yet. */
@@ -82,6 +82,15 @@ export class JoinOn {
     for (const { specific, general } of this.waiting.values()) {
       for (const { value } of [...specific, ...general]) if (value.kind === 'point') yield value;
     }
+  }
+
+  bufferedBytes(): number {
+    let bytes = 0;
+    for (const { specific, general } of this.waiting.values()) {
+      for (const { value } of specific) bytes += joinableBytes(value);
+      for (const { value } of general) bytes += joinableBytes(value);
+    }
+    return bytes;
   }
 
   /** The time that the slowest parent has reached in this group. May be undefined if a parent has sent nothing yet. */

@@ -1,0 +1,31 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { watchHeap } from './heap.ts';
+import { MemoryLimiter } from './memory-limiter.ts';
+
+vi.mock('./heap.ts', () => ({ watchHeap: vi.fn() }));
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+test.each(['is collected', 'stays for 30 s'])("a second task is stopped only if the first one's memory %s", (fate) => {
+  vi.useFakeTimers();
+  let finalize;
+  vi.stubGlobal('FinalizationRegistry', function (callback) {
+    return { register: (_run, id) => (finalize = () => callback(id)) };
+  });
+  const endLargest = vi.fn(() => ({ id: 'greedy', run: {} }));
+  void new MemoryLimiter({ endLargest });
+  const [afterCollection] = vi.mocked(watchHeap).mock.lastCall;
+
+  for (let count = 0; count < 10; count++) afterCollection(true);
+  expect(endLargest).toHaveBeenCalledTimes(1);
+
+  if (fate === 'is collected') finalize();
+  else vi.advanceTimersByTime(30_000);
+  afterCollection(true);
+  expect(endLargest).toHaveBeenCalledTimes(1);
+  afterCollection(true);
+  expect(endLargest).toHaveBeenCalledTimes(2);
+});
