@@ -12,7 +12,14 @@ import type { HandlerEnvironment } from './environment.ts';
 import { failureOf } from './failure.ts';
 import { handlerForm, type FormText } from './form.ts';
 import { textOf } from './json-parts.ts';
-import { sending, type AlertService, type ServiceKind, type TestOptions, type Verdict } from './handler-kind.ts';
+import {
+  sending,
+  type AlertService,
+  type Audience,
+  type ServiceKind,
+  type TestOptions,
+  type Verdict,
+} from './handler-kind.ts';
 import type { LinkedEvent } from './linked-event.ts';
 import { readOptions, secretOptions, type Options, type ReadOptions } from './options.ts';
 import type { Answer, OutgoingRequest } from './ports.ts';
@@ -32,6 +39,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   /** Example values for required options that have no useful default. */
   readonly example?: { readonly [Name in keyof S['fields']]?: JsonValue };
   readonly options: O;
+  readonly audience?: Audience<keyof NoInfer<O> & string>;
   readonly form: FormText<NoInfer<O>>;
   /** True if the handler accepts arbitrary options and ignores them. */
   readonly ignoresOptions?: boolean;
@@ -81,7 +89,7 @@ type Element = Readonly<Record<string, unknown>>;
 export function alertService<const Name extends string, S extends Section<Fields>, O extends Options>(
   definition: ServiceDefinition<Name, S, O>,
 ): ServiceKind<Name, S> {
-  const { kind, section, options: schema, script } = definition;
+  const { kind, section, options: schema, script, role, audience = {} } = definition;
   // The cast is safe because this part of the configuration was parsed using the fields in `section`.
   const serviceOf = (config: HandlerEnvironment['config']): Service<S> => config[kind] as Service<S>;
   const prepareRequest = (given: ScriptOptions | null, current: HandlerEnvironment) => {
@@ -133,7 +141,7 @@ export function alertService<const Name extends string, S extends Section<Fields
       ...verdict(current.config, secretOptions(schema, options)),
     });
   };
-  return { kind, role: definition.role, script, form: handlerForm(schema, definition.form), prepare, service };
+  return { kind, role, audience, script, form: handlerForm(schema, definition.form), prepare, service };
 }
 
 /** Builds the handler options and the test event that a service test uses. */

@@ -30,6 +30,7 @@ export interface HandlerKind {
   /** Null if the handler is only available on topics, not in scripts. */
   readonly script: ScriptHandler | null;
   readonly form: HandlerForm;
+  readonly audience?: Audience;
   readonly service?: AlertService;
 }
 
@@ -39,6 +40,14 @@ export interface HandlerKind {
  */
 export interface ServiceKind<Name extends string, S extends Section<Fields>> extends HandlerKind {
   readonly service: AlertService & { readonly name: Name; readonly section: S };
+}
+
+/** The options of a handler that say who reads its messages. They decide which handlers share a pace (rule D18). */
+export interface Audience<OptionName extends string = string> {
+  /** Chooses a channel that has a rate limit of its own. */
+  readonly channel?: OptionName;
+  /** Choose recipients who share the service's limit or connection. */
+  readonly recipients?: readonly OptionName[];
 }
 
 export interface AlertService {

@@ -1,5 +1,5 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
-import type { SendLimits } from '../alerts/model/event.ts';
+import type { HandlerSpec, SendLimits } from '../alerts/model/event.ts';
 import { present } from '../base/assert.ts';
 import { ownVersion } from '../base/cluster-version.ts';
 import type { StampedObservation } from '../base/observation.ts';
@@ -36,8 +36,8 @@ export interface WorldSettings {
   readonly gossipSettings?: GossipSettings;
   /** Defaults to the limits that a real member uses. */
   readonly alertLimits?: Required<MemberOptions>['alertLimits'];
-  /** With a `destination`, all handlers send to one. */
-  readonly sendLimits?: Partial<SendLimits> | undefined;
+  /** Overrides a handler's limits. Without a `destination`, each handler keeps its own pace. */
+  readonly sendLimits?: ((spec: HandlerSpec) => Partial<SendLimits>) | undefined;
   readonly keptTombstones?: number;
   readonly keepRecoveredMs?: number;
   /** If set, members have names, and get a new IP address with each start. DNS gives the old one for this long. */
@@ -297,7 +297,11 @@ export class SimWorld {
           return { ...err('the service is not set up'), selection };
         const internal = [publish, aggregate, group].find((one) => one.kind === kind)?.prepare(own.value, noServices);
         if (internal?.ok === false) return internal;
-        const effect = internal?.value.effect ?? { kind: 'send', ...simSendLimits, ...this.settings.sendLimits };
+        const effect = internal?.value.effect ?? {
+          kind: 'send',
+          ...simSendLimits,
+          ...this.settings.sendLimits?.(spec),
+        };
         return ok({ effect, ...selection });
       },
       run: `${target.name}-${target.process.incarnation}`,

@@ -25,6 +25,7 @@ export const hipchat = alertService({
   address: ['url', 'room'],
   example: { url: 'https://example.hipchat.com/v2/room', room: 'ops' },
   options: { room: option.text(), token: option.secret() },
+  audience: { recipients: ['room'] },
   form: {
     title: 'HipChat',
     about: ({ room }) => withTarget('HipChat', room),

@@ -68,6 +68,7 @@ export const slack = alertService({
     username: option.text(),
     'icon-emoji': option.text(),
   },
+  audience: { channel: 'channel' },
   form: {
     title: 'Slack',
     about: ({ channel }) => withTarget('Slack', channel),

@@ -51,6 +51,7 @@ export const smtp = alertService({
   concurrency: 1,
   example: { host: 'smtp.example.com', from: 'kapacitor@example.com', to: ['you@example.com'] },
   options: { to: option.list(option.text()), 'to-field': option.list(option.text()) },
+  audience: { recipients: ['to', 'to-field'] },
   form: {
     title: 'Mail',
     about: ({ to }) => (listOf(to).length === 0 ? 'mail' : `mail to ${listOf(to).map(textOf).join(', ')}`),

@@ -35,6 +35,7 @@ export const telegram = alertService({
     'disable-web-page-preview': option.flag(),
     'disable-notification': option.flag(),
   },
+  audience: { channel: 'chat-id' },
   form: {
     title: 'Telegram',
     about: (options) => withTarget('Telegram', options['chat-id']),
