@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { canRollOut, namesOf } from '../contract/connections.ts';
-import { checkedRollout, readMembers } from '../deploy/checks/run-checks.ts';
+import { checkRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
 import type { NamedCluster } from './cluster-argument.ts';
 import { targetOf } from './cluster-target.ts';
@@ -51,7 +51,7 @@ async function align(
     extras.length === 0 ? '' : ` Only other members have ${named(namesOf(extras))}, which --prune would delete.`;
   if (plan.value.changes.length === 0) return ok(`${model} has nothing to give to the other members.${kept}`);
   output.progress('Checking the changes');
-  const checked = await checkedRollout(plan.value.changes, members.value, programs, {
+  const checked = await checkRollout(plan.value.changes, members.value, programs, {
     variables,
     skipsFigures: true,
     skipVerify: order.skipVerify,

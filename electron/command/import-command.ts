@@ -6,7 +6,7 @@ import { loginHeaders } from '../connections/access.ts';
 import { pagesText, readSharing } from '../deploy/server/script-sharing.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import type { CopyResult } from '../contract/connections.ts';
-import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
+import { copyDefinitions, type CopyTarget } from '../deploy/write/copy.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
@@ -21,7 +21,7 @@ import { ownTargetOf } from './cluster-target.ts';
 import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { table } from './human.ts';
-import { carriedText, carryAlerts, inlineTasks } from '../deploy/write/import-alerts.ts';
+import { carriedText, carryAlerts, fetchInlineTasks } from '../deploy/write/import-alerts.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
 import { labDir } from './lab-client.ts';
 import { flag, orNull, valued } from './options.ts';
@@ -73,7 +73,7 @@ export const importCommand = command({ ...syntax, run: runImport });
 
 type CopiedItem = CopyResult['items'][number];
 
-type Targets = readonly [Target, ...Target[]];
+type Targets = readonly [CopyTarget, ...CopyTarget[]];
 
 /** The command, with the source's member that has answered, and the members to fill. Null stands for a lab. */
 type Import = Omit<ImportCommand, 'from' | 'to'> & { readonly from: KapacitorApi; readonly to: Targets | null };
@@ -186,7 +186,7 @@ async function importAll(
 
 /** Says how often each alert will page, and returns the targets. */
 async function tellPages(from: KapacitorApi, to: Targets, output: Output): Promise<Result<Targets, string>> {
-  const inline = await inlineTasks(from);
+  const inline = await fetchInlineTasks(from);
   if (!inline.ok) return err(`${inline.error}; nothing was copied`);
   const reached = await to[0].api.call('GET', '/ping');
   if (!reached.ok) return err(`${reached.error}; nothing was copied`);
@@ -212,7 +212,7 @@ async function labMembers(command: Import, surroundings: Context): Promise<Resul
   if (!answer.ok) return err(answer.error.message);
   // The host has already validated this value against the contract.
   const { members } = answer.value as ImportTarget;
-  const targets: Target[] = [];
+  const targets: CopyTarget[] = [];
   for (const { name, api } of members) {
     const reached = KapacitorApi.at(api);
     if (!reached.ok) return err(`${name}: ${reached.error}`);

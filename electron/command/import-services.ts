@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { Result } from '../../member/base/result.ts';
 import type { CopyResult } from '../contract/connections.ts';
-import { failed, type Target } from '../deploy/write/copy.ts';
+import { failedCopy, type CopyTarget } from '../deploy/write/copy.ts';
 import { copyService, leftBehind, usedIn, type Services } from '../connections/alert-services.ts';
 
 export interface ImportedServices {
@@ -18,7 +18,7 @@ export interface ImportedServices {
  */
 export async function importServices(
   services: Result<Services, string>,
-  targets: readonly [Target, ...Target[]],
+  targets: readonly [CopyTarget, ...CopyTarget[]],
   isLab: boolean,
 ): Promise<ImportedServices> {
   const [items, secrets, refused]: [CopyResult['items'], string[], string[]] = [[], [], []];
@@ -26,7 +26,7 @@ export async function importServices(
     const { id, options } = service;
     const copied =
       !isLab && options['global'] === true && (await Promise.all(targets.map(mayRunTasks))).includes(true)
-        ? failed('it is global, so the tasks that already run on the target would send their alerts there')
+        ? failedCopy('it is global, so the tasks that already run on the target would send their alerts there')
         : await copyService(service, targets);
     if (copied.outcome === 'failed') refused.push(`[${id}]: ${copied.reason ?? ''}`);
     else items.push({ kind: 'config', id, topic: null, ...copied });
@@ -37,7 +37,7 @@ export async function importServices(
 
 const statusList = z.object({ tasks: z.array(z.looseObject({ status: z.string().optional() })) });
 
-async function mayRunTasks({ api }: Target): Promise<boolean> {
+async function mayRunTasks({ api }: CopyTarget): Promise<boolean> {
   const answer = await api.call('GET', '/tasks', { query: { fields: 'status', limit: '1000000' } });
   const { data } = statusList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
   return data?.tasks.some(({ status }) => status !== 'disabled') ?? true;

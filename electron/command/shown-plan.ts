@@ -2,7 +2,7 @@
 import { grouped } from '../../member/base/grouped.ts';
 import { ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
-import { error, type Change } from '../deploy/change.ts';
+import { errorCheck, type Change } from '../deploy/change.ts';
 import { asSent, isTask } from '../deploy/definition.ts';
 import type { Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
@@ -80,7 +80,7 @@ function silenceChanges({ steps }: SilencePlan, windows: WindowChecks): ShownPla
       risk: null,
       diffs: own.map(({ members, before, after }) => ({ members: [...members], before, after, commands: [] })),
       checks: [
-        ...[...new Set(own.flatMap(({ refusal }) => refusal ?? []))].map(error),
+        ...[...new Set(own.flatMap(({ refusal }) => refusal ?? []))].map(errorCheck),
         ...[...new Set(own.flatMap(silenceLength))].map((text) => ({ of: 'file', result: 'note', text }) as const),
         ...(windows.get(id) ?? []),
       ],

@@ -16,7 +16,7 @@ import {
   sections,
   type ShownSections,
 } from '../../member/config/config.ts';
-import { failed, together, type Copied, type Target } from '../deploy/write/copy.ts';
+import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
 import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { namesFile, readSections } from '../deploy/server/overrides.ts';
 import { placeholder } from '../../member/base/find-secrets.ts';
@@ -155,26 +155,26 @@ function cleanValue(value: WireValue): WireValue {
 }
 
 /** Configures the service on each member. If a member already uses the service, its settings are not overwritten. */
-export async function copyService(service: AlertService, targets: readonly Target[]): Promise<Copied> {
-  return together(
+export async function copyService(service: AlertService, targets: readonly CopyTarget[]): Promise<Copied> {
+  return combineCopies(
     await Promise.all(targets.map(async ({ name, api }) => ({ ...(await copyTo(api, service)), target: name }))),
   );
 }
 
 async function copyTo(api: KapacitorApi, { id, section, element, options }: AlertService): Promise<Copied> {
   const present = await readServices(api);
-  if (!present.ok) return failed(present.error);
+  if (!present.ok) return failedCopy(present.error);
   const old = present.value.all.find((service) => service.id === id);
   if (old?.isUsed === true) {
     const shown = cleanOptions(section, Object.entries(options), false).options;
     const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });
     return isSame
       ? { outcome: 'unchanged', reason: null }
-      : failed('the target has other settings for it, and keeps them');
+      : failedCopy('the target has other settings for it, and keeps them');
   }
   const answer = await (old === undefined && element.key !== null
     ? api.call('POST', `/config/${section}`, { json: { add: { ...options, [element.key]: element.name } } })
     : api.call('POST', `/config/${section}/${encodeURIComponent(element.name)}`, { json: { set: options } }));
   const body = answer.ok ? answer.value.body : answer;
-  return body.ok ? { outcome: 'copied', reason: null } : failed(body.error);
+  return body.ok ? { outcome: 'copied', reason: null } : failedCopy(body.error);
 }

@@ -5,10 +5,10 @@ import { wholeTasksPath } from '../../member/api/paths.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { isObject } from '../../member/base/shape.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
-import { lookAt } from '../deploy/write/writer.ts';
+import { fetchDefinition } from '../deploy/write/writer.ts';
 import type { Audit, Hidden, KapacitorApi, SentChange } from '../deploy/server/kapacitor-api.ts';
 import { cleanText } from '../deploy/secrets.ts';
-import { cleaned, isHandler, type Definition } from '../deploy/definition.ts';
+import { redactDefinition, isHandler, type Definition } from '../deploy/definition.ts';
 
 interface Target {
   readonly member: string;
@@ -71,8 +71,8 @@ async function definitionAt(
   name: DefinitionName,
   hidden?: Hidden,
 ): Promise<Definition | 'unknown' | null> {
-  const read = await lookAt(api, name);
+  const read = await fetchDefinition(api, name);
   if (!read.ok || read.value === null) return read.ok ? null : 'unknown';
   const isMasked = isHandler(read.value) && hidden !== undefined && hidden.options.length > 0;
-  return cleaned(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value);
+  return redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value);
 }

@@ -7,7 +7,7 @@ import type { ConnectionSecrets, ConnectionSettings } from '../contract/connecti
 import type { InfluxSections } from '../contract/influx-sections.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
-import { influxOf } from '../deploy/server/influx-access.ts';
+import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { MemberClient } from '../watch/member-client.ts';
@@ -48,7 +48,7 @@ export function readInfluxAddress(
   secrets: ConnectionSecrets,
 ): Promise<Result<string, string>> {
   return fromAnyMember(settings, secrets, async (api) => {
-    const influx = await influxOf(api);
+    const influx = await fetchInfluxSource(api);
     if (influx === null) return err(`${api.shown} does not say which InfluxDB it uses`);
     const { origin, pathname } = new URL(influx.url);
     return ok(origin + pathname.replace(/\/$/, ''));

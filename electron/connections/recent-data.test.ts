@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { present } from '../../member/base/assert.ts';
-import { influxOf } from '../deploy/server/influx-access.ts';
+import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
 import { askingInflux } from './recent-data.ts';
@@ -30,7 +30,7 @@ afterEach(() => void server.close());
 const read = async (detour = null, access = {}) => {
   const api = KapacitorApi.at(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   return askingInflux(
-    await influxOf(present(api.ok ? api.value : undefined, 'the address is wrong')),
+    await fetchInfluxSource(present(api.ok ? api.value : undefined, 'the address is wrong')),
     access,
     async () => ({ ok: true, value: detour }),
     (ask) => recentInInflux(ask, 3_600),

@@ -7,11 +7,11 @@ import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { compiler } from '../watch/outlines.ts';
 import { copyDefinitions } from './write/copy.ts';
-import { isSame, keyOfName, listOf, nameOf, taskFacts } from './definition.ts';
+import { isSameDefinition, keyOfName, flattenDefinitions, nameOfDefinition, taskFacts } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import type { KapacitorApi } from './server/kapacitor-api.ts';
 import { withTaskSharing } from './server/task-sharing.ts';
-import { isUnshared, resaved } from './shared-writes.ts';
+import { isUnshared, resaveStep } from './shared-writes.ts';
 import { Writer } from './write/writer.ts';
 
 type Task = Definitions['tasks'][number];
@@ -35,7 +35,7 @@ interface SavedTasks {
 
 const savedList = z.object({ tasks: z.array(z.object({ id: z.string(), modified: z.string() })) });
 
-export async function readSaved(api: KapacitorApi): Promise<SavedTasks> {
+export async function fetchSaveTimes(api: KapacitorApi): Promise<SavedTasks> {
   const answer = await api.call('GET', '/tasks', { query: { fields: 'modified', limit: '1000000' } });
   const { data } = savedList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
   return {
@@ -51,7 +51,7 @@ export interface ReadContent {
 }
 
 /** `sharesHandlers` means that the members form a cluster, in which all of them have the same handlers. */
-export async function comparisonOf(read: readonly ReadContent[], sharesHandlers = true): Promise<Comparison> {
+export async function compareContents(read: readonly ReadContent[], sharesHandlers = true): Promise<Comparison> {
   const { outlineOfTask } = await compiler();
   const hasAlerts = (task: Task): boolean => alertsIn(outlineOfTask(task)).length > 0;
   const contents = read.flatMap(({ content }) => (content.ok ? [content.value] : []));
@@ -175,14 +175,17 @@ export async function copyItems(copy: Copy): Promise<Result<AlignedItem[], strin
 async function shareEqual({ own, model, api, only }: Copy): Promise<Result<AlignedItem[], string>> {
   const read = await withTaskSharing([{ name: own.name, api }]);
   if (!read.ok) return read;
-  const held = new Map(listOf(model.definitions).map((one) => [keyOfName(nameOf(one)), one]));
+  const held = new Map(flattenDefinitions(model.definitions).map((one) => [keyOfName(nameOfDefinition(one)), one]));
   const aligned: AlignedItem[] = [];
-  for (const one of listOf(own.definitions)) {
-    const name = nameOf(one);
-    if (!read.value.some((member) => isUnshared(one, member)) || !isSame(one, held.get(keyOfName(name)) ?? null))
+  for (const one of flattenDefinitions(own.definitions)) {
+    const name = nameOfDefinition(one);
+    if (
+      !read.value.some((member) => isUnshared(one, member)) ||
+      !isSameDefinition(one, held.get(keyOfName(name)) ?? null)
+    )
       continue;
     if (only.length > 0 && !only.includes(itemName(name))) continue;
-    const written = await new Writer(() => api).write([resaved(own.name, one)]);
+    const written = await new Writer(() => api).write([resaveStep(own.name, one)]);
     if (!written.ok && written.error.refused === undefined) return err(written.error.text);
     aligned.push({ kind: name.kind, id: name.id, error: written.ok ? null : written.error.text });
   }

@@ -1,6 +1,6 @@
 /** What a comparison finds, and what the writer carries out. */
 import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
-import { isHandler, keyOfName, nameOf, textsIn, type Definition } from './definition.ts';
+import { isHandler, keyOfName, nameOfDefinition, textsIn, type Definition } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import type { Hidden } from './server/kapacitor-api.ts';
 import type { TaskSharing } from './server/task-sharing.ts';
@@ -42,9 +42,9 @@ export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fing
   readonly shared?: SharedWrite;
 }
 
-export const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
-export const note = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
-export const warning = (text: string): RolloutCheck => ({ ...note(text), isWarning: true });
+export const errorCheck = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
+export const noteCheck = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
+export const warningCheck = (text: string): RolloutCheck => ({ ...noteCheck(text), isWarning: true });
 
 export function withChecks(change: Change, more: readonly RolloutCheck[]): Change {
   return { ...change, checks: [...new Map([...change.checks, ...more].map((one) => [one.text, one])).values()] };
@@ -60,14 +60,14 @@ export function withDependentsBlocked(changes: readonly Change[]): readonly Chan
     const partner = change.needs.find((name) => keys.has(keyOfName(name)));
     if (partner !== undefined)
       return withChecks(change, [
-        error(`It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`),
+        errorCheck(`It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`),
       ]);
     // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
     // Otherwise the old definition and its secrets would be deleted without a replacement.
     const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
     if (change.state !== 'removed' || heir === undefined) return change;
     return withChecks(change, [
-      error(`It may have been renamed to ${heir.id}, which is blocked. Fix ${heir.id} first.`),
+      errorCheck(`It may have been renamed to ${heir.id}, which is blocked. Fix ${heir.id} first.`),
     ]);
   });
   return next.every((change, index) => change === changes[index]) ? changes : withDependentsBlocked(next);
@@ -76,7 +76,7 @@ export function withDependentsBlocked(changes: readonly Change[]): readonly Chan
 export function nameOfStep({ had, wanted }: Step): DefinitionName {
   const definition = had ?? wanted;
   if (definition === null) throw new Error('a step must have a definition before or after it');
-  return nameOf(definition);
+  return nameOfDefinition(definition);
 }
 
 /** What must not be printed of a step: the names of its secret options, and their old and new values. */

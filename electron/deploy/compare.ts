@@ -5,8 +5,16 @@
  */
 import type { Result } from '../../member/base/result.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
-import { error, type Change, type Member, type Step } from './change.ts';
-import { isSame, isTask, keyOfName, listOf, named, nameOf, type Definition } from './definition.ts';
+import { errorCheck, type Change, type Member, type Step } from './change.ts';
+import {
+  isSameDefinition,
+  isTask,
+  keyOfName,
+  flattenDefinitions,
+  findDefinition,
+  nameOfDefinition,
+  type Definition,
+} from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import { withTemplates } from './templates.ts';
 
@@ -17,7 +25,7 @@ export interface Wanted {
 }
 
 /** A member, and its version of one definition. */
-export interface Place<M = Member> {
+export interface MemberVersion<M = Member> {
   readonly member: M;
   readonly had: Definition | null;
 }
@@ -27,9 +35,18 @@ export type Conflict = (where: string) => string;
 
 export interface Policy<W, M = Member> {
   /** What the member should have. To leave it alone, return `had`. */
-  readonly resolve: (wanted: W, place: Place<M>, all: readonly Place<M>[]) => Result<Definition | null, Conflict>;
+  readonly resolve: (
+    wanted: W,
+    place: MemberVersion<M>,
+    all: readonly MemberVersion<M>[],
+  ) => Result<Definition | null, Conflict>;
   /** Adds what the user should know. It also gets a change without steps, which is dropped unless it has a check. */
-  readonly explain?: (change: Change, wanted: W, all: readonly Place<M>[], conflicts: readonly Conflict[]) => Change;
+  readonly explain?: (
+    change: Change,
+    wanted: W,
+    all: readonly MemberVersion<M>[],
+    conflicts: readonly Conflict[],
+  ) => Change;
   /** Whether a task that no longer matches its template is defined again. Otherwise it blocks the template's change. */
   readonly repairs: boolean;
 }
@@ -41,19 +58,19 @@ export function compare<W extends Wanted, M extends Member>(
 ): readonly Change[] {
   const indexed = members.map((member) => ({
     member,
-    held: new Map(listOf(member.before).map((one) => [keyOfName(nameOf(one)), one])),
+    held: new Map(flattenDefinitions(member.before).map((one) => [keyOfName(nameOfDefinition(one)), one])),
   }));
   const changes = all.flatMap((wanted) => {
     const places = indexed.map(({ member, held }) => ({ member, had: held.get(keyOfName(wanted.name)) ?? null }));
-    return changeOf(wanted, places, policy) ?? [];
+    return compareDefinition(wanted, places, policy) ?? [];
   });
   return withTemplates(changes, members, policy.repairs);
 }
 
 /** Compares one definition. Null if there is nothing to do. */
-export function changeOf<W extends Wanted, M extends Member>(
+export function compareDefinition<W extends Wanted, M extends Member>(
   wanted: W,
-  places: readonly Place<M>[],
+  places: readonly MemberVersion<M>[],
   { resolve, explain, repairs }: Policy<W, M>,
 ): Change | null {
   const { name, own } = wanted;
@@ -63,19 +80,20 @@ export function changeOf<W extends Wanted, M extends Member>(
     const { member, had } = place;
     const next = resolve(wanted, place, places);
     const isUnread = had === null && isUnreadable(member.before, name);
-    if (next.ok && isSame(had, next.value) && !(repairs && next.value !== had && isStray(had, member))) continue;
-    const conflict = isUnread ? unreadable : next.ok ? null : next.error;
+    if (next.ok && isSameDefinition(had, next.value) && !(repairs && next.value !== had && isStray(had, member)))
+      continue;
+    const conflict = isUnread ? unreadableConflict : next.ok ? null : next.error;
     if (conflict !== null) conflicts.set(conflict, [...(conflicts.get(conflict) ?? []), member.name]);
     if (!isUnread) steps.push({ member: member.name, had, wanted: next.ok ? next.value : own });
   }
   const state = own === null ? 'removed' : places.every(({ had }) => had === null) ? 'new' : 'changed';
-  const checks = [...conflicts].map(([conflict, where]) => error(conflict(where.join(', '))));
+  const checks = [...conflicts].map(([conflict, where]) => errorCheck(conflict(where.join(', '))));
   const found: Change = { ...name, state, own, steps, needs: [], checks, isAlsoChangedThere: false };
   const change = explain?.(found, wanted, places, [...conflicts.keys()]) ?? found;
   return change.steps.length + change.checks.length === 0 ? null : change;
 }
 
-export const unreadable: Conflict = (where) => `It can't be read from ${where}. Repair it there first.`;
+export const unreadableConflict: Conflict = (where) => `It can't be read from ${where}. Repair it there first.`;
 
 /**
  * Whether the named definition is one that could not be read. For an unreadable handler only the topic is known, not
@@ -83,7 +101,7 @@ export const unreadable: Conflict = (where) => `It can't be read from ${where}. 
  */
 export function isUnreadable(all: Definitions, name: DefinitionName): boolean {
   const mayBe = (one: DefinitionName) => isSameName(one.kind === 'handler' ? { ...one, id: name.id } : one, name);
-  return all.unreadable.some(mayBe) && named(listOf(all), name) === null;
+  return all.unreadable.some(mayBe) && findDefinition(flattenDefinitions(all), name) === null;
 }
 
 /** A task runs its own copy of its template's script. A failed update of the template leaves the two apart. */

@@ -12,11 +12,15 @@ export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition
 export const isTask = (one: Definition | null): one is TaskDefinition => one !== null && 'dbrps' in one;
 export const isHandler = (one: Definition): one is HandlerDefinition => 'topic' in one;
 
-export function listOf({ templates, tasks, handlers }: Omit<Definitions, 'unreadable'>): readonly Definition[] {
+export function flattenDefinitions({
+  templates,
+  tasks,
+  handlers,
+}: Omit<Definitions, 'unreadable'>): readonly Definition[] {
   return [...templates, ...tasks, ...handlers];
 }
 
-export function definitionsOf(list: readonly Definition[]): Definitions {
+export function groupDefinitions(list: readonly Definition[]): Definitions {
   return {
     templates: list.filter((one): one is TemplateDefinition => !isTask(one) && !isHandler(one)),
     tasks: list.filter(isTask),
@@ -25,13 +29,13 @@ export function definitionsOf(list: readonly Definition[]): Definitions {
   };
 }
 
-export function nameOf(one: Definition): DefinitionName {
+export function nameOfDefinition(one: Definition): DefinitionName {
   if (isHandler(one)) return { kind: 'handler', id: one.id, topic: one.topic };
   return { kind: isTask(one) ? 'task' : 'template', id: one.id, topic: null };
 }
 
-export function named(list: readonly Definition[], name: DefinitionName): Definition | null {
-  return list.find((one) => one.id === name.id && isSameName(nameOf(one), name)) ?? null;
+export function findDefinition(list: readonly Definition[], name: DefinitionName): Definition | null {
+  return list.find((one) => one.id === name.id && isSameName(nameOfDefinition(one), name)) ?? null;
 }
 
 /** A text that is the same for equal names, for maps and sets. */
@@ -42,7 +46,7 @@ export function affectedTasks(
   steps: readonly { readonly wanted: Definition | null }[],
   { tasks }: Definitions,
 ): ReadonlySet<string> {
-  const wanted = definitionsOf(steps.flatMap((step) => step.wanted ?? []));
+  const wanted = groupDefinitions(steps.flatMap((step) => step.wanted ?? []));
   const users = tasks.filter((task) => wanted.templates.some(({ id }) => id === task['template-id']));
   return new Set([...wanted.tasks, ...users].map(({ id }) => id));
 }
@@ -60,7 +64,7 @@ export type Body = Readonly<Record<string, unknown>>;
  * The definition as the API takes it. A task with a template gets its script from that template, so the script is left
  * out. The databases are left out if the script names them in `dbrp` lines.
  */
-export function bodyOf(one: Definition): Body {
+export function requestBody(one: Definition): Body {
   if (isHandler(one)) {
     const { topic: _topic, secretOptions: _secretOptions, ...body } = one;
     return body;
@@ -75,13 +79,13 @@ export function bodyOf(one: Definition): Body {
 }
 
 /** Ignores the parts of a task that come from its template, because they change whenever the template does. */
-export function isSame(a: Definition | null, b: Definition | null): boolean {
-  return isDeepStrictEqual(a && bodyOf(a), b && bodyOf(b));
+export function isSameDefinition(a: Definition | null, b: Definition | null): boolean {
+  return isDeepStrictEqual(a && requestBody(a), b && requestBody(b));
 }
 
 /** Removes the secrets. */
-export function cleaned<D extends Definition>(one: D): D {
-  return { ...one, ...listOf(withoutSecrets(definitionsOf([one])).definitions)[0] };
+export function redactDefinition<D extends Definition>(one: D): D {
+  return { ...one, ...flattenDefinitions(withoutSecrets(groupDefinitions([one])).definitions)[0] };
 }
 
 export function taskFacts(task: TaskDefinition): readonly string[] {
@@ -104,9 +108,9 @@ function withSortedKeys(_key: string, value: unknown): unknown {
 }
 
 /** The text that the user reviews. It has no secrets. */
-export function textOf(definition: Definition | null): string {
+export function reviewText(definition: Definition | null): string {
   if (definition === null) return '';
-  const one = cleaned(definition);
+  const one = redactDefinition(definition);
   if (isHandler(one)) {
     const match = one.match === '' ? [] : [`match: ${one.match}`];
     return [`kind: ${one.kind}`, ...match, JSON.stringify(one.options ?? {}, withSortedKeys, 2)].join('\n');
@@ -118,22 +122,22 @@ export function textOf(definition: Definition | null): string {
  * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. The
  * format is TICKscript for a template, and JSON for a handler or a task (see `kapacitor define ID -file FILE`).
  */
-export function fileOf(definition: Definition): string {
-  const one = cleaned(definition);
+export function definitionFileText(definition: Definition): string {
+  const one = redactDefinition(definition);
   if (isHandler(one)) {
     const { id, topic, kind, match, options } = one;
     return JSON.stringify({ id, topic, kind, match, options }, null, 2);
   }
-  return isTask(one) ? JSON.stringify(bodyOf(one), null, 2) : one.script;
+  return isTask(one) ? JSON.stringify(requestBody(one), null, 2) : one.script;
 }
 
 /** The file from which a `[load]` folder would create the definition, without secrets. */
-export function loadFileOf(definition: Definition): { readonly name: string; readonly text: string } {
-  const one = cleaned(definition);
-  if (!isTask(one)) return { name: `${one.id}.${isHandler(one) ? 'json' : 'tick'}`, text: fileOf(one) };
+export function loadFolderFile(definition: Definition): { readonly name: string; readonly text: string } {
+  const one = redactDefinition(definition);
+  if (!isTask(one)) return { name: `${one.id}.${isHandler(one) ? 'json' : 'tick'}`, text: definitionFileText(one) };
   const { id, script, dbrps, vars, 'template-id': template } = one;
   if (template === '') return { name: `${id}.tick`, text: script };
-  const own = 'dbrps' in bodyOf(one) ? { dbrps } : {};
+  const own = 'dbrps' in requestBody(one) ? { dbrps } : {};
   return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...own, vars }, null, 2) };
 }
 

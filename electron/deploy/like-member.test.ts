@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cellsOf, itemsToAlign } from '../contract/alignment.ts';
-import { comparisonOf } from './align.ts';
-import { definitionsOf } from './definition.ts';
+import { compareContents } from './align.ts';
+import { groupDefinitions } from './definition.ts';
 import { planLike } from './like-member.ts';
 
 const task = (id: string, limit = 1, more = {}) => ({
@@ -15,9 +15,12 @@ const task = (id: string, limit = 1, more = {}) => ({
   ...more,
 });
 const members = [
-  { name: 'a:9092', before: definitionsOf([task('edited', 2), task('new'), task('pair', 1, { members: ['a', 'b'] })]) },
-  { name: 'b:9092', before: definitionsOf([task('edited'), task('gone')]) },
-  { name: 'c:9092', before: definitionsOf([task('edited'), task('gone'), task('own', 1, { members: ['c'] })]) },
+  {
+    name: 'a:9092',
+    before: groupDefinitions([task('edited', 2), task('new'), task('pair', 1, { members: ['a', 'b'] })]),
+  },
+  { name: 'b:9092', before: groupDefinitions([task('edited'), task('gone')]) },
+  { name: 'c:9092', before: groupDefinitions([task('edited'), task('gone'), task('own', 1, { members: ['c'] })]) },
 ];
 
 function planned(order: object): string[] | string {
@@ -45,7 +48,7 @@ async function compared(savedLast: string) {
       content: { ok: true, value: { name, definitions: before, values: null, isOwn: () => false, saved } },
     };
   });
-  return (await comparisonOf(read)).items;
+  return (await compareContents(read)).items;
 }
 
 test('a rule that was last saved on one member is new or changed there', async () => {

@@ -4,8 +4,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { Change, Member } from './change.ts';
 import { compare, isUnreadable } from './compare.ts';
-import { isTask, keyOfName, listOf, nameOf, type Definition } from './definition.ts';
-import { isUnshared, resaved } from './shared-writes.ts';
+import { isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from './definition.ts';
+import { isUnshared, resaveStep } from './shared-writes.ts';
 
 export interface LikeOrder {
   readonly like: string;
@@ -26,11 +26,11 @@ export function planLike(members: readonly Member[], { like, only, prunes }: Lik
   const [model, second] = members.filter(({ name }) => name === like || belongsAt([like.replace(/\/$/, '')], name));
   if (model === undefined || second !== undefined)
     return err(`--like must name one of these members: ${members.map(({ name }) => name).join(', ')}`);
-  const all = members.flatMap(({ before }) => [...before.templates, ...before.tasks]).map(nameOf);
+  const all = members.flatMap(({ before }) => [...before.templates, ...before.tasks]).map(nameOfDefinition);
   const names = new Map(all.map((name) => [itemName(name), name]));
   const unknown = only.find((item) => !names.has(item));
   if (unknown !== undefined) return err(`no member has ${unknown}; --only takes task/ID or template/ID`);
-  const held = new Map(listOf(model.before).map((one) => [keyOfName(nameOf(one)), one]));
+  const held = new Map(flattenDefinitions(model.before).map((one) => [keyOfName(nameOfDefinition(one)), one]));
   const wanted = [...names.values()]
     .filter((name) => (only.length === 0 || only.includes(itemName(name))) && !isUnreadable(model.before, name))
     .map((name) => ({ name, own: held.get(keyOfName(name)) ?? null }));
@@ -45,7 +45,7 @@ export function planLike(members: readonly Member[], { like, only, prunes }: Lik
   const changed = new Set(changes.map(keyOfName));
   const resaves = wanted.flatMap(({ name, own }): readonly Change[] => {
     if (own === null || changed.has(keyOfName(name)) || !isUnshared(own, model)) return [];
-    const shared = { step: resaved(model.name, own), members: [model.name], joining: [], wasEqual: true };
+    const shared = { step: resaveStep(model.name, own), members: [model.name], joining: [], wasEqual: true };
     return [{ ...name, state: 'changed', own, steps: [], shared, needs: [], checks: [], isAlsoChangedThere: false }];
   });
   const given = changes.filter(({ state }) => state !== 'removed' || prunes);

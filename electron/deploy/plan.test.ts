@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findDifferences } from '../../member/cluster/differences.ts';
-import { warningsOf } from './plan.ts';
+import { fetchMemberWarnings } from './plan.ts';
 
 test("a plan leaves out the members' comparison of their tasks, which lags behind", async () => {
   const task = (id, digest) => ({ id, digest, members: [] });
@@ -9,5 +9,5 @@ test("a plan leaves out the members' comparison of their tasks, which lags behin
   const differences = findDifferences({ members, redundancy: 2, uses: [] }).map(({ text }) => text);
   expect(differences).toHaveLength(2);
   const api = { read: async () => ({ warnings: [...differences, 'the disk is full'] }) };
-  expect(await warningsOf([{ name: 'a:1', api }])).toEqual(['Warning from a:1: the disk is full']);
+  expect(await fetchMemberWarnings([{ name: 'a:1', api }])).toEqual(['Warning from a:1: the disk is full']);
 });

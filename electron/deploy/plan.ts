@@ -8,9 +8,9 @@ import type { Programs } from '../system/programs.ts';
 import type { InfluxAccess } from './server/influx-access.ts';
 import { reportOf } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
-import { checkedRollout, loadedBy, readMembers, type CheckedRollout, type ReadMember } from './checks/run-checks.ts';
+import { checkRollout, loadedBy, readMembers, type CheckedRollout, type FetchedMember } from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
-import { comparable } from './folder/digests.ts';
+import { resolveDigests } from './folder/digests.ts';
 import { withGuessedDatabases } from './folder/guessed-databases.ts';
 import { projectEntries } from './folder/project-changes.ts';
 import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
@@ -61,13 +61,16 @@ export async function preparePlan(
   const changes = await withLeftOverTasks(plan.changes, plan.extras, outlines);
   const { version, requiresTrial: isRequired = false } = source.project;
   // The files show what most digests stand for, so routes can be followed with such a login too.
-  const revealed = source.isBlind === true ? comparable(source.entries, members).members : members;
+  const revealed = source.isBlind === true ? resolveDigests(source.entries, members).members : members;
   const read = members.map((member, at) => ({ ...member, before: revealed[at]?.before ?? member.before }));
   const order = { ...influx, project: source.dir, isRequired, version, skipsFigures: source.skipsFigures === true };
-  const checked = await checkedRollout(changes, read, programs, order, outlines);
+  const checked = await checkRollout(changes, read, programs, order, outlines);
   if (!checked.ok) return checked;
   const sideload = await compareSideloads(source.project.sideloads ?? [], reached);
-  const warnings = [...(await sharingDoubts(source.project.sharesHandlers, reached)), ...(await warningsOf(reached))];
+  const warnings = [
+    ...(await sharingDoubts(source.project.sharesHandlers, reached)),
+    ...(await fetchMemberWarnings(reached)),
+  ];
   return ok({
     ...plan,
     ...checked.value,
@@ -83,7 +86,7 @@ export async function comparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
   work?: LongWork,
-): Promise<Result<ProjectPlan & { readonly members: readonly ReadMember[] }, string>> {
+): Promise<Result<ProjectPlan & { readonly members: readonly FetchedMember[] }, string>> {
   const members = await readMembers(reached, work, source.isBlind);
   if (!members.ok) return members;
   const loaded = (await Promise.all(members.value.map(loadedBy))).flatMap((own) => own ?? []);
@@ -118,7 +121,9 @@ function warningLines(answer: z.infer<typeof warningList> | null | undefined): r
 }
 
 /** What the members warn of by themselves. Originals have no warnings. */
-export async function warningsOf(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]): Promise<readonly string[]> {
+export async function fetchMemberWarnings(
+  reached: readonly Pick<ReachedMember, 'name' | 'api'>[],
+): Promise<readonly string[]> {
   const namesOf = new Map<string, string[]>();
   for (const { name, api } of reached)
     for (const text of warningLines(await api.read('/cluster', warningList)))

@@ -5,10 +5,10 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { TaskDefinition } from './server/definitions.ts';
-import { cleaned, isTask, loadFileOf, textOf } from './definition.ts';
+import { redactDefinition, isTask, loadFolderFile, reviewText } from './definition.ts';
 import { hiddenIn, type Change } from './change.ts';
 import { placeholder } from '../../member/base/find-secrets.ts';
-import { requestsFor, riskOf } from './write/requests.ts';
+import { stepRequests, stepRisk } from './write/requests.ts';
 
 /**
  * A change's fingerprint is a hash of data that includes secrets. Without this random key, somebody could guess a
@@ -30,18 +30,20 @@ export function shownChange(change: Change): RolloutChange {
   const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
   for (const step of steps) {
     const { member, had, wanted } = step;
-    const [before, after] = [textOf(had), textOf(wanted)];
+    const [before, after] = [reviewText(had), reviewText(wanted)];
     const same = diffs.find((diff) => diff.before === before && diff.after === after);
-    const commands = requestsFor(step, stopsFirst).map(({ command }) => [...command]);
+    const commands = stepRequests(step, stopsFirst).map(({ command }) => [...command]);
     if (same === undefined) diffs.push({ members: [member], before, after, commands });
     else same.members.push(member);
   }
   const { had = null, wanted = null } = steps[0] ?? {};
   const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
   const versions =
-    isTask(had) && isTask(wanted) ? { before: version(cleaned(had)), after: version(cleaned(wanted)) } : null;
-  const risk = steps.map(riskOf).find((one) => one !== null) ?? null;
-  const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFileOf(wanted) : null;
+    isTask(had) && isTask(wanted)
+      ? { before: version(redactDefinition(had)), after: version(redactDefinition(wanted)) }
+      : null;
+  const risk = steps.map(stepRisk).find((one) => one !== null) ?? null;
+  const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFolderFile(wanted) : null;
   const secrets = steps.flatMap((step) => hiddenIn(step).texts);
   const checks = change.checks.map((check) =>
     check.of === 'merge' ? check : { ...check, text: hideSecrets(check.text, secrets, placeholder) },

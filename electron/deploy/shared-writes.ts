@@ -4,9 +4,17 @@
  */
 import { fewNames } from '../../member/base/few-names.ts';
 import { canRollOut } from '../contract/connections.ts';
-import { error, note, withChecks, type Change, type Member, type Step } from './change.ts';
-import type { Place } from './compare.ts';
-import { isHandler, isSame, isTask, keyOfName, listOf, nameOf, type Definition } from './definition.ts';
+import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
+import type { MemberVersion } from './compare.ts';
+import {
+  isHandler,
+  isSameDefinition,
+  isTask,
+  keyOfName,
+  flattenDefinitions,
+  nameOfDefinition,
+  type Definition,
+} from './definition.ts';
 
 type Sharer = Pick<Member, 'name' | 'sharing'>;
 
@@ -24,7 +32,7 @@ export function isUnshared(one: Definition, member: Sharer): boolean {
 }
 
 /** Saves a version again as it is, which makes it shared. */
-export const resaved = (member: string, one: Definition): Step => ({
+export const resaveStep = (member: string, one: Definition): Step => ({
   member,
   had: one,
   wanted: one,
@@ -36,7 +44,7 @@ export function withSharedWrites(changes: readonly Change[], members: readonly M
   if (sharers.length === 0) return changes;
   const indexed = sharers.map((member) => ({
     member,
-    held: new Map(listOf(member.before).map((one) => [keyOfName(nameOf(one)), one])),
+    held: new Map(flattenDefinitions(member.before).map((one) => [keyOfName(nameOfDefinition(one)), one])),
   }));
   const placesOf = (key: string) => indexed.map(({ member, held }) => ({ member, had: held.get(key) ?? null }));
   const changed = new Set(changes.map(keyOfName));
@@ -46,8 +54,9 @@ export function withSharedWrites(changes: readonly Change[], members: readonly M
     if (change.kind !== 'template' || writer === undefined) return change;
     // Saving a template saves its tasks too.
     const unlike = writer.before.tasks.filter((task) => {
-      const key = keyOfName(nameOf(task));
-      const differs = ({ member, had }: Place): boolean => spreads(had ?? task, member) && !isSame(had, task);
+      const key = keyOfName(nameOfDefinition(task));
+      const differs = ({ member, had }: MemberVersion): boolean =>
+        spreads(had ?? task, member) && !isSameDefinition(had, task);
       return (
         task['template-id'] === change.id &&
         !changed.has(key) &&
@@ -56,14 +65,18 @@ export function withSharedWrites(changes: readonly Change[], members: readonly M
       );
     });
     const text = `Saving it would give all members the version of ${fewNames(unlike.map(({ id }) => id))} that ${writer.name} has, but they differ. ${remedy}`;
-    return unlike.length === 0 ? change : withChecks(change, [error(text)]);
+    return unlike.length === 0 ? change : withChecks(change, [errorCheck(text)]);
   });
 }
 
 const remedy = 'Use kapacitor-lab align first, or give the task a list of members.';
 
 /** `places` must have every member that shares tasks. */
-export function withSharedWrite(change: Change, places: readonly Place<Sharer>[], memberCount = places.length): Change {
+export function withSharedWrite(
+  change: Change,
+  places: readonly MemberVersion<Sharer>[],
+  memberCount = places.length,
+): Change {
   const group = places.flatMap(({ member, had }) => {
     const step = change.steps.find((one) => one.member === member.name);
     const after = step === undefined ? had : step.wanted;
@@ -76,24 +89,24 @@ export function withSharedWrite(change: Change, places: readonly Place<Sharer>[]
   if (first === undefined || !canRollOut(change)) return change;
   if (change.shared === undefined && group.every(({ step }) => step === undefined)) return change;
   const members = group.map(({ name }) => name);
-  const other = group.find(({ after }) => !isSame(after, first.after));
+  const other = group.find(({ after }) => !isSameDefinition(after, first.after));
   if (other !== undefined)
     return withChecks(change, [
-      error(`It is shared, so ${first.name} and ${other.name} can't have different versions of it. ${remedy}`),
+      errorCheck(`It is shared, so ${first.name} and ${other.name} can't have different versions of it. ${remedy}`),
     ]);
   const joining = group.flatMap(({ step, isJoining }) => (isJoining ? (step ?? []) : []));
   const others = group.filter(({ isJoining }) => !isJoining);
   const step = writeFor(others, change.own) ?? joining[0];
   if (step === undefined) return change;
-  const wasEqual = others.every(({ had }) => isSame(had, step.had));
+  const wasEqual = others.every(({ had }) => isSameDefinition(had, step.had));
   const where = members.length === memberCount ? 'everywhere' : `on ${members.join(', ')}`;
   const text = group.every((one) => one.step === undefined)
     ? 'It is saved again as it is, so that it becomes shared.'
     : `It is shared, so it changes ${where} at once.`;
   const rollback = `The members differ now. After a rollback, all have the version that ${step.member} has now.`;
   return withChecks({ ...change, shared: { step, members, joining, wasEqual } }, [
-    note(text),
-    ...(wasEqual ? [] : [note(rollback)]),
+    noteCheck(text),
+    ...(wasEqual ? [] : [noteCheck(rollback)]),
   ]);
 }
 
@@ -112,7 +125,7 @@ function writeFor(group: readonly Holding[], own: Definition | null): Step | und
   const done = holders.filter(({ step }) => step === undefined);
   // Tasks that count as equal may still run different versions of their template.
   const best = done.find(({ had }) => isTask(had) && isTask(own) && had.script === own.script) ?? done[0];
-  if (best !== undefined) return resaved(best.name, best.had);
-  const count = ({ had }: Holding): number => holders.filter((one) => isSame(one.had, had)).length;
+  if (best !== undefined) return resaveStep(best.name, best.had);
+  const count = ({ had }: Holding): number => holders.filter((one) => isSameDefinition(one.had, had)).length;
   return [...holders.toSorted((a, b) => count(b) - count(a)), ...group].find(({ step }) => step !== undefined)?.step;
 }

@@ -1,7 +1,7 @@
 /** Keeps a template and its tasks consistent within a set of changes. This module has no side effects. */
 import { isSameName, type DefinitionName, type RolloutCheck } from '../contract/connections.ts';
-import { error, note, withChecks, type Change, type Member, type Step } from './change.ts';
-import { isTask, keyOfName, named, nameOf, type Definition } from './definition.ts';
+import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
+import { isTask, keyOfName, findDefinition, nameOfDefinition, type Definition } from './definition.ts';
 
 /**
  * Checks the changes against the members' templates, and ties each changed template to its changed tasks. With
@@ -43,7 +43,7 @@ function stepOf(changes: ChangesByName, name: DefinitionName, member: Member | u
 function templateAfter(id: string, member: Member | undefined, changes: ChangesByName): Definition | null {
   const name = { kind: 'template', id, topic: null } as const;
   const step = stepOf(changes, name, member);
-  return step === undefined ? named(member?.before.templates ?? [], name) : step.wanted;
+  return step === undefined ? findDefinition(member?.before.templates ?? [], name) : step.wanted;
 }
 
 function templateChecks(
@@ -57,7 +57,7 @@ function templateChecks(
   const { tasks, templates } = member.before;
   const needed = templateOf(step.wanted);
   if (needed !== '' && templateAfter(needed, member, changes) === null)
-    return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
+    return [errorCheck(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
   // A task keeps its own copy of its template's script, and the two can drift apart. If they have, the task can't be
@@ -68,16 +68,16 @@ function templateChecks(
       (task) => templateOf(task) !== '' && templates.find(({ id }) => id === templateOf(task))?.script !== task.script,
     );
   const mismatch = `On ${member.name}, ${stray?.id} no longer matches its template, so it could not be restored.`;
-  if (stray !== undefined && !overwrites) return [error(`${mismatch} Define it again there.`)];
-  const notes = stray === undefined ? [] : [note(mismatch)];
+  if (stray !== undefined && !overwrites) return [errorCheck(`${mismatch} Define it again there.`)];
+  const notes = stray === undefined ? [] : [noteCheck(mismatch)];
   const others = users
-    .filter((task) => stepOf(changes, nameOf(task), member) === undefined)
+    .filter((task) => stepOf(changes, nameOfDefinition(task), member) === undefined)
     .map(({ id }) => id)
     .join(', ');
   if (others === '') return notes;
   return step.wanted === null
-    ? [error(`These tasks still use it: ${others}. Delete or change them first.`)]
-    : [...notes, note(`This also changes the tasks that use it: ${others}.`)];
+    ? [errorCheck(`These tasks still use it: ${others}. Delete or change them first.`)]
+    : [...notes, noteCheck(`This also changes the tasks that use it: ${others}.`)];
 }
 
 /** A changed template and its changed tasks have only been tested together, so they must be rolled out together. */

@@ -11,7 +11,7 @@ import { samplePlace } from '../contract/lab-series.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
 import { connectControl } from './control/control-client.ts';
-import { copyDefinitions, type Target } from '../deploy/write/copy.ts';
+import { copyDefinitions, type CopyTarget } from '../deploy/write/copy.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { LabFolder } from '../lab/storage/lab-folder.ts';
@@ -118,7 +118,7 @@ export async function copyIntoLab(
   const prepared = await control.bridge.request('lab.prepareImport', { from, influx: setup.influx });
   control.close();
   if (!prepared.ok) return err(prepared.error.message);
-  const targets: Target[] = [];
+  const targets: CopyTarget[] = [];
   for (const { name, api } of prepared.value.members) {
     const reached = KapacitorApi.at(api);
     if (!reached.ok) return reached;

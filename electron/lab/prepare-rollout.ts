@@ -8,7 +8,7 @@ import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
 import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
-import { checkTarget } from '../deploy/server/script-sharing.ts';
+import { fetchCheckTarget } from '../deploy/server/script-sharing.ts';
 import { readSamples, type Samples } from './data/samples.ts';
 import { withoutShortTimes } from '../deploy/lab/short-times.ts';
 import { ownerUrl } from './lab-context.ts';
@@ -17,13 +17,21 @@ import type { LabFolder } from './storage/lab-folder.ts';
 import { inboxUrl } from './provisioning/member-config.ts';
 import type { Programs } from '../system/programs.ts';
 import { readCopy, recordRollout, type CopyRecord } from '../deploy/lab/copy-record.ts';
-import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from '../deploy/definition.ts';
-import { lastRolloutOf, readLastRollout, saveLastRollout, undoChanges } from '../deploy/lab/last-rollout.ts';
+import {
+  redactDefinition,
+  groupDefinitions,
+  isSameDefinition,
+  isTask,
+  flattenDefinitions,
+  findDefinition,
+  nameOfDefinition,
+} from '../deploy/definition.ts';
+import { describeRollout, readLastRollout, saveLastRollout, undoChanges } from '../deploy/lab/last-rollout.ts';
 import type { Change } from '../deploy/change.ts';
-import { changesOf } from '../deploy/lab/merge.ts';
+import { mergeLabChanges } from '../deploy/lab/merge.ts';
 import { readMember, type LongWork, type ReachedMember } from '../deploy/server/reached-member.ts';
 import type { RolloutOptions } from '../deploy/write/rollout.ts';
-import { checkedRollout, readMembers, type CheckedRollout, type ReadMember } from '../deploy/checks/run-checks.ts';
+import { checkRollout, readMembers, type CheckedRollout, type FetchedMember } from '../deploy/checks/run-checks.ts';
 import { namesOf, type ProjectReview } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
@@ -64,9 +72,9 @@ export async function prepareRollout(
   if (!now.ok) return now;
   const { copied, logins } = record.value;
   return prepare(source, reached, {
-    changesFor: (members) => changesOf({ copied: definitionsOf(copied), lab: now.value, members, logins }),
+    changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: now.value, members, logins }),
     async record(done, members) {
-      await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied }, done, members));
+      await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied }, done, members));
       return recordRollout(lab.dir, connection, done);
     },
   });
@@ -85,7 +93,7 @@ async function prepareProject(
   if (!read.ok) return read;
   const { version, environments } = read.value;
   const isOldRollout = isCommand && version === 1;
-  const check = await checkTarget(source.isCluster && reached.length > 1, reached);
+  const check = await fetchCheckTarget(source.isCluster && reached.length > 1, reached);
   // A folder from anybody must not read this computer's variables.
   const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check }, programs);
@@ -107,7 +115,9 @@ async function prepareProject(
     alerts,
     routes,
     record: async (done) =>
-      ok(await saveLastRollout(lastFile, lastRolloutOf({ lab: lab.name, at: Date.now(), copied: [] }, done, members))),
+      ok(
+        await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied: [] }, done, members)),
+      ),
     ignored: ignoredLines(files.value.project.ignored),
     project: {
       environments,
@@ -140,8 +150,8 @@ export async function prepareUndo(
 }
 
 interface Direction {
-  readonly changesFor: (members: readonly ReadMember[]) => readonly Change[];
-  readonly record: (done: readonly Change[], members: readonly ReadMember[]) => Promise<Result<void, string>>;
+  readonly changesFor: (members: readonly FetchedMember[]) => readonly Change[];
+  readonly record: (done: readonly Change[], members: readonly FetchedMember[]) => Promise<Result<void, string>>;
 }
 
 async function prepare(
@@ -152,7 +162,7 @@ async function prepare(
   const read = await readMembers(reached, work);
   if (!read.ok) return read;
   work?.onProgress('Checking the changes');
-  const checked = await checkedRollout(changesFor(read.value), read.value, programs);
+  const checked = await checkRollout(changesFor(read.value), read.value, programs);
   return checked.ok ? ok({ ...checked.value, record: (done) => record(done, read.value) }) : checked;
 }
 
@@ -180,15 +190,15 @@ async function labDefinitions(
  * user has edited them since the last copy.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
-  const kept = listOf(lab).flatMap((one) => {
-    const name = nameOf(one);
-    const before = named(copied, name);
+  const kept = flattenDefinitions(lab).flatMap((one) => {
+    const name = nameOfDefinition(one);
+    const before = findDefinition(copied, name);
     const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
     // At startup, the lab may change its sample handler to post to the lab's inbox. That does not count as a change by
     // the user.
     if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
     const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
-    return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];
+    return isSample || isSameDefinition(findDefinition(unrelated, name), redactDefinition(one)) ? [] : [one];
   });
-  return { ...definitionsOf(kept), unreadable: lab.unreadable };
+  return { ...groupDefinitions(kept), unreadable: lab.unreadable };
 }

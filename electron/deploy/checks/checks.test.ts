@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import { databaseChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
+import { databaseChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({
   id: 'cpu',
@@ -31,7 +31,7 @@ test('a database is known if an enabled task reads it, or if its points arrive',
 test('a script is compiled without its secrets, because errors quote it', () => {
   const script = "stream\n    |alert()\n        .slack()\n        .token('xoxb-1'";
   const wanted = task({ script, 'template-id': 'limit', vars: { password: { type: 'string', value: 'hunter2' } } });
-  const given = JSON.stringify(scriptOf({ kind: 'task', wanted }));
+  const given = JSON.stringify(scriptToCheck({ kind: 'task', wanted }));
   expect(given).toContain('.slack()');
   expect(given).not.toMatch(/xoxb-1|hunter2/);
 });

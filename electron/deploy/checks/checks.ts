@@ -20,7 +20,7 @@ interface ScriptToCheck {
  * Returns the changed script to compile as a check, or null if the change has no script. Secrets are masked, because a
  * compile error may quote the script.
  */
-export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
+export function scriptToCheck({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;
   const { script } = wanted;
   const { templates, tasks } = withoutSecrets({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Outlines } from '../routes/outlines.ts';
-import { goneChecks } from './gone-checks.ts';
+import { checkGoneSeries } from './gone-checks.ts';
 
 const [asking, plain] = ['', '// '].map((start) => ({
   steps: [
@@ -18,6 +18,10 @@ test.each([
   ['members that name no release', { members: [{}] }, [asking]],
   ['a new cluster', { members: [{ release: '0.6.0' }, { release: '0.10.0' }] }, []],
 ])('a plan for %s says whether gone series stay open', async (_, view, noted) => {
-  const checks = await goneChecks([asking, plain], [{ api: { read: () => Promise.resolve(view) } }], new Outlines());
+  const checks = await checkGoneSeries(
+    [asking, plain],
+    [{ api: { read: () => Promise.resolve(view) } }],
+    new Outlines(),
+  );
   expect([...checks.keys()]).toEqual(noted);
 });

@@ -17,7 +17,7 @@ async function asks({ steps }: Change, outlines: Outlines): Promise<boolean> {
   return false;
 }
 
-export async function goneChecks(
+export async function checkGoneSeries(
   changes: readonly Change[],
   members: readonly Pick<ReachedMember, 'api'>[],
   outlines: Outlines,

@@ -5,19 +5,19 @@ import { loadedPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import { readMember, type LongWork, type ReachedMember } from '../server/reached-member.ts';
-import { sendingChecks } from './sending-checks.ts';
-import { trialChecks, type TrialOrder } from './trials.ts';
+import { checkSending } from './sending-checks.ts';
+import { runTrials, type TrialOrder } from './trials.ts';
 import { runChecker } from './checker.ts';
-import { goneChecks } from './gone-checks.ts';
+import { checkGoneSeries } from './gone-checks.ts';
 import { OpenAlerts } from './open-alerts.ts';
-import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptOf } from './checks.ts';
+import { databaseChecks, loadChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
 import { Outlines } from '../routes/outlines.ts';
 import { RouteChanges } from '../routes/route-changes.ts';
 import { tasksAfter } from './stranded.ts';
 import { affectedTasks } from '../definition.ts';
 import { withChecks, withDependentsBlocked, type Change, type Member, type Step } from '../change.ts';
 import type { RolloutMember } from '../write/rollout.ts';
-import { healthOf } from '../write/health.ts';
+import { createHealthProbe } from '../write/health.ts';
 import { withReplacement } from '../write/writer.ts';
 import { hiddenRefusal } from '../server/definitions.ts';
 import { withTaskSharing } from '../server/task-sharing.ts';
@@ -38,14 +38,14 @@ interface CheckOrder extends TrialOrder {
   readonly skipsFigures?: boolean;
 }
 
-export type ReadMember = ReachedMember & Member;
+export type FetchedMember = ReachedMember & Member;
 
 export async function readMembers(
   reached: readonly ReachedMember[],
   work: LongWork | undefined,
   takesDigests = false,
-): Promise<Result<readonly ReadMember[], string>> {
-  const read: ReadMember[] = [];
+): Promise<Result<readonly FetchedMember[], string>> {
+  const read: FetchedMember[] = [];
   for (const { name, api } of reached) {
     const before = await readMember({ name, api }, work);
     if (!before.ok) return err(`${name}: ${before.error}`);
@@ -57,9 +57,9 @@ export async function readMembers(
 }
 
 /** Checks the changes, and notes how the members are doing without them. */
-export async function checkedRollout(
+export async function checkRollout(
   changes: readonly Change[],
-  read: readonly ReadMember[],
+  read: readonly FetchedMember[],
   programs: Pick<Programs, 'checkScripts' | 'backtest'>,
   order: CheckOrder = {},
   outlines = new Outlines(),
@@ -81,7 +81,12 @@ export async function checkedRollout(
         steps.filter((step) => step.member === member.name),
       );
       const changed = await outlines.ofAll(after.filter(({ id }) => affected.has(id)));
-      const own = healthOf(member.name, member.api, Date.now, new Map(changed.map((one) => [one.id, one.outline])));
+      const own = createHealthProbe(
+        member.name,
+        member.api,
+        Date.now,
+        new Map(changed.map((one) => [one.id, one.outline])),
+      );
       const health = order.skipsFigures === true ? { ...own, counts: async () => null } : own;
       const earlierTasks = (await health.tasks(affected)) ?? new Map();
       return { ...member, health, earlier: await health.counts(), earlierTasks };
@@ -91,7 +96,7 @@ export async function checkedRollout(
 }
 
 /** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
-async function withReplacements(changes: readonly Change[], members: readonly ReadMember[]): Promise<Change[]> {
+async function withReplacements(changes: readonly Change[], members: readonly FetchedMember[]): Promise<Change[]> {
   const asked = async (step: Step): Promise<Step> => {
     const api = members.find(({ name }) => name === step.member)?.api;
     return api === undefined ? step : withReplacement(api, step);
@@ -104,7 +109,7 @@ async function withReplacements(changes: readonly Change[], members: readonly Re
 /** Adds the check results to each change. Helpers check and try the scripts in child processes. */
 async function checkChanges(
   changes: readonly Change[],
-  members: readonly ReadMember[],
+  members: readonly FetchedMember[],
   { checkScripts: program, backtest }: Pick<Programs, 'checkScripts' | 'backtest'>,
   trial: TrialOrder,
   outlines: Outlines,
@@ -115,7 +120,7 @@ async function checkChanges(
     const distinct = new Map(change.steps.map(({ wanted }) => [JSON.stringify(wanted), wanted]));
     return [...distinct.values()].map((wanted) => ({ change, kind: change.kind, wanted }));
   });
-  const scripts = versions.map(scriptOf);
+  const scripts = versions.map(scriptToCheck);
   const compiled = await compile(program, scripts);
   if (!compiled.ok) return compiled;
   const differences = await checkForOriginal(versions, members, program);
@@ -135,9 +140,9 @@ async function checkChanges(
         ...(differences.value[index] ?? []),
         ...databaseChecks(version, read, received),
       );
-  const tried = await trialChecks(changes, members, backtest, trial);
-  const sending = await sendingChecks(changes, members);
-  const gone = await goneChecks(changes, members, outlines);
+  const tried = await runTrials(changes, members, backtest, trial);
+  const sending = await checkSending(changes, members);
+  const gone = await checkGoneSeries(changes, members, outlines);
   const loaded = new Map(
     await Promise.all(members.map(async (member) => [member.name, await loadedBy(member)] as const)),
   );
@@ -156,13 +161,13 @@ async function checkChanges(
 /** Names what the original Kapacitor would refuse or do differently. Gives no checks for a cluster of our members. */
 async function checkForOriginal(
   versions: readonly Pick<Change & Step, 'kind' | 'wanted'>[],
-  members: readonly ReadMember[],
+  members: readonly FetchedMember[],
   program: string,
 ): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
   const subjects = versions.map(({ kind, wanted }) =>
     wanted !== null && 'match' in wanted
       ? { kind: wanted.kind, match: wanted.match, options: wanted.options }
-      : scriptOf({ kind, wanted }),
+      : scriptToCheck({ kind, wanted }),
   );
   const given = subjects.filter((subject) => subject !== null);
   const checks = subjects.map((): RolloutCheck[] => []);
@@ -176,7 +181,7 @@ async function checkForOriginal(
 }
 
 /** Null for one of our members. An original that hides its version counts as 1.5, which refuses the most. */
-async function releaseOf({ api }: ReadMember): Promise<'1.5' | '1.8' | null> {
+async function releaseOf({ api }: FetchedMember): Promise<'1.5' | '1.8' | null> {
   const own = await api.call('GET', '/cluster');
   if (!own.ok || own.value.status !== 404) return null;
   const data = await api.read('/debug/vars', z.object({ version: z.string() }));
@@ -184,7 +189,7 @@ async function releaseOf({ api }: ReadMember): Promise<'1.5' | '1.8' | null> {
 }
 
 /** Null if the member doesn't say, like an original. */
-export async function loadedBy({ api }: ReadMember): Promise<readonly LoadedDefinition[] | null> {
+export async function loadedBy({ api }: FetchedMember): Promise<readonly LoadedDefinition[] | null> {
   return (await api.read(loadedPath, loadedList))?.loaded ?? null;
 }
 
@@ -196,7 +201,7 @@ const answerSchema = z.array(rolloutCheck.omit({ of: true }));
  */
 async function compile(
   program: string,
-  scripts: readonly ReturnType<typeof scriptOf>[],
+  scripts: readonly ReturnType<typeof scriptToCheck>[],
 ): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
   const given = scripts.filter((script) => script !== null);
   const answer = given.length === 0 ? ok([]) : await runChecker(answerSchema, [program], given);
@@ -214,7 +219,7 @@ async function compile(
  * The `database.retention-policy` pairs for which any member has received points. Null if no member exposes its
  * statistics.
  */
-async function receivedBy(members: readonly ReadMember[]): Promise<ReadonlySet<string> | null> {
+async function receivedBy(members: readonly FetchedMember[]): Promise<ReadonlySet<string> | null> {
   const read = await Promise.all(
     members.map(async ({ api }) => receivedPoints(await api.read('/debug/vars', z.unknown()))),
   );

@@ -7,7 +7,7 @@ import { ownOf } from '../../../member/base/own-members.ts';
 import { listedServices } from '../../../member/handlers/routes/listed-services.ts';
 import type { Services } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { error, warning, type Change } from '../change.ts';
+import { errorCheck, warningCheck, type Change } from '../change.ts';
 import { isHandler } from '../definition.ts';
 import { hasHiddenPart } from '../routes/outlines.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
@@ -25,7 +25,7 @@ interface Answer {
 }
 
 /** A cluster shares its handlers, so all members are asked, whichever of them gets the change. */
-export async function sendingChecks(
+export async function checkSending(
   changes: readonly Change[],
   members: readonly Asked[],
 ): Promise<ReadonlyMap<Change, readonly RolloutCheck[]>> {
@@ -48,9 +48,9 @@ export async function sendingChecks(
     const [need, old] = [neededVersion({ kind, options }), namesOf(({ isOld }) => isOld)];
     const problems = new Set(own.flatMap(({ problem }) => problem ?? []));
     checks.set(change, [
-      ...(need === null || need.version <= oldVersion || old === '' ? [] : [error(tooOld(need, old))]),
+      ...(need === null || need.version <= oldVersion || old === '' ? [] : [errorCheck(tooOld(need, old))]),
       ...[...problems].map((text) =>
-        warning(`It can't send on ${namesOf(({ problem }) => problem === text)}, because ${text}.`),
+        warningCheck(`It can't send on ${namesOf(({ problem }) => problem === text)}, because ${text}.`),
       ),
     ]);
   }

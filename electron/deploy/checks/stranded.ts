@@ -5,7 +5,7 @@ import type { FiringAlert } from '../../../member/api/firing.ts';
 import type { IdPart } from '../../../member/health/routes/outline.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Step } from '../change.ts';
-import { definitionsOf, isTask } from '../definition.ts';
+import { groupDefinitions, isTask } from '../definition.ts';
 import type { Outlined } from '../routes/outlines.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 
@@ -16,7 +16,7 @@ export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
 
 /** A member's tasks after its steps. A changed template changes the tasks that use it. */
 export function tasksAfter({ tasks }: Definitions, steps: readonly Step[]): readonly TaskDefinition[] {
-  const wanted = definitionsOf(steps.flatMap((step) => step.wanted ?? []));
+  const wanted = groupDefinitions(steps.flatMap((step) => step.wanted ?? []));
   const replaced = new Set(steps.flatMap(({ had }) => (isTask(had) ? [had.id] : [])));
   const scripts = new Map(wanted.templates.map(({ id, script }) => [id, script]));
   const kept = tasks.filter(({ id }) => !replaced.has(id));

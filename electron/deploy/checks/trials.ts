@@ -2,14 +2,14 @@
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { trialResults, type TaskTrial, type TrialJob, type TrialResult } from '../../../member/api/trial.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
-import { influxOf, isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
+import { fetchInfluxSource, isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Change, Member } from '../change.ts';
-import { cleaned, isHandler, isTask } from '../definition.ts';
+import { redactDefinition, isHandler, isTask } from '../definition.ts';
 import { notShown } from '../folder/digests.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { riskOf } from '../write/requests.ts';
+import { stepRisk } from '../write/requests.ts';
 import { runChecker } from './checker.ts';
 
 export interface TrialOrder extends InfluxAccess {
@@ -23,7 +23,7 @@ type Asked = Member & { readonly api: KapacitorApi };
 
 export const trialLimitMs = 600_000;
 
-export async function trialChecks(
+export async function runTrials(
   changes: readonly Change[],
   members: readonly Asked[],
   program: string,
@@ -64,19 +64,19 @@ async function run(
 }
 
 export async function influxOfAny(members: readonly Asked[]): Promise<string | undefined> {
-  return (await Promise.all(members.map(({ api }) => influxOf(api)))).find(Boolean)?.url;
+  return (await Promise.all(members.map(({ api }) => fetchInfluxSource(api)))).find(Boolean)?.url;
 }
 
 function taskTrialOf(change: Change): readonly { readonly change: Change; readonly trial: TaskTrial }[] {
   const [step] = change.steps;
-  if (step === undefined || !isTask(step.wanted) || riskOf(step) === 'disables') return [];
-  const old = isTask(step.had) ? versionOf(step.had) : null;
+  if (step === undefined || !isTask(step.wanted) || stepRisk(step) === 'disables') return [];
+  const old = isTask(step.had) ? redactedScriptVersion(step.had) : null;
   const deployed = JSON.stringify(old).includes(notShown) ? 'hidden' : old;
-  return [{ change, trial: { draft: versionOf(step.wanted), deployed } }];
+  return [{ change, trial: { draft: redactedScriptVersion(step.wanted), deployed } }];
 }
 
-export function versionOf(task: TaskDefinition): ScriptVersion {
-  const { id, script, dbrps, vars } = cleaned(task);
+export function redactedScriptVersion(task: TaskDefinition): ScriptVersion {
+  const { id, script, dbrps, vars } = redactDefinition(task);
   return { task: id, script, dbrps, vars };
 }
 

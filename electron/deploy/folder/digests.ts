@@ -5,7 +5,16 @@
 import { createHash } from 'node:crypto';
 import { digests } from '../../../member/api/hidden.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
-import { asSent, cleaned, definitionsOf, keyOfName, listOf, nameOf, textsIn, type Definition } from '../definition.ts';
+import {
+  asSent,
+  redactDefinition,
+  groupDefinitions,
+  keyOfName,
+  flattenDefinitions,
+  nameOfDefinition,
+  textsIn,
+  type Definition,
+} from '../definition.ts';
 import { withOldMarks } from './kept-secrets.ts';
 import type { ComparedMember, ProjectEntry } from './project-changes.ts';
 
@@ -22,8 +31,8 @@ interface Comparable {
   readonly uncompared: readonly DefinitionName[];
 }
 
-export function comparable(given: readonly ProjectEntry[], members: readonly ComparedMember[]): Comparable {
-  const entries = given.map((entry) => ({ ...entry, own: cleaned(withTexts(entry.own, withOldMarks)) }));
+export function resolveDigests(given: readonly ProjectEntry[], members: readonly ComparedMember[]): Comparable {
+  const entries = given.map((entry) => ({ ...entry, own: redactDefinition(withTexts(entry.own, withOldMarks)) }));
   const texts = textsIn(entries.map(({ own }) => own)).flatMap((text) => [text, ...text.split(/\r?\n/)]);
   const known = new Map(
     [...new Set(texts)].map((text) => [createHash('sha256').update(text).digest('hex').slice(0, 32), text]),
@@ -34,7 +43,9 @@ export function comparable(given: readonly ProjectEntry[], members: readonly Com
   const hasSecret = (one: Definition): boolean =>
     textsIn(asSent(one)).some((text) => [...text.matchAll(digests)].some(([, , secret]) => secret !== undefined));
   const theirs = new Set(
-    members.flatMap(({ before }) => listOf(before).filter(hasSecret)).map((one) => keyOfName(nameOf(one))),
+    members
+      .flatMap(({ before }) => flattenDefinitions(before).filter(hasSecret))
+      .map((one) => keyOfName(nameOfDefinition(one))),
   );
   const isOwnSecret = ({ own }: ProjectEntry, at: number): boolean =>
     JSON.stringify(asSent(own)) !== JSON.stringify(asSent(entries[at]?.own ?? null));
@@ -44,12 +55,12 @@ export function comparable(given: readonly ProjectEntry[], members: readonly Com
       ...member,
       before: {
         ...member.before,
-        ...definitionsOf(listOf(member.before).map((one) => withTexts(one, revealed))),
+        ...groupDefinitions(flattenDefinitions(member.before).map((one) => withTexts(one, revealed))),
         unreadable: member.before.unreadable,
       },
     })),
     uncompared: given
-      .filter((entry, at) => isOwnSecret(entry, at) || theirs.has(keyOfName(nameOf(entry.own))))
-      .map(({ own }) => nameOf(own)),
+      .filter((entry, at) => isOwnSecret(entry, at) || theirs.has(keyOfName(nameOfDefinition(entry.own))))
+      .map(({ own }) => nameOfDefinition(own)),
   };
 }

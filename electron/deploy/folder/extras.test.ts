@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { definitionsOf, textOf } from '../definition.ts';
-import { extrasOf } from './extras.ts';
+import { groupDefinitions, reviewText } from '../definition.ts';
+import { findExtras } from './extras.ts';
 import { projectChanges } from './project-changes.ts';
 
 const task = (id, template = '') => ({ id, 'template-id': template, dbrps: [], script: '', vars: {} });
 const template = (id) => ({ id, type: 'stream', script: '' });
 const handler = (id) => ({ id, topic: 't', kind: 'post', match: '', options: { url: 'http://pager/s3cr3t' } });
-const member = (name, list) => ({ name, api: { shown: `http://${name}:9092` }, before: definitionsOf(list) });
+const member = (name, list) => ({ name, api: { shown: `http://${name}:9092` }, before: groupDefinitions(list) });
 const file = (path, isHandler, id) => ({ path, reason: '', defines: { isHandler, id } });
 
 it('prunes only what fits a pattern, has no file, is not loaded and is not needed', () => {
   const tasks = ['my_kept', 'my_gone', 'my_off', 'my_loaded', 'my_local'].map((id) => task(id));
   const all = [template('my_used'), template('my_idle'), ...tasks, task('theirs', 'my_used'), handler('my_hook')];
-  const extras = extrasOf(
+  const extras = findExtras(
     [{ own: task('my_kept') }, { own: task('my_local'), members: ['a'] }],
     { prune: ['my_*'], ignored: [file('disabled/my_off.tick', false, 'my_off')] },
     [member('a', all), member('b', [task('my_local'), task('my_gone')])],
@@ -32,22 +32,22 @@ it('prunes only what fits a pattern, has no file, is not loaded and is not neede
 
 it("spares every handler while a handler's file can't be read", () => {
   const project = { prune: ['*'], ignored: [file('disabled/handlers/x.yaml', true, null)] };
-  expect(extrasOf([], project, [member('a', [task('a'), handler('h')])], []).map(({ spared }) => spared)).toEqual([
+  expect(findExtras([], project, [member('a', [task('a'), handler('h')])], []).map(({ spared }) => spared)).toEqual([
     null,
     'it may have the file disabled/handlers/x.yaml',
   ]);
 });
 
 it('shows no option of a handler that is deleted', () => {
-  const [extra] = extrasOf([], { prune: ['t/*'], ignored: [] }, [member('a', [handler('h')])], []);
+  const [extra] = findExtras([], { prune: ['t/*'], ignored: [] }, [member('a', [handler('h')])], []);
   const [{ steps }] = projectChanges([], [member('a', [handler('h')])], { version: 2, removals: [extra] });
-  expect([extra.spared, textOf(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
+  expect([extra.spared, reviewText(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
 });
 
 it.each([
   [{ ignored: [{ path: 'team', defines: null, isUnread: true }] }, 'team was not read whole'],
   [{ ignored: [], findings: [{ path: 'a.yaml', isPartial: true }] }, 'a.yaml was not read whole'],
 ])('spares everything while a part of the project was not read', (project, reason) => {
-  const extras = extrasOf([], { prune: ['*'], ...project }, [member('a', [task('a'), handler('h')])], []);
+  const extras = findExtras([], { prune: ['*'], ...project }, [member('a', [task('a'), handler('h')])], []);
   expect(extras.map(({ spared }) => spared)).toEqual([reason, reason]);
 });

@@ -4,7 +4,7 @@ import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
-import { isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
+import { isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from '../definition.ts';
 import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 export interface Extra extends DefinitionName {
@@ -18,13 +18,13 @@ export interface Extra extends DefinitionName {
 export const readInPart = 'was not read whole';
 
 /** `loaded` has what the `[load]` folder of any member owns. */
-export function extrasOf(
+export function findExtras(
   entries: readonly ProjectEntry[],
   { ignored, prune, findings }: Pick<Project, 'ignored' | 'prune' | 'findings'>,
   members: readonly ComparedMember[],
   loaded: readonly LoadedDefinition[],
 ): readonly Extra[] {
-  const own = new Map(entries.map((entry) => [keyOfName(nameOf(entry.own)), entry]));
+  const own = new Map(entries.map((entry) => [keyOfName(nameOfDefinition(entry.own)), entry]));
   const loadedKeys = new Set(loaded.map(keyOfName));
   const unread = ignored.find(({ isUnread }) => isUnread) ?? findings?.find(({ isPartial }) => isPartial);
   const reasonFor = (name: DefinitionName): string | null => {
@@ -43,8 +43,8 @@ export function extrasOf(
   };
   const extras = new Map<string, Extra>();
   for (const member of members)
-    for (const had of listOf(member.before)) {
-      const name = nameOf(had);
+    for (const had of flattenDefinitions(member.before)) {
+      const name = nameOfDefinition(had);
       const key = keyOfName(name);
       const entry = own.get(key);
       if (entry !== undefined && belongsOn(entry, member)) continue;

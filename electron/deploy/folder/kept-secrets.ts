@@ -13,7 +13,7 @@ import {
   type Replace,
 } from '../../../member/base/find-secrets.ts';
 import { isObject } from '../../../member/base/shape.ts';
-import { asSent, definitionsOf, isHandler, isTask, textsIn, type Definition } from '../definition.ts';
+import { asSent, groupDefinitions, isHandler, isTask, textsIn, type Definition } from '../definition.ts';
 import { withoutSecrets } from '../secrets.ts';
 
 export const secretMark = '__kept_secret__';
@@ -107,7 +107,7 @@ export function marksIn(definition: Definition | null): { readonly certain: numb
     typeof value === 'string' ? value.replace(oldMark, key) : value,
   );
   const places: FoundSecret['by'][] = [];
-  withoutSecrets(definitionsOf([probe]), ({ text, by }) => (text === key && places.push(by), text));
+  withoutSecrets(groupDefinitions([probe]), ({ text, by }) => (text === key && places.push(by), text));
   const count = (wanted: FoundSecret['by']): number => places.filter((by) => by === wanted).length;
   const marks = textsIn(sent).join().split(secretMark).length - 1;
   return { certain: marks + count('name') + count('assignment'), doubtful: count('path') };

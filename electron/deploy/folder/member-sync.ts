@@ -2,12 +2,12 @@
 import type { ProjectDefinition } from '../../../member/api/project.ts';
 import { copyDefinitions } from '../write/copy.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { definitionsOf, keyOfName, pathOf, type Definition } from '../definition.ts';
+import { groupDefinitions, keyOfName, pathOf, type Definition } from '../definition.ts';
 
-export const keyOf = ({ name }: ProjectDefinition): string => keyOfName(name);
+export const projectDefinitionKey = ({ name }: ProjectDefinition): string => keyOfName(name);
 
 /** The program that reads a project gives each body in the form of its kind. */
-export const definitionOf = ({ body }: ProjectDefinition): Definition => body as Definition;
+export const toDefinition = ({ body }: ProjectDefinition): Definition => body as Definition;
 
 const limitMs = 30_000;
 
@@ -19,12 +19,12 @@ export class MemberSync {
 
   /** Null if the member has this version. Undefined if it has not been sent. */
   errorOf(definition: ProjectDefinition): string | null | undefined {
-    const last = this.sent.get(keyOf(definition));
+    const last = this.sent.get(projectDefinitionKey(definition));
     return last?.text === JSON.stringify(definition) ? last.error : undefined;
   }
 
   lacks(definition: ProjectDefinition): boolean {
-    return this.removed.has(keyOf(definition));
+    return this.removed.has(projectDefinitionKey(definition));
   }
 
   /** Makes the next `define` send everything again that has failed, or with `isAll` everything. */
@@ -40,13 +40,13 @@ export class MemberSync {
   ): Promise<void> {
     if (this.errorOf(definition) !== undefined) return;
     const text = JSON.stringify(definition);
-    this.removed.delete(keyOf(definition));
+    this.removed.delete(projectDefinitionKey(definition));
     let error = await send(api, definition);
     if (error !== null && earlier !== undefined && JSON.stringify(earlier) !== text) {
       const lost = await send(api, earlier);
       if (lost !== null && lost !== error) error += `; the earlier version does not run either: ${lost}`;
     }
-    this.sent.set(keyOf(definition), {
+    this.sent.set(projectDefinitionKey(definition), {
       text,
       error: error?.replace(/^copied, but it does not run/, 'it does not start') ?? null,
     });
@@ -54,16 +54,17 @@ export class MemberSync {
 
   async remove(api: KapacitorApi, definition: ProjectDefinition): Promise<void> {
     if (this.lacks(definition)) return;
-    this.sent.delete(keyOf(definition));
+    this.sent.delete(projectDefinitionKey(definition));
     const answer = await api.call('DELETE', pathOf(definition.name));
-    if (answer.ok && (answer.value.body.ok || answer.value.status === 404)) this.removed.add(keyOf(definition));
+    if (answer.ok && (answer.value.body.ok || answer.value.status === 404))
+      this.removed.add(projectDefinitionKey(definition));
   }
 }
 
 /** Returns why the member does not have the definition, or null. */
 async function send(api: KapacitorApi, definition: ProjectDefinition): Promise<string | null> {
   let refusal: string | null = null;
-  const copied = await copyDefinitions(definitionsOf([definitionOf(definition)]), {
+  const copied = await copyDefinitions(groupDefinitions([toDefinition(definition)]), {
     targets: [{ name: '', api }],
     replaces: true,
     isLab: true,

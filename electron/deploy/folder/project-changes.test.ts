@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { definitionsOf, fileOf } from '../definition.ts';
+import { groupDefinitions, definitionFileText } from '../definition.ts';
 import { projectChanges, projectEntries } from './project-changes.ts';
-import { requestsOf } from '../write/requests.ts';
+import { orderedRequests } from '../write/requests.ts';
 import { shownChange } from '../review.ts';
 
 const script = (token, limit) => `stream|from()\n|alert().crit(lambda: "v" > ${limit})\n.alerta().token('${token}')\n`;
@@ -20,7 +20,7 @@ const cluster = (...lists) =>
   lists.map((list, at) => ({
     name: `m${at + 1}`,
     api: { shown: `http://m${at + 1}.example.com:9092` },
-    before: definitionsOf(list),
+    before: groupDefinitions(list),
   }));
 const stepsOf = (changes) => changes.flatMap(({ steps }) => steps.map(({ member, wanted }) => [member, wanted]));
 const textsOf = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));
@@ -47,7 +47,7 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
     ]);
     expect(projectChanges([{ own: task(), members: ['m1'] }], cluster([placed], []), mode)).toEqual([]);
     const [{ steps }] = projectChanges([{ own: task() }], cluster([placed]), mode);
-    expect(requestsOf(steps)[0].json.members).toEqual([]);
+    expect(orderedRequests(steps)[0].json.members).toEqual([]);
   });
 
   it("finds no change on a member that can't store a task's members", () => {
@@ -118,7 +118,7 @@ it('masks both sides of an option from the environment, and an option that the f
   const members = cluster([handler({ url: 'http://pager/old-one', token: 'old-two', endpoint: 'old-three' })]);
   const [change] = projectChanges([{ own, variableOptions: ['url', 'token'] }], members, plan);
   expect(change.steps[0].wanted.options).toEqual(own.options);
-  const shown = JSON.stringify([shownChange(change), fileOf(change.steps[0].had)]);
+  const shown = JSON.stringify([shownChange(change), definitionFileText(change.steps[0].had)]);
   expect(shown).not.toMatch(/new-|old-/);
   expect(shown).toContain('5s');
   expect(textsOf([change])).toEqual(['note: The secret option url changes.', 'note: The secret option token changes.']);
@@ -183,7 +183,7 @@ describe('secrets in files', () => {
   it("never shows the member's value of an option that differs from the file", () => {
     const members = cluster([handler({ url: 'http://pager/old-one', headers: { X: 'old-two' }, timeout: '1s' })]);
     const [change] = projectChanges([{ own: handler({ url: '$URL', headers: {}, timeout: '2s' }) }], members, current);
-    const shown = JSON.stringify([shownChange(change), fileOf(change.steps[0].had)]);
+    const shown = JSON.stringify([shownChange(change), definitionFileText(change.steps[0].had)]);
     expect(shown).not.toContain('old-');
     expect(shown).toMatch(/1s.*\$URL/);
   });

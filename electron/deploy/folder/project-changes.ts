@@ -11,13 +11,13 @@ import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
-import { error, note, warning, withChecks, type Change, type Member, type Step } from '../change.ts';
-import { compare, type Conflict, type Place } from '../compare.ts';
-import { isHandler, isTask, keyOfName, listOf, nameOf, type Definition } from '../definition.ts';
+import { errorCheck, noteCheck, warningCheck, withChecks, type Change, type Member, type Step } from '../change.ts';
+import { compare, type Conflict, type MemberVersion } from '../compare.ts';
+import { isHandler, isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { marksIn, secretMark, withKeptSecrets, withUnsetKept } from './kept-secrets.ts';
-import { definitionOf } from './member-sync.ts';
+import { toDefinition } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
 
 export interface ProjectEntry extends Pick<
@@ -55,7 +55,7 @@ export function projectEntries(files: readonly ProjectFile[]): Result<readonly P
     if (definition === null) continue;
     // A script and the document beside it define the same task.
     const paths = [...(entries.get(keyOfName(definition.name))?.paths ?? []), file.path];
-    entries.set(keyOfName(definition.name), { ...file, own: definitionOf(definition), paths });
+    entries.set(keyOfName(definition.name), { ...file, own: toDefinition(definition), paths });
   }
   return ok([...entries.values()]);
 }
@@ -77,12 +77,12 @@ export function projectChanges(
   policy: ProjectPolicy,
 ): readonly Change[] {
   const { removals = [], isOldRollout = false } = policy;
-  const logins = hostsWithLogin(members.flatMap(({ before }) => listOf(before)));
+  const logins = hostsWithLogin(members.flatMap(({ before }) => flattenDefinitions(before)));
   const everybody = [...members, ...(policy.away ?? []).map((shown) => ({ api: { shown } }))];
   const wishes: readonly Wish[] = [
-    ...project.map((entry) => ({ name: nameOf(entry.own), own: entry.own, entry })),
+    ...project.map((entry) => ({ name: nameOfDefinition(entry.own), own: entry.own, entry })),
     ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
-    ...(policy.switchedOff ?? []).map((own) => ({ name: nameOf(own), own })),
+    ...(policy.switchedOff ?? []).map((own) => ({ name: nameOfDefinition(own), own })),
   ];
   return compare(wishes, members, {
     repairs: !isOldRollout,
@@ -92,7 +92,7 @@ export function projectChanges(
       const steps = change.steps.map((step) => masked(step, entry, isOldRollout));
       if (entry === undefined) return { ...change, steps };
       if (!everybody.some((member) => belongsOn(entry, member)))
-        return withChecks(change, [error(`No member fits its members: ${entry.members?.join(', ')}.`)]);
+        return withChecks(change, [errorCheck(`No member fits its members: ${entry.members?.join(', ')}.`)]);
       return withChecks(
         { ...change, steps },
         steps.flatMap((step) => secretNotes(step, entry, policy)),
@@ -113,8 +113,8 @@ const lacksValue: Conflict = (where) =>
 
 function wantedOf(
   entry: ProjectEntry,
-  { member, had }: Place<ComparedMember>,
-  all: readonly Place[],
+  { member, had }: MemberVersion<ComparedMember>,
+  all: readonly MemberVersion[],
   { version, isOldRollout = false, isBlind = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
 ): Result<Definition | null, Conflict> {
   const isOff = isTask(entry.own) && entry.own.status === 'disabled';
@@ -213,7 +213,7 @@ function secretNotes(
 ): RolloutCheck[] {
   if (policy.isOldRollout === true && variableOptions.length > 0)
     return variableOptions.map((name) =>
-      warning(
+      warningCheck(
         `The option ${name} has \${…}, which a rollout sends as it is. With version: 2 in ${settingsFile}, it is filled in.`,
       ),
     );
@@ -224,15 +224,19 @@ function secretNotes(
   const isDoubtful = policy.version > 1 && policy.isBlind !== true && marksIn(wanted).doubtful > marksIn(had).doubtful;
   return [
     ...changed.map((name) =>
-      note(
+      noteCheck(
         variableOptions.includes(name)
           ? `The secret option ${name} changes.`
           : `The option ${name} changes. Its old value is not shown, because it may be a secret.`,
       ),
     ),
-    ...(host === undefined || policy.version === 1 ? [] : [note(`Its URL for ${host} loses its login.`)]),
+    ...(host === undefined || policy.version === 1 ? [] : [noteCheck(`Its URL for ${host} loses its login.`)]),
     ...(isDoubtful
-      ? [warning('A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.')]
+      ? [
+          warningCheck(
+            'A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.',
+          ),
+        ]
       : []),
   ];
 }

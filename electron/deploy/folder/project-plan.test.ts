@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { projectFor } from '../../../member/authoring/shell/project/project-order.ts';
-import { definitionsOf } from '../definition.ts';
+import { groupDefinitions } from '../definition.ts';
 import { projectEntries } from './project-changes.ts';
 import { projectPlan } from './project-plan.ts';
 
@@ -29,7 +29,7 @@ function plan(version, files, deployed, order = {}) {
   }
   const project = projectFor({ dir, check: { isCluster: false }, ...order }).value;
   const source = { project, entries: projectEntries(project.files).value, environment: null, prunes: false, ...order };
-  return projectPlan(source, [{ name: 'm', api: { shown: 'http://m' }, before: definitionsOf(deployed) }], []);
+  return projectPlan(source, [{ name: 'm', api: { shown: 'http://m' }, before: groupDefinitions(deployed) }], []);
 }
 const wanted = ({ changes }) => changes.flatMap(({ steps }) => steps.map((step) => step.wanted));
 

@@ -4,11 +4,11 @@ import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { Project, ProjectFinding } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { changeName, namesOf, type DefinitionName, type RolloutCheck } from '../../contract/connections.ts';
-import { warning, withChecks, type Change } from '../change.ts';
-import { isSame, isTask, keyOfName, listOf, nameOf } from '../definition.ts';
+import { warningCheck, withChecks, type Change } from '../change.ts';
+import { isSameDefinition, isTask, keyOfName, flattenDefinitions, nameOfDefinition } from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
-import { comparable } from './digests.ts';
-import { extrasOf, type Extra } from './extras.ts';
+import { resolveDigests } from './digests.ts';
+import { findExtras, type Extra } from './extras.ts';
 import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 export interface PlanSource {
@@ -49,10 +49,10 @@ export function projectPlan(
 ): ProjectPlan {
   const { project, prunes, isOldRollout = false, isBlind = false, away = [] } = source;
   const { entries, members, uncompared } = isBlind
-    ? comparable(source.entries, read)
+    ? resolveDigests(source.entries, read)
     : { entries: source.entries, members: read, uncompared: [] };
   const { version, findings = [] } = project;
-  const all = extrasOf(entries, project, members, loaded);
+  const all = findExtras(entries, project, members, loaded);
   const removals = all.filter(({ spared }) => prunes && spared === null);
   const disabled = all.filter(({ kind, id }) =>
     project.ignored.some(
@@ -63,7 +63,7 @@ export function projectPlan(
   const off = version === 1 ? [] : disabled.filter(({ kind }) => kind === 'task');
   const switchedOff = off.flatMap(({ held }) => held.slice(0, 1).map(({ had }) => had));
   const extras = all.filter((extra) => !removals.includes(extra) && !off.includes(extra));
-  const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOf(own)), paths]));
+  const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOfDefinition(own)), paths]));
   const told = new Set<ProjectFinding>();
   const changes = projectChanges(entries, members, { version, isOldRollout, isBlind, away, removals, switchedOff }).map(
     (change) => {
@@ -107,7 +107,7 @@ export function projectPlan(
 function uncomparedIn(entries: readonly ProjectEntry[], withSecrets: readonly DefinitionName[]): readonly string[] {
   const keys = new Set(withSecrets.map(keyOfName));
   return entries.flatMap(({ own, isUnfilled, variableNames = [] }) => {
-    const name = nameOf(own);
+    const name = nameOfDefinition(own);
     const variables = isUnfilled === true ? [...new Set(variableNames)].map((one) => `\${${one}}`) : [];
     const parts = [...variables, ...(keys.has(keyOfName(name)) ? ['secrets'] : [])];
     return parts.length === 0 ? [] : [`${changeName(name)}: ${parts.join(', ')} not compared`];
@@ -122,10 +122,12 @@ function checkOf({ text, isWarning }: ProjectFinding): RolloutCheck {
 function movedFrom({ kind, state, id, steps }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
   const wanted = steps[0]?.wanted ?? null;
   const isOldSelf = (extra: Extra): boolean =>
-    extra.id === id || extra.held.some(({ had }) => isSame({ ...had, id }, wanted));
+    extra.id === id || extra.held.some(({ had }) => isSameDefinition({ ...had, id }, wanted));
   return extras
     .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && isOldSelf(extra))
-    .map((extra) => warning(`The ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`));
+    .map((extra) =>
+      warningCheck(`The ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`),
+    );
 }
 
 function folderRemarks({ project, entries, environment, isOldRollout }: PlanSource): readonly string[] {
@@ -159,20 +161,22 @@ function keptLogins(
   changes: readonly Change[],
   version: Project['version'],
 ): readonly string[] {
-  const owns = new Map(entries.map(({ own }) => [keyOfName(nameOf(own)), own]));
+  const owns = new Map(entries.map(({ own }) => [keyOfName(nameOfDefinition(own)), own]));
   const byName = new Map(changes.map((change) => [keyOfName(change), change]));
   const advice =
     version === 1
       ? `With version: 2 in ${settingsFile}, the login is removed.`
       : `To remove it, write the secret in place of "removed".`;
   const lines = members.flatMap(({ name, before }) =>
-    listOf(before).flatMap((had) => {
-      const key = keyOfName(nameOf(had));
+    flattenDefinitions(before).flatMap((had) => {
+      const key = keyOfName(nameOfDefinition(had));
       const after = byName.get(key)?.steps.find(({ member }) => member === name)?.wanted ?? had;
       const host = hostLackingLogin(after, owns.get(key) ?? null, hostsWithLogin([after]));
       return host === undefined
         ? []
-        : [`Warning: the ${changeName(nameOf(had))} keeps a login for ${host} that its file lacks. ${advice}`];
+        : [
+            `Warning: the ${changeName(nameOfDefinition(had))} keeps a login for ${host} that its file lacks. ${advice}`,
+          ];
     }),
   );
   return [...new Set(lines)];

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
 import { readCopy, recordCopy, type CopyRecord } from './copy-record.ts';
-import { definitionsOf, nameOf, pathOf, listOf, type Definition } from '../definition.ts';
+import { groupDefinitions, nameOfDefinition, pathOf, flattenDefinitions, type Definition } from '../definition.ts';
 import { withoutLabsOwn } from '../../lab/prepare-rollout.ts';
 
 const task = (id: string, script = 'stream') => ({
@@ -22,11 +22,11 @@ const samples = { tasks: [task('cpu_high')], handlers: [post('http://127.0.0.1:9
 
 async function recorded(own: readonly Definition[], ...copies: readonly Definition[][]): Promise<CopyRecord> {
   const dir = await mkdtemp(join(tmpdir(), 'copy-record-'));
-  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [pathOf(nameOf(one)), one])));
+  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [pathOf(nameOfDefinition(one)), one])));
   onTestFinished(() => lab.close().then(() => rm(dir, { recursive: true })));
   const api = KapacitorApi.at(lab.url);
   if (!api.ok) throw new Error(api.error);
-  for (const sent of copies) await recordCopy(dir, 'prod', definitionsOf(sent), api.value);
+  for (const sent of copies) await recordCopy(dir, 'prod', groupDefinitions(sent), api.value);
   const record = await readCopy(dir, 'prod');
   if (!record.ok) throw new Error(record.error);
   return record.value;
@@ -36,7 +36,7 @@ test('refused definitions, name clashes and samples do not count as changes', as
   const lab = [task('cpu'), task('clash', 'batch'), ...samples.tasks, ...samples.handlers];
   const record = await recorded(lab, [task('cpu'), task('refused'), task('clash')]);
   expect(record.copied).toEqual([task('cpu')]);
-  expect(listOf(withoutLabsOwn(definitionsOf(lab), record, samples))).toEqual(record.copied);
+  expect(flattenDefinitions(withoutLabsOwn(groupDefinitions(lab), record, samples))).toEqual(record.copied);
 });
 
 test('a second copy adds to the first one', async () => {
@@ -46,7 +46,7 @@ test('a second copy adds to the first one', async () => {
 
 test('a sample handler that the lab has reset does not count as a change', async () => {
   const copied = [post('https://example.com')];
-  expect(withoutLabsOwn(definitionsOf(samples.handlers), await recorded(copied, copied), samples).handlers).toEqual(
+  expect(withoutLabsOwn(groupDefinitions(samples.handlers), await recorded(copied, copied), samples).handlers).toEqual(
     copied,
   );
 });

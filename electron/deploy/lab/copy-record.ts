@@ -11,7 +11,16 @@ import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { handlerSchema, readDefinitions, taskSchema, templateSchema, type Definitions } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf, type Definition } from '../definition.ts';
+import {
+  redactDefinition,
+  groupDefinitions,
+  isSameDefinition,
+  isTask,
+  flattenDefinitions,
+  findDefinition,
+  nameOfDefinition,
+  type Definition,
+} from '../definition.ts';
 import type { Change } from '../change.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
@@ -42,8 +51,8 @@ const fileOf = (dir: string): string => join(dir, 'copied-from.json');
 const savedRecord = (dir: string) => savedJson(fileOf(dir), 'copyRecord', Infinity);
 
 async function write(dir: string, connection: string, { copied, unrelated, logins }: CopyRecord): Promise<void> {
-  const { templates, tasks, handlers } = definitionsOf(copied.map(cleaned));
-  const record = { connection, templates, tasks, handlers, unrelated: unrelated.map(cleaned), logins };
+  const { templates, tasks, handlers } = groupDefinitions(copied.map(redactDefinition));
+  const record = { connection, templates, tasks, handlers, unrelated: unrelated.map(redactDefinition), logins };
   await writeWhole(fileOf(dir), `${JSON.stringify({ version: formatVersions.copyRecord, ...record })}\n`);
 }
 
@@ -62,17 +71,17 @@ export async function recordCopy(
   if (!saved.ok && saved.error.kind === 'newer') return err(saved.error.message);
   const earlier = await readCopy(dir, connection);
   const old: CopyRecord = earlier.ok ? earlier.value : { copied: [], unrelated: [], logins: [] };
-  const [offered, inLab] = [listOf(sent), listOf(read.value)];
-  const isOther = (one: Definition): boolean => named(offered, nameOf(one)) === null;
+  const [offered, inLab] = [flattenDefinitions(sent), flattenDefinitions(read.value)];
+  const isOther = (one: Definition): boolean => findDefinition(offered, nameOfDefinition(one)) === null;
   const [copied, unrelated] = [old.copied.filter(isOther), old.unrelated.filter(isOther)];
   for (const one of offered) {
-    const has = named(inLab, nameOf(one));
+    const has = findDefinition(inLab, nameOfDefinition(one));
     if (has === null) continue;
     // Copying doesn't enable or disable a task that is already in the lab, so the two statuses can differ. If the
     // cluster's status has changed since the last copy, record the lab's status. That keeps the difference from looking
     // like a user edit. Otherwise record the cluster's status, so that a real edit still shows.
-    const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
-    const before = named(old.copied, nameOf(one));
+    const isCopy = isSameDefinition(has, redactDefinition(isTask(has) ? { ...one, status: has.status } : one));
+    const before = findDefinition(old.copied, nameOfDefinition(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);
     else if (before !== null) copied.push(before);
     else unrelated.push(has);
@@ -90,15 +99,15 @@ export async function recordRollout(
   const record = await readCopy(dir, connection);
   if (!record.ok) return record;
   const rolledOut = changes.flatMap(({ own }) => own ?? []);
-  const scripts = new Map(definitionsOf(rolledOut).templates.map(({ id, script }) => [id, script]));
+  const scripts = new Map(groupDefinitions(rolledOut).templates.map(({ id, script }) => [id, script]));
   const kept = record.value.copied
-    .filter((one) => !changes.some((change) => isSameName(change, nameOf(one))))
+    .filter((one) => !changes.some((change) => isSameName(change, nameOfDefinition(one))))
     .map((one) => (isTask(one) ? { ...one, script: scripts.get(one['template-id']) ?? one.script } : one));
   return ok(await write(dir, connection, { ...record.value, copied: [...kept, ...rolledOut] }));
 }
 
 /** The name of the connection that this lab was copied from. Null if that is not known. */
-export function copiedFrom(dir: string): string | null {
+export function readCopySource(dir: string): string | null {
   const json = savedRecord(dir);
   return json.ok ? (recordSchema.safeParse(json.value).data?.connection ?? null) : null;
 }
@@ -111,6 +120,6 @@ export async function readCopy(dir: string, connection: string): Promise<Result<
   if (!read.success) return err(`${fileOf(dir)} can't be read`);
   const { connection: from, unrelated, logins } = read.data;
   return from === connection
-    ? ok({ copied: listOf(read.data), unrelated, logins })
+    ? ok({ copied: flattenDefinitions(read.data), unrelated, logins })
     : err(`this lab was copied from ${from}`);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { cleaned, definitionsOf } from '../definition.ts';
-import { lastRolloutOf, undoChanges } from './last-rollout.ts';
-import { changesOf } from './merge.ts';
+import { redactDefinition, groupDefinitions } from '../definition.ts';
+import { describeRollout, undoChanges } from './last-rollout.ts';
+import { mergeLabChanges } from './merge.ts';
 import { shownChange } from '../review.ts';
 
 const task = (limit: number, token = 's3cret') => ({
@@ -16,13 +16,18 @@ const task = (limit: number, token = 's3cret') => ({
 const member = (name: string, held: object) => ({
   name,
   api: { shown: `http://${name}` },
-  before: definitionsOf([held]),
+  before: groupDefinitions([held]),
 });
 const before = [member('a', task(10)), member('b', task(10, 'other'))];
-const copied = [cleaned(task(10))];
+const copied = [redactDefinition(task(10))];
 const changesTo = (...own: object[]) =>
-  changesOf({ copied: definitionsOf(copied), lab: definitionsOf(own.map(cleaned)), members: before, logins: [] });
-const last = lastRolloutOf({ lab: 'copy', at: 0, copied }, changesTo(task(5)), before);
+  mergeLabChanges({
+    copied: groupDefinitions(copied),
+    lab: groupDefinitions(own.map(redactDefinition)),
+    members: before,
+    logins: [],
+  });
+const last = describeRollout({ lab: 'copy', at: 0, copied }, changesTo(task(5)), before);
 
 it('restores each member with its own secrets, although it has stored none', () => {
   expect(JSON.stringify(last)).not.toMatch(/s3cret|other/);

@@ -13,9 +13,16 @@ import { writeWhole } from '../../system/write-whole.ts';
 import type { Definitions } from '../server/definitions.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { definitionSchema } from './copy-record.ts';
-import { cleaned, definitionsOf, isHandler, named, textsIn, type Definition } from '../definition.ts';
+import {
+  redactDefinition,
+  groupDefinitions,
+  isHandler,
+  findDefinition,
+  textsIn,
+  type Definition,
+} from '../definition.ts';
 import { withChecks, type Change, type Step } from '../change.ts';
-import { changesOf } from './merge.ts';
+import { mergeLabChanges } from './merge.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
 const version = definitionSchema.nullable();
@@ -45,7 +52,7 @@ interface Member {
 export const lastRolloutFile = (home: string, connection: string): string =>
   join(home, '.rollouts', `${encodeURIComponent(connection)}.json`);
 
-export function lastRolloutOf(
+export function describeRollout(
   source: { readonly lab: string; readonly at: number; readonly copied: readonly Definition[] },
   changes: readonly Change[],
   members: readonly Member[],
@@ -59,7 +66,7 @@ export function lastRolloutOf(
       kind,
       id,
       topic,
-      copied: named(source.copied, { kind, id, topic }),
+      copied: findDefinition(source.copied, { kind, id, topic }),
       steps: steps.map((step) => ({ url: urls.get(step.member) ?? '', ...withoutFilledSecrets(step) })),
     })),
   };
@@ -68,7 +75,7 @@ export function lastRolloutOf(
 /** A plan hides more than this, but an undo needs the old values. */
 function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted'> {
   if (had === null || wanted === null || !isHandler(had) || !isHandler(wanted))
-    return { had: had && cleaned(had), wanted: wanted && cleaned(wanted) };
+    return { had: had && redactDefinition(had), wanted: wanted && redactDefinition(wanted) };
   const secretOptions = (had.secretOptions ?? []).filter(
     (name) => wanted.secretOptions?.includes(name) === true || textsIn(wanted.options?.[name]).join().includes('${'),
   );
@@ -77,7 +84,7 @@ function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted
     wanted.secretOptions?.includes(name) === true && !isDeepStrictEqual(had.options?.[name], wanted.options?.[name]);
   const options =
     wanted.options && Object.fromEntries(Object.entries(wanted.options).filter(([name]) => !isLost(name)));
-  return { had: cleaned({ ...had, secretOptions }), wanted: cleaned({ ...wanted, options }) };
+  return { had: redactDefinition({ ...had, secretOptions }), wanted: redactDefinition({ ...wanted, options }) };
 }
 
 export async function saveLastRollout(file: string, last: LastRollout): Promise<void> {
@@ -98,8 +105,8 @@ export function readLastRollout(file: string): Result<LastRollout | null, string
 export function undoChanges({ changes, logins }: LastRollout, members: readonly Member[]): readonly Change[] {
   const each = members.flatMap((member) => {
     const steps = changes.flatMap((change) => change.steps.filter(({ url }) => url === member.api.shown));
-    const all = (side: 'had' | 'wanted') => definitionsOf(steps.flatMap((step) => step[side] ?? []));
-    return changesOf({ copied: all('wanted'), lab: all('had'), members: [member], logins });
+    const all = (side: 'had' | 'wanted') => groupDefinitions(steps.flatMap((step) => step[side] ?? []));
+    return mergeLabChanges({ copied: all('wanted'), lab: all('had'), members: [member], logins });
   });
   return changes.flatMap((change) => {
     const own = each.filter((one) => isSameName(one, change));

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { canRollOut } from '../../contract/connections.ts';
-import { cleaned, definitionsOf, type Definition } from '../definition.ts';
+import { redactDefinition, groupDefinitions, type Definition } from '../definition.ts';
 import { withDependentsBlocked, type Change } from '../change.ts';
-import { changesOf } from './merge.ts';
+import { mergeLabChanges } from './merge.ts';
 import { reviewedChanges, shownChange } from '../review.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({
@@ -27,12 +27,12 @@ const handler = (options: Record<string, unknown>): HandlerDefinition => ({
 
 type List = readonly Definition[];
 const versions = (copied: List, lab: List, ...members: readonly List[]) => ({
-  copied: definitionsOf(copied.map(cleaned)),
-  lab: definitionsOf(lab),
-  members: members.map((list, index) => ({ name: `m${index + 1}`, before: definitionsOf(list) })),
+  copied: groupDefinitions(copied.map(redactDefinition)),
+  lab: groupDefinitions(lab),
+  members: members.map((list, index) => ({ name: `m${index + 1}`, before: groupDefinitions(list) })),
   logins: [],
 });
-const compare = (...lists: Parameters<typeof versions>) => withDependentsBlocked(changesOf(versions(...lists)));
+const compare = (...lists: Parameters<typeof versions>) => withDependentsBlocked(mergeLabChanges(versions(...lists)));
 /** Returns, for each change, either the reason it is blocked or the result on each member. */
 const outcomes = (changes: readonly Change[]) =>
   changes.map(
@@ -72,10 +72,12 @@ describe('changes to a copy', () => {
 
   it('do not delete what the lab can’t read', () => {
     const lab = {
-      ...definitionsOf([]),
+      ...groupDefinitions([]),
       unreadable: [{ kind: 'task' as const, id: 'cpu', topic: null, reason: 'busy' }],
     };
-    expect(outcomes(changesOf({ ...versions([task()], [], [task()]), lab }))).toEqual([blocked('read from the lab')]);
+    expect(outcomes(mergeLabChanges({ ...versions([task()], [], [task()]), lab }))).toEqual([
+      blocked('read from the lab'),
+    ]);
   });
 
   it('are empty if only the cluster changed, and use the lab’s script if only the lab changed', () => {
@@ -102,7 +104,7 @@ describe('secrets', () => {
   });
 
   it('survive an edit on the next line, and can be deleted', () => {
-    expect(result([secret], [edited(cleaned(secret))], [secret])).toEqual([[edited(secret)]]);
+    expect(result([secret], [edited(redactDefinition(secret))], [secret])).toEqual([[edited(secret)]]);
     expect(result([secret], [task()], [secret])).toEqual([[task()]]);
   });
 
@@ -112,7 +114,9 @@ describe('secrets', () => {
 
   it('are not mixed up when lines move', () => {
     const both = (a: string, b: string) => ending(`.post('${a}')`, `.token('${a}')`, `.post('${b}')`, `.token('${b}')`);
-    expect(compare([both('a', 'b')], [cleaned(both('b', 'a'))], [both('a', 'b')]).map(canRollOut)).toEqual([false]);
+    expect(compare([both('a', 'b')], [redactDefinition(both('b', 'a'))], [both('a', 'b')]).map(canRollOut)).toEqual([
+      false,
+    ]);
   });
 
   it.each([
@@ -124,7 +128,7 @@ describe('secrets', () => {
     ['a script', secret],
   ])('in %s block both halves of a rename until they are entered', (_, old) => {
     const renamed = { ...old, id: 'renamed' };
-    expect(result([old], [cleaned(renamed)], [old])).toEqual([blocked('not copied'), blocked('renamed')]);
+    expect(result([old], [redactDefinition(renamed)], [old])).toEqual([blocked('not copied'), blocked('renamed')]);
     expect(result([old], [renamed], [old])).toEqual([[renamed], [null]]);
   });
 

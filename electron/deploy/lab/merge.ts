@@ -4,12 +4,26 @@
  * can't be merged safely gets an error that says why. This module has no side effects.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { error, note, type Change, type Member } from '../change.ts';
-import { compare, isUnreadable, unreadable, type Conflict, type Place, type Wanted } from '../compare.ts';
-import { cleaned, isSame, listOf, named, nameOf, type Definition } from '../definition.ts';
+import { errorCheck, noteCheck, type Change, type Member } from '../change.ts';
+import {
+  compare,
+  isUnreadable,
+  unreadableConflict,
+  type Conflict,
+  type MemberVersion,
+  type Wanted,
+} from '../compare.ts';
+import {
+  redactDefinition,
+  isSameDefinition,
+  flattenDefinitions,
+  findDefinition,
+  nameOfDefinition,
+  type Definition,
+} from '../definition.ts';
 import type { Definitions } from '../server/definitions.ts';
 import { hostsWithLogin, missingSecret } from './placeholders.ts';
-import { merged } from './three-way.ts';
+import { mergeDefinition } from './three-way.ts';
 
 interface Versions {
   readonly copied: Definitions;
@@ -23,13 +37,16 @@ interface Edit extends Wanted {
   readonly copied: Definition | null;
 }
 
-export function changesOf(versions: Versions): readonly Change[] {
+export function mergeLabChanges(versions: Versions): readonly Change[] {
   const { members } = versions;
-  const [copied, lab] = [listOf(versions.copied), listOf(versions.lab)];
-  const logins = [...versions.logins, ...hostsWithLogin(members.flatMap(({ before }) => listOf(before)))];
-  const edits = [...lab.map(nameOf), ...copied.map(nameOf).filter((name) => named(lab, name) === null)]
-    .map((name): Edit => ({ name, own: named(lab, name), copied: named(copied, name) }))
-    .filter((edit) => !isSame(edit.copied, edit.own));
+  const [copied, lab] = [flattenDefinitions(versions.copied), flattenDefinitions(versions.lab)];
+  const logins = [...versions.logins, ...hostsWithLogin(members.flatMap(({ before }) => flattenDefinitions(before)))];
+  const edits = [
+    ...lab.map(nameOfDefinition),
+    ...copied.map(nameOfDefinition).filter((name) => findDefinition(lab, name) === null),
+  ]
+    .map((name): Edit => ({ name, own: findDefinition(lab, name), copied: findDefinition(copied, name) }))
+    .filter((edit) => !isSameDefinition(edit.copied, edit.own));
   return compare(edits, members, {
     repairs: false,
     resolve: (edit, place, all) => (isLeftOut(edit, place, all) ? ok(null) : wantedOf(edit, place.had)),
@@ -38,7 +55,7 @@ export function changesOf(versions: Versions): readonly Change[] {
         isUnreadable(before, edit.name),
       );
       if (unread !== undefined)
-        return { ...change, state: 'changed', steps: [], checks: [error(unreadable(unread.name))] };
+        return { ...change, state: 'changed', steps: [], checks: [errorCheck(unreadableConflict(unread.name))] };
       if (change.steps.length === 0) return change;
       const sent = conflicts.length === 0 ? change.steps : [];
       const missing = new Set(sent.flatMap(({ had, wanted }) => missingSecret(had, wanted, logins) ?? []));
@@ -48,7 +65,7 @@ export function changesOf(versions: Versions): readonly Change[] {
       return {
         ...change,
         state: edit.copied === null ? 'new' : edit.own === null ? 'removed' : 'changed',
-        checks: [...[...missing].map(error), ...change.checks, ...notes.map(note)],
+        checks: [...[...missing].map(errorCheck), ...change.checks, ...notes.map(noteCheck)],
         isAlsoChangedThere: conflicts.some((conflict) => conflict !== problems.secret),
       };
     },
@@ -56,7 +73,7 @@ export function changesOf(versions: Versions): readonly Change[] {
 }
 
 /** An edited definition goes only to the members that already have it. If none has it, it goes to all of them. */
-function isLeftOut({ copied, own }: Edit, { had }: Place, all: readonly Place[]): boolean {
+function isLeftOut({ copied, own }: Edit, { had }: MemberVersion, all: readonly MemberVersion[]): boolean {
   return copied !== null && own !== null && had === null && all.some((place) => place.had !== null);
 }
 
@@ -71,10 +88,10 @@ const problems = {
 };
 
 function wantedOf({ copied, own }: Edit, had: Definition | null): Result<Definition | null, Conflict> {
-  if (isSame(had, own)) return ok(had);
+  if (isSameDefinition(had, own)) return ok(had);
   if (had === null) return copied === null ? ok(own) : err(problems.deleted);
-  if (copied === null) return isSame(cleaned(had), own) ? ok(had) : err(problems.taken);
-  if (own === null) return isSame(cleaned(had), copied) ? ok(null) : err(problems.edited);
-  const result = merged(copied, own, had);
+  if (copied === null) return isSameDefinition(redactDefinition(had), own) ? ok(had) : err(problems.taken);
+  if (own === null) return isSameDefinition(redactDefinition(had), copied) ? ok(null) : err(problems.edited);
+  const result = mergeDefinition(copied, own, had);
   return result.ok ? result : err(problems[result.error]);
 }

@@ -5,7 +5,7 @@
 import { diffArrays } from 'diff';
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { cleaned, isTask, type Definition } from '../definition.ts';
+import { redactDefinition, isTask, type Definition } from '../definition.ts';
 
 /**
  * Why a merge failed. `edit`: the same line or field was changed both in the lab and on the member. `secret`: the lab
@@ -13,8 +13,8 @@ import { cleaned, isTask, type Definition } from '../definition.ts';
  */
 type Conflict = 'edit' | 'secret';
 
-export function merged(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
-  const clean = cleaned(there);
+export function mergeDefinition(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
+  const clean = redactDefinition(there);
   const fields = (one: Definition) => ('script' in one ? { ...one, script: '' } : one);
   const result = mergedFields(fields(copied), fields(lab), fields(there), fields(clean));
   if (!result.ok) return result;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
-import { definitionsOf, nameOf } from '../definition.ts';
+import { groupDefinitions, nameOfDefinition } from '../definition.ts';
 import { Outlines } from './outlines.ts';
 import { RouteChanges } from './route-changes.ts';
 
@@ -31,13 +31,13 @@ async function planned(before, after, version = 5, globals = []) {
   const find = (list, one) => list.find(({ id, topic }) => id === one.id && topic === one.topic) ?? null;
   const changes = [...after, ...before.filter((one) => find(after, one) === null)]
     .map((one) => ({
-      ...nameOf(one),
+      ...nameOfDefinition(one),
       checks: [],
       steps: [{ member: 'a', had: find(before, one), wanted: find(after, one) }],
     }))
     .filter(({ steps: [{ had, wanted }] }) => JSON.stringify(had) !== JSON.stringify(wanted));
   const routes = new RouteChanges(
-    [{ name: 'a', before: definitionsOf(before), api: apiWith(globals) }],
+    [{ name: 'a', before: groupDefinitions(before), api: apiWith(globals) }],
     new Outlines(),
   );
   const said = [...(await routes.checks(changes, version))].flatMap(([{ id }, checks]) =>

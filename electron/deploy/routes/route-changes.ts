@@ -8,10 +8,10 @@ import { receiverName } from '../../../member/health/routes/route.ts';
 import { everyWayVersion } from '../../../member/base/format-version.ts';
 import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { note, warning, type Change, type Member, type Step } from '../change.ts';
+import { noteCheck, warningCheck, type Change, type Member, type Step } from '../change.ts';
 import { Configuration, type Asked } from '../checks/sending-checks.ts';
 import { tasksAfter } from '../checks/stranded.ts';
-import { affectedTasks, definitionsOf, keyOfName, nameOf, textsIn } from '../definition.ts';
+import { affectedTasks, groupDefinitions, keyOfName, nameOfDefinition, textsIn } from '../definition.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { wiringFor, type Outlines } from './outlines.ts';
 import { lossText, routeDifference, type RouteDifference, type RoutedTask } from './route-difference.ts';
@@ -62,7 +62,7 @@ export class RouteChanges {
     const checksOf = (own: readonly Remark[]): readonly RolloutCheck[] =>
       [...grouped(own, ({ say, isWarning }) => `${isWarning} ${say([])}`).values()].flatMap((same) => {
         const subjects = [...new Set(same.map(({ subject }) => subject))];
-        return same.slice(0, 1).map(({ say, isWarning }) => (isWarning ? warning : note)(say(subjects)));
+        return same.slice(0, 1).map(({ say, isWarning }) => (isWarning ? warningCheck : noteCheck)(say(subjects)));
       });
     return new Map(
       Array.from(
@@ -125,10 +125,10 @@ const routed = (outline: Outline, wiring: Wiring): RoutedTask | null =>
   outline.known === 'nothing' ? null : { outline, routes: routesOf(outline, wiring) };
 
 function handlersAfter({ handlers }: Definitions, steps: readonly Step[]): readonly HandlerDefinition[] {
-  const replaced = new Set(steps.flatMap(({ had }) => (had === null ? [] : keyOfName(nameOf(had)))));
+  const replaced = new Set(steps.flatMap(({ had }) => (had === null ? [] : keyOfName(nameOfDefinition(had)))));
   return [
-    ...handlers.filter((one) => !replaced.has(keyOfName(nameOf(one)))),
-    ...definitionsOf(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
+    ...handlers.filter((one) => !replaced.has(keyOfName(nameOfDefinition(one)))),
+    ...groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
   ];
 }
 

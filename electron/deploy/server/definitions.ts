@@ -147,7 +147,7 @@ class Reader {
     if (status === 404) return null;
     const parsed = schema.safeParse(body.ok ? body.value : null);
     if (parsed.success) return parsed.data;
-    this.unreadable.push({ kind, id, topic: null, reason: body.ok ? issueOf(parsed.error) : body.error });
+    this.unreadable.push({ kind, id, topic: null, reason: body.ok ? describeSchemaIssue(parsed.error) : body.error });
     return null;
   }
 
@@ -162,7 +162,7 @@ class Reader {
       for (const handler of handlers) {
         const parsed = handlerSchema.safeParse(handler);
         if (parsed.success) found.push({ ...parsed.data, topic });
-        else this.unreadable.push({ kind: 'handler', id: '?', topic, reason: issueOf(parsed.error) });
+        else this.unreadable.push({ kind: 'handler', id: '?', topic, reason: describeSchemaIssue(parsed.error) });
       }
     }
     return found;
@@ -174,7 +174,7 @@ class Reader {
     const parsed = schema.safeParse(body.value);
     if (parsed.success) return parsed.data;
     throw new SourceFailure(
-      `${this.source.shown} does not respond like a Kapacitor server: ${path}: ${issueOf(parsed.error)}`,
+      `${this.source.shown} does not respond like a Kapacitor server: ${path}: ${describeSchemaIssue(parsed.error)}`,
     );
   }
 
@@ -186,7 +186,7 @@ class Reader {
   }
 }
 
-export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
+export function describeSchemaIssue({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
   return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
 }
 

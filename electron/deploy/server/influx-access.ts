@@ -47,7 +47,7 @@ export function withInfluxLogin(address: string, variables: Variables): string {
 }
 
 /** The InfluxDB that a member uses. Null if it has none, or doesn't tell this login. */
-export async function influxOf(api: KapacitorApi): Promise<MemberSources['influxdb']> {
+export async function fetchInfluxSource(api: KapacitorApi): Promise<MemberSources['influxdb']> {
   return seenFromHere((await api.read(sourcesPath, memberSources))?.influxdb ?? (await configured(api)), api.shown);
 }
 

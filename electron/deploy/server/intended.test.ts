@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { err, ok } from '../../../member/base/result.ts';
-import { silencedTasks, tellLosses, tellSilenced } from './intended.ts';
+import { fetchSilencedTasks, tellLosses, tellSilenced } from './intended.ts';
 
 function memberTaking(field, tasks = []) {
   const taken = [];
@@ -27,7 +27,7 @@ test('excuses only the tasks that the planned silences have muted', async () => 
   const judged = (id, cause) => ({ id, health: [{ cause }] });
   const tasks = [judged('earlier', 'long-silence'), judged('cut', 'receiver-lost')];
   const member = memberTaking('tasks', tasks);
-  const before = await silencedTasks(member);
+  const before = await fetchSilencedTasks(member);
   tasks.push(judged('planned', 'silenced'));
   expect([await tellSilenced(member, before), member.taken]).toEqual([null, [{ tasks: ['planned'] }]]);
 });

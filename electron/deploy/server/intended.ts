@@ -44,7 +44,7 @@ export async function tellLosses(
 }
 
 /** The tasks all of whose alerts the member holds back. An original has no silences. */
-export async function silencedTasks({ api }: Pick<ReachedMember, 'api'>): Promise<readonly string[]> {
+export async function fetchSilencedTasks({ api }: Pick<ReachedMember, 'api'>): Promise<readonly string[]> {
   const list = await api.read('/tasks', judgedTasks, { fields: 'health', limit: '1000000' });
   const isSilenced = ({ cause }: TaskFindings[number]): boolean => cause === 'silenced' || cause === 'long-silence';
   return (list?.tasks ?? []).filter(({ health }) => health?.some(isSilenced)).map(({ id }) => id);
@@ -52,7 +52,7 @@ export async function silencedTasks({ api }: Pick<ReachedMember, 'api'>): Promis
 
 /** The same for a plan's silences. `before` is what `silencedTasks` gave before they were made. */
 export async function tellSilenced(member: ReachedMember, before: readonly string[]): Promise<string | null> {
-  const tasks = (await silencedTasks(member)).filter((id) => !before.includes(id));
+  const tasks = (await fetchSilencedTasks(member)).filter((id) => !before.includes(id));
   return tasks.length === 0 ? null : troubleOf(member, await tellIntended(member, { tasks }));
 }
 

@@ -3,7 +3,7 @@ import { scriptSharing } from '../../../member/api/script-sharing.ts';
 import { sharingOption } from '../../../member/base/script-topic.ts';
 import type { ReachedMember } from './reached-member.ts';
 
-export interface Sharing {
+export interface HandlerSharing {
   /** The asked members that send for themselves. */
   readonly alone: readonly string[];
   /** How often an alert is sent if every member runs its task. A member that was not asked is taken to be like the first. */
@@ -12,7 +12,7 @@ export interface Sharing {
   readonly perMember: readonly string[];
 }
 
-export async function readSharing(members: readonly ReachedMember[]): Promise<Sharing> {
+export async function readSharing(members: readonly ReachedMember[]): Promise<HandlerSharing> {
   const answers = await Promise.all(members.map(({ api }) => api.read('/cluster', scriptSharing)));
   const each = answers.map((answer) => answer?.['shared-script-handlers']);
   const alone = members.filter((_, at) => each[at] === undefined).map(({ name }) => name);
@@ -22,12 +22,12 @@ export async function readSharing(members: readonly ReachedMember[]): Promise<Sh
 }
 
 /** How a plan checks the scripts: for the members as they are, whatever the project says. */
-export async function checkTarget(isCluster: boolean, members: readonly ReachedMember[]) {
+export async function fetchCheckTarget(isCluster: boolean, members: readonly ReachedMember[]) {
   return { isCluster, sharesHandlers: isCluster && (await readSharing(members)).alone.length === 0 };
 }
 
 /** `tasks` are those that have handlers in their scripts. */
-export function pagesText({ alone, pages, perMember }: Sharing, tasks: readonly string[]): string {
+export function pagesText({ alone, pages, perMember }: HandlerSharing, tasks: readonly string[]): string {
   if (tasks.length === 0) return 'Each alert will page once.';
   if (pages === 1 && alone.length > 0)
     return `Each alert will page once. Before you add members, set ${sharingOption}, or each member will send those of handlers in scripts.`;

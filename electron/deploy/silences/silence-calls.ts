@@ -25,7 +25,7 @@ export async function withSilences<T extends object>(
   return silences.ok ? ok({ ...read.value, silences: silences.value ?? [] }) : silences;
 }
 
-export async function silenceGroups(
+export async function fetchSilenceGroups(
   reached: readonly ReachedMember[],
   isCluster: boolean,
 ): Promise<Result<readonly SilenceGroup[], string>> {

@@ -7,7 +7,7 @@ import { passesOn } from '../../../member/handlers/routes/routes.ts';
 import { isInfluxAddress, withInfluxLogin, type InfluxAccess } from '../server/influx-access.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { runChecker } from '../checks/checker.ts';
-import { influxOfAny, trialLimitMs, versionOf } from '../checks/trials.ts';
+import { influxOfAny, trialLimitMs, redactedScriptVersion } from '../checks/trials.ts';
 import { isHandler, isTask } from '../definition.ts';
 import type { PlanSource } from '../folder/project-plan.ts';
 import type { Plan } from '../plan.ts';
@@ -24,7 +24,7 @@ interface Planned {
 }
 
 /** A change of the rules can also spoil a window that stays as it is. Only a new or edited one is ever blocked. */
-export async function windowChecks(
+export async function checkWindows(
   planned: Planned,
   influx: InfluxAccess,
   program: string,
@@ -74,7 +74,7 @@ async function jobOf(
     rules: own
       .filter(isTask)
       .filter(({ status }) => status === 'enabled')
-      .map(versionOf),
+      .map(redactedScriptVersion),
     routes: [...own, ...foreign].filter(isHandler).filter(passesOn),
     foreignTasks: foreign
       .filter(isTask)

@@ -5,15 +5,22 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { nameOfStep, type Member, type Step } from '../change.ts';
-import { changeOf, type Place, type Policy, type Wanted } from '../compare.ts';
-import { definitionsOf, isHandler, isSame, isTask, nameOf, type Definition } from '../definition.ts';
+import { compareDefinition, type MemberVersion, type Policy, type Wanted } from '../compare.ts';
+import {
+  groupDefinitions,
+  isHandler,
+  isSameDefinition,
+  isTask,
+  nameOfDefinition,
+  type Definition,
+} from '../definition.ts';
 import { hiddenRefusal, type Definitions, type ItemName } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { withTaskSharing } from '../server/task-sharing.ts';
 import { spreads, withSharedWrite } from '../shared-writes.ts';
-import { lookAt, withReplacement, Writer } from './writer.ts';
+import { fetchDefinition, withReplacement, Writer } from './writer.ts';
 
-export interface Target {
+export interface CopyTarget {
   readonly name: string;
   readonly api: KapacitorApi;
 }
@@ -23,7 +30,7 @@ export interface CopyOptions {
    * Each target receives the templates and tasks. Only the first one receives the handlers, because the members of a
    * cluster share them.
    */
-  readonly targets: readonly [Target, ...Target[]];
+  readonly targets: readonly [CopyTarget, ...CopyTarget[]];
   readonly replaces: boolean;
   /**
    * Whether the targets belong to a lab. A lab sends all alerts to its own inbox, so a task that is enabled at the
@@ -45,7 +52,7 @@ export interface Copied {
 }
 
 export type CopiedItem = ItemName & Copied;
-type Sharer = Target & Pick<Member, 'sharing'>;
+type Sharer = CopyTarget & Pick<Member, 'sharing'>;
 type CopyAt = Copied & { readonly target: string };
 
 /** Returns an error if copying had to stop early. By then, every item processed so far has been passed to `onItem`. */
@@ -75,7 +82,7 @@ export async function copyDefinitions(definitions: Definitions, options: CopyOpt
       if (!copy.ok) return copy;
       copied.push(...copy.value);
     }
-    onItem({ ...nameOf(one), ...together(copied) });
+    onItem({ ...nameOfDefinition(one), ...combineCopies(copied) });
   }
   return ok(undefined);
 }
@@ -89,7 +96,7 @@ function copyPolicy({ replaces, isLab }: CopyOptions, busy: ReadonlySet<string |
     repairs: false,
     resolve({ name, own }, { had }, all) {
       const isEqual = (one: Definition | null): boolean =>
-        isSame(one, isTask(one) && isTask(own) ? { ...own, status: one.status } : own);
+        isSameDefinition(one, isTask(one) && isTask(own) ? { ...own, status: one.status } : own);
       // Among members that share it, a disabled copy would switch off the task that already runs on one of them.
       const equal = all.map((place) => place.had).filter(isEqual);
       const kept =
@@ -120,7 +127,7 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
  * Combines all members' results into one. If any member failed, the result is a failure. Its reason names the first
  * member that failed, unless all members failed in the same way.
  */
-export function together(copies: readonly CopyAt[]): Copied {
+export function combineCopies(copies: readonly CopyAt[]): Copied {
   const failed = copies.filter(({ outcome }) => outcome === 'failed');
   const [worst] = failed;
   if (worst !== undefined) {
@@ -131,7 +138,7 @@ export function together(copies: readonly CopyAt[]): Copied {
   return { outcome, reason: null };
 }
 
-export const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
+export const failedCopy = (reason: string): Copied => ({ outcome: 'failed', reason });
 
 /**
  * Copies to one target, or to several that share tasks. Connection problems are returned as errors. A rejection by a
@@ -143,23 +150,23 @@ async function copyOne(
   policy: Policy<Wanted>,
 ): Promise<Result<readonly CopyAt[], string>> {
   const onAll = (copied: Copied) => ok(group.map(({ name }) => ({ ...copied, target: name })));
-  const places: Place[] = [];
+  const places: MemberVersion[] = [];
   for (const { api, ...member } of group) {
-    const had = await lookAt(api, nameOf(own));
-    if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : onAll(failed(had.error.text));
-    places.push({ member: { ...member, before: definitionsOf([]) }, had: had.value });
+    const had = await fetchDefinition(api, nameOfDefinition(own));
+    if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : onAll(failedCopy(had.error.text));
+    places.push({ member: { ...member, before: groupDefinitions([]) }, had: had.value });
   }
-  const found = changeOf({ name: nameOf(own), own }, places, policy);
+  const found = compareDefinition({ name: nameOfDefinition(own), own }, places, policy);
   if (found === null) return onAll({ outcome: 'unchanged', reason: null });
   const { steps, shared, checks } = withSharedWrite(found, places);
   const conflict = checks.find(({ result }) => result === 'error');
-  if (conflict !== undefined) return onAll(failed(conflict.text));
+  if (conflict !== undefined) return onAll(failedCopy(conflict.text));
   const rest = steps.filter(({ member }) => shared?.members.includes(member) !== true);
   for (const step of shared === undefined ? rest : new Set([shared.step, ...shared.joining, ...rest])) {
     const target = group.find(({ name }) => name === step.member);
     const refusal = target === undefined ? ok(null) : await write(target.api, step);
     if (!refusal.ok) return refusal;
-    if (refusal.value !== null) return onAll(failed(refusal.value));
+    if (refusal.value !== null) return onAll(failedCopy(refusal.value));
   }
   return onAll({ outcome: steps.every(({ had }) => had === null) ? 'copied' : 'replaced', reason: null });
 }
@@ -173,8 +180,8 @@ async function write(api: KapacitorApi, step: Step): Promise<Result<string | nul
   if (refused === undefined) return err(text);
   if (isStored === true) return ok(`copied, but it does not run: ${text}`);
   // A lab gives a project's files to each member, and another member may have shared this one a moment ago.
-  const now = isNotCreated === true ? await lookAt(api, nameOfStep(step)) : null;
-  if (now?.ok === true && isSame(now.value, step.wanted)) return ok(null);
+  const now = isNotCreated === true ? await fetchDefinition(api, nameOfStep(step)) : null;
+  if (now?.ok === true && isSameDefinition(now.value, step.wanted)) return ok(null);
   const { stuck } = await writer.undo();
   return ok(stuck.length === 0 ? text : `${text}; the old one could not be restored`);
 }

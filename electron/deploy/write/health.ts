@@ -6,7 +6,15 @@ import { taskCounts, taskStats } from '../../contract/task-counts.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { receivedPoints } from '../checks/checks.ts';
 import type { MemberCounts } from './figures.ts';
-import { isUnproven, noPast, pastOf, verdict, type TaskPast, type TaskReading, type Traffic } from './judge.ts';
+import {
+  isUnproven,
+  noPast,
+  summarizePast,
+  judgeTask,
+  type TaskPast,
+  type TaskReading,
+  type Traffic,
+} from './judge.ts';
 
 export type Readings = ReadonlyMap<string, TaskReading>;
 
@@ -16,7 +24,7 @@ export type Judgement =
   | { readonly kind: 'silent' }
   | { readonly kind: 'problem'; readonly text: string };
 
-export interface Health {
+export interface HealthProbe {
   /** The tasks with these IDs that the member has. Null if it does not respond. */
   readonly tasks: (ids: ReadonlySet<string>) => Promise<Readings | null>;
   /** Call this just before the change. The function that it returns judges what has happened since. */
@@ -47,12 +55,12 @@ const mostSingleReads = 10;
 const everything = '1000000';
 
 /** `now` returns the wall-clock time in milliseconds. `outlines` has the new versions of the tasks. */
-export function healthOf(
+export function createHealthProbe(
   name: string,
   api: KapacitorApi,
   now: () => number,
   outlines: ReadonlyMap<string, Outline> = new Map(),
-): Health {
+): HealthProbe {
   const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
     const isLong = ids.size > mostSingleReads;
     // The short list only shows that the member responds.
@@ -76,7 +84,7 @@ export function healthOf(
     tasks,
     async watch(ids, earlier) {
       const pasts = new Map<string, TaskPast>();
-      for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, pastOf(earlier.get(id), last));
+      for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, summarizePast(earlier.get(id), last));
       const startedAt = now();
       let answeredAt = startedAt;
       let first: Received | null = null;
@@ -96,7 +104,7 @@ export function healthOf(
         if (!isOver && unproven.length > 0) first ??= await received();
         for (const [id, reading] of readings) {
           const traffic = first && last && trafficBetween(first, last, reading.places);
-          const problem = verdict(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, traffic });
+          const problem = judgeTask(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, traffic });
           if (problem !== null) return { kind: 'problem', text: `${name} ${problem}.` };
         }
         return { kind: 'fine', unproven };

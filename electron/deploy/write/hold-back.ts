@@ -5,9 +5,9 @@
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { canRollOut } from '../../contract/connections.ts';
-import { error, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
+import { errorCheck, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
 import { tasksAfter } from '../checks/stranded.ts';
-import { affectedTasks, definitionsOf, isHandler } from '../definition.ts';
+import { affectedTasks, groupDefinitions, isHandler } from '../definition.ts';
 import { Outlines, wiringFor } from '../routes/outlines.ts';
 
 /** For each change, the new and changed handlers that its alerts reach. */
@@ -23,7 +23,7 @@ export async function handlerNeeds(changes: readonly Change[], members: readonly
   const tasks = await new Outlines().ofAll(running);
   const handlers = [
     ...members.flatMap(({ before }) => before.handlers),
-    ...definitionsOf(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
+    ...groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
   ];
   const handlerChanges = changes.filter(({ kind, state }) => kind === 'handler' && state !== 'removed');
   const wiring = wiringFor(handlers);
@@ -57,7 +57,7 @@ export function heldBack(needs: Needs, refused: readonly Change[]): readonly Cha
   const waits = (change: Change): boolean =>
     [change, ...(needs.get(change) ?? [])].some((one) => refused.includes(one));
   const marked = withDependentsBlocked(
-    changes.map((change) => (waits(change) ? withChecks(change, [error('It must wait.')]) : change)),
+    changes.map((change) => (waits(change) ? withChecks(change, [errorCheck('It must wait.')]) : change)),
   );
   return changes.filter((change, at) => !canRollOut(marked[at] ?? change));
 }

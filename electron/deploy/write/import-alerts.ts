@@ -29,7 +29,7 @@ const firingList = z.object({
 const topicList = z.object({ topics: z.array(z.object({ id: z.string() })) });
 
 /** The running tasks that have handlers in their scripts, or get them from a service with `global = true`. */
-export async function inlineTasks(from: KapacitorApi): Promise<Result<readonly string[], string>> {
+export async function fetchInlineTasks(from: KapacitorApi): Promise<Result<readonly string[], string>> {
   const listed = await from.get('/alerts/topics', topicList);
   if (!listed.ok) return err(listed.error.message);
   return ok([...new Set(listed.value.topics.flatMap(({ id }) => taskOfTopic(id) ?? []))]);

@@ -25,7 +25,7 @@ export interface TaskPast {
 export const noPast: TaskPast = { hadError: false, errorShare: 0, inputPerMs: 0, alertsPerMs: 0 };
 
 /** `earlier` was read when the lab was compared, and `last` just before the change. */
-export function pastOf(earlier: TaskReading | undefined, last: TaskReading): TaskPast {
+export function summarizePast(earlier: TaskReading | undefined, last: TaskReading): TaskPast {
   const { counts, at, enabledAt, error } = last;
   if (counts === null) return { ...noPast, hadError: error !== '' };
   // The average since the task was enabled is too low if the member has restarted since, or if a flood began recently.
@@ -52,7 +52,7 @@ interface Watch {
 }
 
 /** What has gone wrong with the task, as the end of a sentence that starts with the member's name. Null if nothing. */
-export function verdict(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
+export function judgeTask(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
   if (now.error !== '') return past.hadError ? null : `reports an error in the task ${id}: ${now.error}`;
   if (now.counts === null) return null;
   const { input, errors, alerts, worstNode, alwaysFails } = now.counts;

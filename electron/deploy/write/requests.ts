@@ -6,7 +6,15 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RolloutChange } from '../../contract/connections.ts';
 import { isBeyondPatch, switchRequest, taskRequests, type TaskRequest } from '../../contract/task-requests.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
-import { bodyOf, collectionOf, isTask, nameOf, pathOf, type Body, type Definition } from '../definition.ts';
+import {
+  requestBody,
+  collectionOf,
+  isTask,
+  nameOfDefinition,
+  pathOf,
+  type Body,
+  type Definition,
+} from '../definition.ts';
 import type { Step } from '../change.ts';
 
 export interface StepRequest {
@@ -24,19 +32,19 @@ export interface StepRequest {
  */
 const phases = ['stop', 'template', 'handler', 'task', 'delete'] as const;
 
-export function requestsOf(steps: readonly Step[]): readonly (StepRequest & { readonly step: Step })[] {
+export function orderedRequests(steps: readonly Step[]): readonly (StepRequest & { readonly step: Step })[] {
   const templates = new Set(
-    steps.flatMap(({ wanted }) => (wanted !== null && nameOf(wanted).kind === 'template' ? [wanted.id] : [])),
+    steps.flatMap(({ wanted }) => (wanted !== null && nameOfDefinition(wanted).kind === 'template' ? [wanted.id] : [])),
   );
   return steps
     .flatMap((step) =>
-      requestsFor(step, isTask(step.had) && templates.has(step.had['template-id'])).map((one) => ({ ...one, step })),
+      stepRequests(step, isTask(step.had) && templates.has(step.had['template-id'])).map((one) => ({ ...one, step })),
     )
     .toSorted((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase));
 }
 
 /** `stopsFirst` is true if the task's template changes too. */
-export function requestsFor(step: Step, stopsFirst: boolean): readonly StepRequest[] {
+export function stepRequests(step: Step, stopsFirst: boolean): readonly StepRequest[] {
   const { had, wanted, canReplace = false, isResave = false } = step;
   if (wanted === null) return had === null ? [] : [deletion(had)];
   if (!isTask(wanted)) return [definition(wanted, had === null)];
@@ -44,7 +52,13 @@ export function requestsFor(step: Step, stopsFirst: boolean): readonly StepReque
   // Saving a template saves its tasks too, so this must come first, or another member's version could win.
   if (isResave)
     return [
-      { method: 'PATCH', path: pathOf(nameOf(wanted)), json: {}, command: ['define', id, '-no-reload'], phase: 'stop' },
+      {
+        method: 'PATCH',
+        path: pathOf(nameOfDefinition(wanted)),
+        json: {},
+        command: ['define', id, '-no-reload'],
+        phase: 'stop',
+      },
     ];
   const old = isTask(had) ? had : null;
   const stop = stopsFirst && old?.status === 'enabled' ? [switchRequest(id, 'disabled')] : [];
@@ -68,7 +82,7 @@ export function requestsFor(step: Step, stopsFirst: boolean): readonly StepReque
 }
 
 function contentOf(task: TaskDefinition): Body {
-  const { status: _status, ...content } = bodyOf(task);
+  const { status: _status, ...content } = requestBody(task);
   return content;
 }
 
@@ -85,7 +99,7 @@ function updateRequests(
   return taskRequests({ id: wanted.id, had, wanted, content: isSame ? null : { ...cleared, ...content }, canReplace });
 }
 
-export function riskOf({ had, wanted, canReplace }: Step): RolloutChange['risk'] {
+export function stepRisk({ had, wanted, canReplace }: Step): RolloutChange['risk'] {
   if (wanted === null) return 'deletes';
   if (!isTask(had) || !isTask(wanted)) return null;
   if (had.status === 'enabled' && wanted.status === 'disabled') return 'disables';
@@ -93,17 +107,17 @@ export function riskOf({ had, wanted, canReplace }: Step): RolloutChange['risk']
 }
 
 function deletion(one: Definition): StepRequest {
-  const { kind, id, topic } = nameOf(one);
+  const { kind, id, topic } = nameOfDefinition(one);
   const command = topic === null ? ['delete', `${kind}s`, id] : ['delete', 'topic-handlers', topic, id];
-  return { method: 'DELETE', path: pathOf(nameOf(one)), command, phase: kind === 'task' ? 'stop' : 'delete' };
+  return { method: 'DELETE', path: pathOf(nameOfDefinition(one)), command, phase: kind === 'task' ? 'stop' : 'delete' };
 }
 
 /** Creates or updates a template or a handler. */
 function definition(one: Definition, isNew: boolean): StepRequest {
-  const name = nameOf(one);
+  const name = nameOfDefinition(one);
   const { kind, id } = name;
   const isHandler = kind === 'handler';
   const command = isHandler ? ['define-topic-handler', `${id}.json`] : ['define-template', id, '-tick', `${id}.tick`];
   const method = isNew ? 'POST' : isHandler ? 'PUT' : 'PATCH';
-  return { method, path: (isNew ? collectionOf : pathOf)(name), json: bodyOf(one), command, phase: kind };
+  return { method, path: (isNew ? collectionOf : pathOf)(name), json: requestBody(one), command, phase: kind };
 }

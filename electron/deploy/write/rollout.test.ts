@@ -5,8 +5,8 @@ import type { RolloutState } from '../../contract/connections.ts';
 import { readDefinitions, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../testing/fake-kapacitor.ts';
-import { healthOf } from './health.ts';
-import { changesOf } from '../lab/merge.ts';
+import { createHealthProbe } from './health.ts';
+import { mergeLabChanges } from '../lab/merge.ts';
 import { Rollout, type RolloutMember } from './rollout.ts';
 
 const script = 'stream\n    |from()\n    |alert()\n        .topic("cpu")\n';
@@ -51,7 +51,7 @@ async function rolledOut(
     cluster.map(async (member, index): Promise<RolloutMember> => {
       const { api, before } = await definitionsOf(member);
       const name = `kapacitor-${index + 1}`;
-      const health = healthOf(name, api, () => now);
+      const health = createHealthProbe(name, api, () => now);
       return { name, api, before, health, earlier: await health.counts(), earlierTasks: new Map() };
     }),
   );
@@ -62,7 +62,7 @@ async function rolledOut(
   const rollout: Rollout = new Rollout({
     lab: 'eu-copy',
     members,
-    changes: changesOf({ copied, lab, members, logins: [] }),
+    changes: mergeLabChanges({ copied, lab, members, logins: [] }),
     record: async () => ok(undefined),
     sharesHandlers: true,
     watchMs,
@@ -123,7 +123,10 @@ describe('a rollout', () => {
   ])('judges a new rule whose node %s always fails as %s', async (node, kind) => {
     const outline = outlineOfTask({ id: 'cpu', script: `stream|from()|alert()|eval(lambda: float("v")).as('v')` });
     const { api } = await definitionsOf(cluster[0]);
-    const judge = await healthOf('a', api, () => now, new Map([['cpu', outline]])).watch(new Set(['cpu']), new Map());
+    const judge = await createHealthProbe('a', api, () => now, new Map([['cpu', outline]])).watch(
+      new Set(['cpu']),
+      new Map(),
+    );
     const stats = { 'node-stats': { from1: { emitted: 9 }, [node]: { collected: 9, errors: 9 } } };
     cluster[0].definitions.set('/tasks/cpu', { ...task(script), stats });
     expect((await judge(true)).kind).toBe(kind);

@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
 import { readMembers } from '../checks/run-checks.ts';
 import { compare } from '../compare.ts';
-import { definitionsOf, nameOf } from '../definition.ts';
+import { groupDefinitions, nameOfDefinition } from '../definition.ts';
 import { planLike } from '../like-member.ts';
 import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { withSharedWrites } from '../shared-writes.ts';
 import { fakeKapacitor, shareTasks } from '../testing/fake-kapacitor.ts';
 import { copyDefinitions } from './copy.ts';
-import { healthOf } from './health.ts';
+import { createHealthProbe } from './health.ts';
 import { Rollout } from './rollout.ts';
 
 const task = (script, more = {}) => ({
@@ -38,7 +38,7 @@ const texts = (changes) => changes.flatMap(({ checks }) => checks.map(({ result,
 /** `wanted` has the definitions that each member should get. */
 async function planned(wanted, resolve = ({ own }) => ok(own)) {
   const members = (await readMembers(reached(), undefined)).value;
-  const all = wanted.map((own) => ({ name: nameOf(own), own }));
+  const all = wanted.map((own) => ({ name: nameOfDefinition(own), own }));
   return { members, changes: withSharedWrites(compare(all, members, { repairs: true, resolve }), members) };
 }
 
@@ -48,7 +48,7 @@ async function rolledOut({ members, changes }, atSecond = () => undefined) {
     lab: 'project',
     members: members.map((one) => ({
       ...one,
-      health: healthOf(one.name, one.api, () => now),
+      health: createHealthProbe(one.name, one.api, () => now),
       earlier: null,
       earlierTasks: new Map(),
     })),
@@ -224,7 +224,7 @@ describe('an import into members that share tasks', () => {
   async function imported(targets = reached()) {
     const items = [];
     const onItem = ({ outcome }) => items.push(outcome);
-    await copyDefinitions(definitionsOf([task('new')]), {
+    await copyDefinitions(groupDefinitions([task('new')]), {
       targets,
       replaces: false,
       isLab: false,

@@ -1,10 +1,10 @@
 /** The part of a rollout that changes all members at once, because they share their tasks. */
 import { changeName } from '../../contract/connections.ts';
 import { nameOfStep, type Change, type Step } from '../change.ts';
-import { isSame, isTask, type Definition } from '../definition.ts';
+import { isSameDefinition, isTask, type Definition } from '../definition.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { failureText, lookAt, type Undone, type Writer } from './writer.ts';
+import { failureText, fetchDefinition, type Undone, type Writer } from './writer.ts';
 
 export interface SharedPhase {
   /** What is sent: one write for each shared task and template, and the steps that can't wait for their member's turn. */
@@ -88,15 +88,15 @@ interface Waiting {
 }
 
 /** Waits until the member has these versions. Returns why it has not, or null. */
-export async function arrivalAt(
+export async function awaitArrival(
   { name, api }: ReachedMember,
   versions: readonly { readonly step: Step; readonly stored: Definition | null }[],
   { now, wait, isCancelled }: Waiting,
 ): Promise<string | null> {
   for (const { step, stored } of versions)
     for (const deadline = now() + arrivalLimitMs; !isCancelled(); await wait(lookEveryMs)) {
-      const held = await lookAt(api, nameOfStep(step));
-      if (held.ok && isSame(held.value, stored)) break;
+      const held = await fetchDefinition(api, nameOfStep(step));
+      if (held.ok && isSameDefinition(held.value, stored)) break;
       const cause = held.ok ? '' : `: ${failureText(held.error)}`;
       if (now() >= deadline)
         return `${name} has not got the change of the ${changeName(nameOfStep(step))} within ${arrivalLimitMs / 1_000} s${cause}.`;

@@ -3,12 +3,12 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
 import { isBeyondPatch, wholeTaskPath } from '../../contract/task-requests.ts';
 import { hiddenIn, nameOfStep, type Step } from '../change.ts';
-import { isHandler, isSame, isTask, pathOf, type Definition } from '../definition.ts';
+import { isHandler, isSameDefinition, isTask, pathOf, type Definition } from '../definition.ts';
 import { definitionIn } from '../server/definitions.ts';
 import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { requestsOf } from './requests.ts';
+import { orderedRequests } from './requests.ts';
 
-export interface Failure {
+export interface StepFailure {
   readonly text: string;
   /** The ID of the definition for which the member has refused a request. Missing if it has not answered. */
   readonly refused?: string;
@@ -18,11 +18,14 @@ export interface Failure {
   readonly isNotCreated?: boolean;
 }
 
-export const failureText = ({ text, refused }: Failure): string =>
+export const failureText = ({ text, refused }: StepFailure): string =>
   refused === undefined ? text : `${refused}: ${text}`;
 
 /** The member's version of a definition. Null if it has none. */
-export async function lookAt(api: KapacitorApi, name: DefinitionName): Promise<Result<Definition | null, Failure>> {
+export async function fetchDefinition(
+  api: KapacitorApi,
+  name: DefinitionName,
+): Promise<Result<Definition | null, StepFailure>> {
   const answer = await api.call('GET', pathOf(name), { query: { 'script-format': 'raw' } });
   if (!answer.ok) return err({ text: answer.error });
   const { status, body } = answer.value;
@@ -84,18 +87,18 @@ export class Writer {
     const open: Step[] = [];
     for (const step of steps) {
       const name = nameOfStep(step);
-      const now = await lookAt(this.apiOf(step), name);
+      const now = await fetchDefinition(this.apiOf(step), name);
       if (!now.ok) return err(failureText(now.error));
-      if (isSame(now.value, step.had)) open.push(step);
-      else if (!isSame(now.value, step.wanted))
+      if (isSameDefinition(now.value, step.had)) open.push(step);
+      else if (!isSameDefinition(now.value, step.wanted))
         return err(`${name.id} no longer matches the version that was compared`);
     }
     return ok(open);
   }
 
   /** Stops at the first request that fails. */
-  async write(steps: readonly Step[], onProgress?: (text: string) => void): Promise<Result<void, Failure>> {
-    const requests = requestsOf(steps);
+  async write(steps: readonly Step[], onProgress?: (text: string) => void): Promise<Result<void, StepFailure>> {
+    const requests = orderedRequests(steps);
     const lastOf = new Map(requests.map((request) => [request.step, request]));
     for (const [at, request] of requests.entries()) {
       const { step } = request;
@@ -107,7 +110,7 @@ export class Writer {
       if (failure !== null) return err(failure);
       if (lastOf.get(step) !== request) continue;
       // A server may store a definition in another form than it was sent in.
-      const stored = await lookAt(this.apiOf(step), nameOfStep(step));
+      const stored = await fetchDefinition(this.apiOf(step), nameOfStep(step));
       this.written.set(step, [step.wanted, ...(stored.ok ? [stored.value] : [])]);
     }
     return ok(undefined);
@@ -119,7 +122,7 @@ export class Writer {
     const back = new Map<Step, Step>();
     const theirTemplates = new Set<string>();
     const silent = new Set<KapacitorApi>();
-    const fail = (step: Step, failure: Failure): void => {
+    const fail = (step: Step, failure: StepFailure): void => {
       stuck.add(step);
       errors.add(failureText(failure));
       if (failure.refused === undefined) silent.add(apiOf(step));
@@ -129,10 +132,10 @@ export class Writer {
       .filter((one) => this.written.has(one))
       .toSorted((a, b) => Number(isTemplate(a)) - Number(isTemplate(b)))) {
       const name = nameOfStep(step);
-      const now = silent.has(apiOf(step)) ? null : await lookAt(apiOf(step), name);
+      const now = silent.has(apiOf(step)) ? null : await fetchDefinition(apiOf(step), name);
       if (now === null) stuck.add(step);
       else if (!now.ok) fail(step, now.error);
-      else if (isSame(now.value, step.had)) continue;
+      else if (isSameDefinition(now.value, step.had)) continue;
       else if (step.isResave === true) kept.push(step);
       else if (this.isOwn(step, now.value) && !(isTemplate(step) && theirTemplates.has(name.id)))
         back.set({ ...step, had: withSecretsOf(step, now.value), wanted: step.had }, step);
@@ -141,7 +144,7 @@ export class Writer {
         if (isTask(now.value)) theirTemplates.add(now.value['template-id']);
       }
     }
-    for (const request of requestsOf([...back.keys()])) {
+    for (const request of orderedRequests([...back.keys()])) {
       const step = back.get(request.step) ?? request.step;
       const isSilent = silent.has(apiOf(step));
       const failure = isSilent ? null : await send(apiOf(step), request);
@@ -152,11 +155,14 @@ export class Writer {
   }
 
   private isOwn(step: Step, now: Definition | null): boolean {
-    return this.written.get(step)?.some((version) => isSame(version, now)) === true;
+    return this.written.get(step)?.some((version) => isSameDefinition(version, now)) === true;
   }
 }
 
-async function send(api: KapacitorApi, request: ReturnType<typeof requestsOf>[number]): Promise<Failure | null> {
+async function send(
+  api: KapacitorApi,
+  request: ReturnType<typeof orderedRequests>[number],
+): Promise<StepFailure | null> {
   const { method, path, json, step, command } = request;
   const answer = await api.call(method, path, { json, hidden: hiddenIn(step) });
   if (!answer.ok) return { text: answer.error };

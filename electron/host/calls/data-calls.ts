@@ -4,7 +4,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { mostRecentLength } from '../../contract/sample-data.ts';
 import { inSequence, shellWord, commandLine, curl } from '../../contract/shell-word.ts';
-import { copiedFrom } from '../../deploy/lab/copy-record.ts';
+import { readCopySource } from '../../deploy/lab/copy-record.ts';
 import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
 import { recentInInflux } from '../../lab/data/influx-recent.ts';
 import { askInflux } from '../../watch/subscriptions.ts';
@@ -47,7 +47,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
       const latest = (await lab.running?.data.points.ask('latest', { count: listedMeasurements, without })) ?? ok([]);
       return valueOf(latest.ok ? latest : failure('unknown', latest.error));
     },
-    'data.copiedFrom': async () => copiedFrom(lab.plan.dir),
+    'data.copiedFrom': async () => readCopySource(lab.plan.dir),
     'data.followCost': async (source) =>
       valueOf(await lab.act(followLine('cost', source), ({ data }) => data.production.estimate(source))),
     'data.follow': async (source) =>

@@ -11,8 +11,8 @@ import { aConnection } from '../../contract/testing/states.ts';
 import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { readMember } from '../../deploy/server/reached-member.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
-import { healthOf } from '../../deploy/write/health.ts';
-import { changesOf } from '../../deploy/lab/merge.ts';
+import { createHealthProbe } from '../../deploy/write/health.ts';
+import { mergeLabChanges } from '../../deploy/lab/merge.ts';
 import { prepareRollout } from '../../lab/prepare-rollout.ts';
 import { shownChange } from '../../deploy/review.ts';
 import { someMember, type SomeMember } from '../../connections/testing/some-member.ts';
@@ -121,12 +121,12 @@ async function pageWithRollout() {
       name: 'a',
       api: api.value,
       before,
-      health: healthOf('a', api.value, Date.now),
+      health: createHealthProbe('a', api.value, Date.now),
       earlier: null,
       earlierTasks: new Map(),
     },
   ];
-  const changes = changesOf({ copied: before, lab, members, logins: [] });
+  const changes = mergeLabChanges({ copied: before, lab, members, logins: [] });
   vi.mocked(prepareRollout).mockResolvedValue(ok({ members, changes, record: async () => ok(undefined) }));
   const opened = await page({ isReadOnly: false, isProduction: false });
   await opened.gateway.store.until(() => opened.gateway.isKnown, 10_000);

@@ -11,7 +11,7 @@ import { parseJson } from '../../../member/base/text-checks.ts';
 import { askingInflux } from '../../connections/recent-data.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
 import { Surveys } from '../../connections/surveys.ts';
-import { influxOf, type InfluxAccess } from '../../deploy/server/influx-access.ts';
+import { fetchInfluxSource, type InfluxAccess } from '../../deploy/server/influx-access.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { AskInflux } from '../../watch/subscriptions.ts';
@@ -275,7 +275,7 @@ export class ConnectionGateway implements WireServer {
     if (cluster === null || first === undefined)
       throw new HostFailure('unreachable', 'no member of this cluster is responding');
     const found = await askingInflux(
-      await influxOf(first.api),
+      await fetchInfluxSource(first.api),
       this.influxAccess,
       (url) => cluster.detourTo(url),
       read,

@@ -10,7 +10,7 @@ import { exerciseSchema, hintList } from '../../contract/exercise.ts';
 import { describedSeries, mostLabSeries } from '../../contract/lab-series.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
-import { handlerSchema, issueOf, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
+import { handlerSchema, describeSchemaIssue, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
 import { planSchema } from '../provisioning/plan.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';
 
@@ -84,7 +84,9 @@ export function readProfile(text: string): Result<Profile, string> {
   if (newer !== undefined) return err(newer);
   const read = profileSchema.safeParse(value.value);
   if (!read.success)
-    return err(`the profile is incomplete or has an invalid value; check ${issueOf(read.error, 'the file')}`);
+    return err(
+      `the profile is incomplete or has an invalid value; check ${describeSchemaIssue(read.error, 'the file')}`,
+    );
   const { source, paused, incidents, series = [] } = read.data.data;
   if (source === 'none' && (paused || incidents.length > 0))
     return err('data: paused and incidents need sample data; set source to generator');

@@ -17,7 +17,7 @@ import { ownerUrl, runningMembers } from '../lab-context.ts';
 import type { LabCore } from '../lab-core.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { RunningLab } from '../running-lab.ts';
-import { keyOf, MemberSync } from '../../deploy/folder/member-sync.ts';
+import { projectDefinitionKey, MemberSync } from '../../deploy/folder/member-sync.ts';
 import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
 import { noProject, readProjectRecord, saveProjectRecord, type ProjectRecord } from './project-record.ts';
 import { ProjectReader } from '../../deploy/folder/project-reader.ts';
@@ -230,18 +230,22 @@ export class LabProject {
 
   private async send(): Promise<void> {
     const { files, record } = this;
-    const defined = new Set(files.flatMap(({ definition }) => (definition === null ? [] : [keyOf(definition)])));
+    const defined = new Set(
+      files.flatMap(({ definition }) => (definition === null ? [] : [projectDefinitionKey(definition)])),
+    );
     // If the settings are broken, subfolders are not read. What they had keeps running, like a broken file's last version.
     const isUnsure = files.some(({ path, error }) => basename(path) === settingsFile && error !== null);
     const unread = isUnsure ? this.ignored.map(({ path }) => ({ path, definition: null })) : [];
     const wanted = [...files, ...unread].flatMap(({ path, definition }) => {
       const kept = definition ?? record.good[path];
-      return kept === undefined || (definition === null && defined.has(keyOf(kept)))
+      return kept === undefined || (definition === null && defined.has(projectDefinitionKey(kept)))
         ? []
         : [{ path, definition: kept }];
     });
-    const keys = new Set(wanted.map(({ definition }) => keyOf(definition)));
-    const gone = [...record.gone, ...Object.values(record.good)].filter((definition) => !keys.has(keyOf(definition)));
+    const keys = new Set(wanted.map(({ definition }) => projectDefinitionKey(definition)));
+    const gone = [...record.gone, ...Object.values(record.good)].filter(
+      (definition) => !keys.has(projectDefinitionKey(definition)),
+    );
     // Tasks need their templates, and their first alert needs its handlers.
     const order = ({ name }: ProjectDefinition): number => ['template', 'handler', 'task'].indexOf(name.kind);
     const { plan } = this.lab;
@@ -267,7 +271,9 @@ export class LabProject {
       // A task that doesn't start is stored all the same, and must be removed with its file.
       return [
         path,
-        isAccepted || earlier === undefined || keyOf(earlier) !== keyOf(definition) ? definition : earlier,
+        isAccepted || earlier === undefined || projectDefinitionKey(earlier) !== projectDefinitionKey(definition)
+          ? definition
+          : earlier,
       ] as const;
     });
     await this.keep({
