@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { shortfallsOf } from '../../member/health/routes/reach.ts';
 import { taskWarningKinds } from '../../member/health/tasks/causes.ts';
-import { wiredOf } from '../../member/health/tasks/ways.ts';
+import { summarizeRoutes } from '../../member/health/tasks/receiver-status.ts';
 import { routesOf, wiringOf } from '../../member/handlers/routes/routes.ts';
 import { outlineOfTask } from '../../member/tasks/outline-task.ts';
 import { acts, cellName, globalsOf, obstacleIn, settingsFor, taskOf } from './every-way.ts';
@@ -20,7 +20,7 @@ const whole = { outline: (outline) => outline, handler: (spec) => spec };
 function wiredIn(setting, reading) {
   const outline = reading.outline(outlineIn(setting));
   const services = { globals: globalsOf(setting), obstacle: obstacleIn(setting) };
-  return wiredOf(outline, routesOf(outline, wiringOf(setting.handlers.map(reading.handler), services)));
+  return summarizeRoutes(outline, routesOf(outline, wiringOf(setting.handlers.map(reading.handler), services)));
 }
 
 /** The cells in which the definitions alone give another finding than they must. */

@@ -32,9 +32,9 @@ function disabledOutline(topic: string): Outline {
 }
 
 export function definedTask(tasks: SimTasks, id: string, topic: string, isInternal = false): DefinedTask {
-  const vitals = tasks.runner.vitals(id);
+  const counters = tasks.runner.counters(id);
   const outline = () => tasks.runner.outline(id) ?? disabledOutline(topic);
-  return { id, isEnabled: vitals !== null, isInternal, error: '', vitals, outline };
+  return { id, isEnabled: counters !== null, isInternal, error: '', counters, outline };
 }
 
 export class OtherRules {

@@ -1,5 +1,5 @@
 /** What a member tells monitoring tools: through `/debug/vars`, `/health`, `/metrics` and `[stats]`. */
-import { taskCountsOf } from '../health/tasks/task-report.ts';
+import { countTasks } from '../health/tasks/task-report.ts';
 import { version } from '../base/version.ts';
 import { warningKeys, warningTexts, type Warning } from '../health/warnings/warning.ts';
 import { destinationKey } from '../handlers/routes/destination-key.ts';
@@ -67,7 +67,7 @@ export function healthApi(parts: Parts): HealthApi {
         ...runningStatistics(parts, lasting),
         ...handlerErrors(parts.member.topics.handlerBacklogs()),
         ...releases(parts),
-        ...taskStateStatistics(taskCountsOf(parts.member.status.tasks()).states),
+        ...taskStateStatistics(countTasks(parts.member.status.tasks()).states),
         ...warningStatistics([...lasting, ...parts.member.status.findings()]),
       ];
     },

@@ -26,8 +26,8 @@ export function statusSource(parts: Parts): StatusSource {
       isEnabled: task.status === 'enabled',
       isInternal: task.dbrps.every(({ db }) => db === database),
       error: task.error,
-      get vitals() {
-        return tasks.view.runner.vitals(task.id);
+      get counters() {
+        return tasks.view.runner.counters(task.id);
       },
       outline: () => tasks.view.runner.outline(task.id) ?? (stopped ??= outlineOfStopped(task, tasks.view)),
     };

@@ -4,7 +4,7 @@
  */
 import { err, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { expectDataVar } from '../health/tasks/vitals.ts';
+import { expectDataVar } from '../health/tasks/task-counters.ts';
 import { allow, sizeProblem } from '../base/work.ts';
 import type { GlobalFunction, Scope, ScriptObject } from '../tick/evaluate/describe.ts';
 import { evaluate } from '../tick/evaluate/evaluate.ts';

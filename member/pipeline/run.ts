@@ -11,7 +11,7 @@ import type { Rows } from './engine/rows.ts';
 import type { Bookmark } from './engine/slices.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import type { Growth } from './engine/group-growth.ts';
-import type { RunVitals } from './run-vitals.ts';
+import type { RunCounters } from './run-counters.ts';
 import type { Selection, SkippedPoints } from './selections.ts';
 
 export interface PipelineRun {
@@ -61,7 +61,7 @@ export interface PipelineRun {
   stats(): RunStats;
   /** The first node that fails on every point that it gets. Nodes with `.quiet()`, and those beside a rule's alerts, are left out. */
   failingNode(): (PointError & { readonly name: string }) | undefined;
-  vitals(): RunVitals;
+  counters(): RunCounters;
   /** Undefined unless the number of groups keeps growing. */
   growth(): Growth | undefined;
   /** Which nodes have shown that they work: all, only those that have had points so far, or not even those. */

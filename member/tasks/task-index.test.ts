@@ -29,7 +29,7 @@ function member(scripts: readonly string[], isIndexed: boolean) {
     seen: () => ({
       alerts: world.publications.map(({ task, event, level, timeNs }) => [task, event, level, timeNs]),
       errors: world.logs,
-      tasks: runner.executingIds().map((id) => [id, runner.stats(id), runner.vitals(id), runner.working(id)]),
+      tasks: runner.executingIds().map((id) => [id, runner.stats(id), runner.counters(id), runner.working(id)]),
     }),
   };
 }

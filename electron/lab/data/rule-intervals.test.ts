@@ -309,8 +309,8 @@ test.for(expecting.flatMap((rule) => [10, 300].map((interval) => [rule, interval
         };
         run.write(parser.parse(line, request).value);
       }
-      history.sample({ ...run.vitals(), run: 1, expectedMs: definition.expectedMs }, 10_000);
-      if (judgeTask(history.recordOf(wired))[0].state === 'overdue') overdue.push(second);
+      history.sample({ ...run.counters(), run: 1, expectedMs: definition.expectedMs }, 10_000);
+      if (judgeTask(history.updateRecord(wired))[0].state === 'overdue') overdue.push(second);
     }
     expect([overdue[0], overdue.at(-1)]).toEqual([86_400 + 1_210, 86_400 + 1_500]);
   },

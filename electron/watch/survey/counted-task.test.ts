@@ -23,7 +23,7 @@ function after(script: string, readings: object[]) {
       3_600_000 + 10_000 * index,
       10_000,
     );
-  return { state: judgeTask(counted.history.recordOf(wired))[0].state, growth: counted.growth() };
+  return { state: judgeTask(counted.history.updateRecord(wired))[0].state, growth: counted.growth() };
 }
 
 const stream = (points: number, groups = 1) => ({

@@ -2,7 +2,7 @@
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
-import type { ErringNode, Flow, Vitals } from '../../../member/health/tasks/vitals.ts';
+import type { ErringNode, Flow, TaskCounters } from '../../../member/health/tasks/task-counters.ts';
 import type { CountedTask } from './answers.ts';
 import type { Definition } from './definitions.ts';
 
@@ -44,9 +44,9 @@ export class CountedHistory {
     }
     const isFirst = this.#last === null && this.#runs === 1;
     this.#last = now;
-    const vitals = this.#vitalsOf(task, nodes, script, ageMs);
-    if (isFirst) this.history.adopt(vitals, ageMs);
-    else this.history.sample(vitals, elapsedMs);
+    const counters = this.#countersOf(task, nodes, script, ageMs);
+    if (isFirst) this.history.adopt(counters, ageMs);
+    else this.history.sample(counters, elapsedMs);
     this.#noteGroups(Math.max(...Array.from(nodes.values(), (counts) => counts['working_cardinality'] ?? 0)));
   }
 
@@ -70,7 +70,7 @@ export class CountedHistory {
       this.#groups = { from: groups, to: groups, rises: 0, firstMs: nowMs, lastMs: nowMs };
   }
 
-  #vitalsOf(task: CountedTask, nodes: Counters, script: Script | undefined, ageMs: number): Vitals {
+  #countersOf(task: CountedTask, nodes: Counters, script: Script | undefined, ageMs: number): TaskCounters {
     // An original goes on running the old script until somebody reloads the task.
     const outline = script?.outline?.nodes.every(({ name }) => nodes.has(name)) === true ? script.outline : null;
     const count = (name: string, key: string): number => nodes.get(name)?.[key] ?? 0;

@@ -2,7 +2,7 @@
 import { fewNames } from '../../../member/base/few-names.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { isSending, receiverName, type Route } from '../../../member/health/routes/route.ts';
-import { aboutTasks } from '../../../member/health/tasks/task-report.ts';
+import { warningAboutTasks } from '../../../member/health/tasks/task-report.ts';
 import { unusableName } from '../../../member/health/tasks/unusable.ts';
 import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 
@@ -25,7 +25,7 @@ const doubt = {
 
 export function originalWarnings(tasks: readonly RunningTask[]): readonly Warning[] {
   const doubtful = tasks.filter(({ isInDoubt }) => isInDoubt).map((task) => ({ ...task, error: '' }));
-  return [...unusable(tasks), ...(doubtful.length === 0 ? [] : [aboutTasks(doubt, doubtful)])];
+  return [...unusable(tasks), ...(doubtful.length === 0 ? [] : [warningAboutTasks(doubt, doubtful)])];
 }
 
 /** The handlers of topics that can't send. The judge finds those in scripts. */

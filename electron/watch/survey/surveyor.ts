@@ -7,7 +7,12 @@ import { isSending, type Route, type SendingRoute } from '../../../member/health
 import { judgeTask } from '../../../member/health/tasks/judge.ts';
 import type { TaskRecord } from '../../../member/health/tasks/record.ts';
 import { growthWarnings, taskWarnings, type JudgedTask } from '../../../member/health/tasks/task-report.ts';
-import { unknownWays, waysOf, wiredOf, type Wired } from '../../../member/health/tasks/ways.ts';
+import {
+  unknownReceivers,
+  receiverStatus,
+  summarizeRoutes,
+  type RouteSummary,
+} from '../../../member/health/tasks/receiver-status.ts';
 import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
@@ -30,7 +35,7 @@ const usualEveryMs = 10_000;
 const bytesPerSecond = 8_000;
 
 export class Surveyor {
-  readonly #wired = new WeakMap<readonly Route[], Wired>();
+  readonly #wired = new WeakMap<readonly Route[], RouteSummary>();
   readonly figures = new ServerFigures();
   everyMs = usualEveryMs;
   readonly #now: () => number;
@@ -131,9 +136,9 @@ export class Surveyor {
     // If the configuration is hidden, only the topic of a script without handlers shows that there is a global one.
     const hasGlobal = !this.#definitions.knowsServices && inline.has(id) && !routes.some(isOwn);
     const isKnown = wired !== null && executing && !(hasGlobal && senders.length === 0);
-    const ways = isKnown ? waysOf(wired, (route) => stateOfRoute(route, report)) : unknownWays;
+    const ways = isKnown ? receiverStatus(wired, (route) => stateOfRoute(route, report)) : unknownReceivers;
     const named = outline?.alerts.filter(({ topic }) => topic !== '') ?? [];
-    const own = history.recordOf({
+    const own = history.updateRecord({
       isEnabled: status === 'enabled',
       hasAlerts:
         outline === null
@@ -166,10 +171,10 @@ export class Surveyor {
   }
 
   /** A member says itself which of its handlers can't send. In a lab, a service that is off is no obstacle. */
-  #wiredOf(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): Wired {
+  #wiredOf(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): RouteSummary {
     const usable = (route: Route): Route =>
       isSending(route) ? { ...route, end: { ...route.end, obstacle: null } } : route;
-    const wired = this.#wired.get(routes) ?? wiredOf(outline, isOriginal ? routes : routes.map(usable));
+    const wired = this.#wired.get(routes) ?? summarizeRoutes(outline, isOriginal ? routes : routes.map(usable));
     this.#wired.set(routes, wired);
     return wired;
   }

@@ -2,7 +2,7 @@
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { grouped } from '../../base/grouped.ts';
 import type { AlertLevel, AlertSource, Outline, OutlinedAlert } from '../../health/routes/outline.ts';
-import type { Destination, Route, Step } from '../../health/routes/route.ts';
+import type { Destination, Route, RouteStep } from '../../health/routes/route.ts';
 import { chosenEntry } from '../assumed-services.ts';
 import { anyAlert, MatchOutcome } from '../check/match-outcome.ts';
 import { fedTopics, optionOf } from '../check/routes.ts';
@@ -115,7 +115,7 @@ class Walk {
     for (const spec of this.#wiring.handlersOf(topic) ?? []) this.#through(spec, 'topic', alert, []);
   }
 
-  fromTopic(topic: string, source: AlertSource, via: readonly Step[]): void {
+  fromTopic(topic: string, source: AlertSource, via: readonly RouteStep[]): void {
     if (via.some((step) => step.topic === topic)) return this.#end(source.levels, via, { kind: 'loop', topic });
     const mark = markOf(topic, source);
     if (this.#followed.has(mark)) return;
@@ -126,7 +126,7 @@ class Walk {
     for (const spec of specs) this.#through(spec, 'topic', source, via);
   }
 
-  #through(spec: HandlerSpec, origin: Step['origin'], source: AlertSource, before: readonly Step[]): void {
+  #through(spec: HandlerSpec, origin: RouteStep['origin'], source: AlertSource, before: readonly RouteStep[]): void {
     const levels = selectedLevels(spec, source);
     const via = [...before, { topic: spec.topic, handler: spec.id, kind: spec.kind, origin }];
     if (passesOn(spec)) {
@@ -138,7 +138,7 @@ class Walk {
     this.#end(levels, via, { kind: 'destination', destination: destinationOf(spec, services), obstacle });
   }
 
-  #end(levels: readonly AlertLevel[], via: readonly Step[], end: Route['end']): void {
+  #end(levels: readonly AlertLevel[], via: readonly RouteStep[], end: Route['end']): void {
     this.routes.push({ task: this.#origin.task, node: this.#origin.node, via, levels, end });
   }
 }

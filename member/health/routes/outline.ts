@@ -4,9 +4,13 @@ import type { JsonValue } from '../../base/store.ts';
 
 export type AlertLevel = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
 
-/** It holds the options of the script's handlers, so it is never served, stored or logged. */
+/**
+ * The outline of a script, or why there is none. It holds the options of the script's handlers, so it is never
+ * served, stored or logged.
+ */
 export type Outline = KnownOutline | { readonly known: 'nothing'; readonly why: 'hidden' | 'not-compiled' };
 
+/** The outline of a script that compiles. */
 export interface KnownOutline {
   /** `partly` means that a stand-in has replaced a UDF. */
   readonly known: 'all' | 'partly';
@@ -24,7 +28,10 @@ export interface KnownOutline {
   readonly expectedMs: Millis | null;
 }
 
-/** A name is empty if the script leaves it open, and null if only Flux or a pattern knows it. */
+/**
+ * What a `from` or `query` node reads. A name is empty if the script leaves it open, and null if only Flux or a
+ * pattern knows it.
+ */
 export interface OutlinedSource {
   readonly node: string;
   readonly db: string | null;
@@ -34,6 +41,7 @@ export interface OutlinedSource {
   readonly everyMs: Millis;
 }
 
+/** One node of a script, and its place in the pipeline. */
 export interface OutlinedNode {
   /** As in a server's counters, such as `influxdb_out4`. */
   readonly name: string;
@@ -46,6 +54,7 @@ export interface OutlinedNode {
   readonly isQuiet: boolean;
 }
 
+/** An alert node, and where it sends its alerts. */
 export interface OutlinedAlert extends AlertSource {
   readonly node: string;
   /** Empty without `.topic()`. */
@@ -67,6 +76,7 @@ export interface IdPart {
   readonly text: string;
 }
 
+/** A node that sends points out of the task. */
 export interface OutlinedOutput {
   readonly node: string;
   readonly kind: 'influxDBOut' | 'httpOut' | 'httpPost' | 'loopback' | 'autoscale';
@@ -91,10 +101,13 @@ export interface AlertSource {
   readonly isSentOnce?: boolean;
 }
 
-export const alertsIn = (outline: Outline): readonly OutlinedAlert[] =>
-  outline.known === 'nothing' ? [] : outline.alerts;
+/** A script's alert nodes. Empty if the script is unknown. */
+export function alertsIn(outline: Outline): readonly OutlinedAlert[] {
+  return outline.known === 'nothing' ? [] : outline.alerts;
+}
 
 /** The topics that a script names with `.topic()`. */
-export const topicsIn = (outline: Outline): readonly string[] => [
-  ...new Set(alertsIn(outline).flatMap(({ topic }) => topic || [])),
-];
+export function topicsIn(outline: Outline): readonly string[] {
+  const topics = alertsIn(outline).map(({ topic }) => topic);
+  return [...new Set(topics)].filter((topic) => topic !== '');
+}

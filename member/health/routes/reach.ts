@@ -3,7 +3,7 @@ import { grouped } from '../../base/grouped.ts';
 import type { AlertLevel, KnownOutline, OutlinedAlert } from './outline.ts';
 import { isSending, roleRank, type Role, type Route, type SendingRoute } from './route.ts';
 
-/** It is stored, and sent to members. */
+/** How well an alert node reaches people. It is stored and sent to members, so its field names must stay. */
 export type Reach = {
   /** Holds only what the script says, so node numbers and the IDs of handlers don't matter. */
   readonly key: string;
@@ -13,6 +13,7 @@ export type Reach = {
   readonly count: number;
 };
 
+/** The present reach of one alert node, with the receivers behind it. */
 export interface NodeReach extends Reach {
   readonly node: string;
   readonly topic: string;
@@ -31,55 +32,74 @@ export interface NodeReach extends Reach {
  */
 export type Loss = { readonly task: string; readonly left: Reach };
 
-/** `doubt` means that other receivers remain, and that it is unknown whether they or the lost one page anybody. */
+/**
+ * An alert node that reaches less than before. `cut` is a certain loss. `doubt` means that other receivers remain,
+ * and that it is unknown whether they or the lost one page anybody.
+ */
 export interface Shortfall {
   readonly kind: 'doubt' | 'cut';
   readonly before: Reach;
   readonly now: NodeReach;
 }
 
-export const bestRole = (all: readonly Role[]): Role =>
-  all.reduce<Role>((best, role) => (roleRank(role) > roleRank(best) ? role : best), 'log');
+/** The role that most surely gets a person's attention. `log` for an empty list. */
+export function bestRole(roles: readonly Role[]): Role {
+  return roles.reduce<Role>((best, role) => (roleRank(role) > roleRank(best) ? role : best), 'log');
+}
 
 /** The level at which an alert node's reach is judged. Undefined if it raises none. */
 export const highestLevel = ({ levels }: Pick<OutlinedAlert, 'levels'>) => levels.findLast((level) => level !== 'OK');
 
-/** `routes` are those of this task. */
+/** The reach of each of a task's alert nodes, given the task's routes. */
 export function reachOf({ alerts }: Pick<KnownOutline, 'alerts'>, routes: readonly Route[]): readonly NodeReach[] {
   const hasCritical = alerts.some(({ levels }) => levels.includes('CRITICAL'));
+
   return alerts.flatMap((alert) => {
     const level = highestLevel(alert);
     if (level === undefined) return [];
-    const own = routes.filter(({ node }) => node === alert.node);
-    const open = own.filter(({ levels }) => levels.includes(level));
-    const receivers = distinct(
-      open.filter(isSending).filter(({ end }) => end.obstacle === null && end.destination.role !== 'log'),
-    );
-    const best = bestRole(receivers.map(({ end }) => end.destination.role));
-    const scripted = bestRole(
-      own.filter(isSending).flatMap(({ via, end }) => (via[0]?.origin === 'script' ? end.destination.role : [])),
-    );
-    // A log or a chat beside a topic must not change the key, or adding one would excuse a deleted pager.
-    const ownPager = alert.topic === '' || roleRank(scripted) > roleRank('chat') ? scripted : 'log';
+
+    const nodeRoutes = routes.filter(({ node }) => node === alert.node);
+    const openRoutes = nodeRoutes.filter(({ levels }) => levels.includes(level));
+    const usableRoutes = openRoutes
+      .filter(isSending)
+      .filter(({ end }) => end.obstacle === null && end.destination.role !== 'log');
+    const receivers = distinctReceivers(usableRoutes);
+
+    const role = bestRole(receivers.map(({ end }) => end.destination.role));
+    const isLesserAlert = hasCritical && level !== 'CRITICAL';
+
     return {
-      key: JSON.stringify([alert.topic, level, ownPager]),
-      role: best === 'unknown' && hasCritical && level !== 'CRITICAL' ? 'chat' : best,
+      key: reachKey(alert.topic, level, nodeRoutes),
+      role: role === 'unknown' && isLesserAlert ? 'chat' : role,
       count: receivers.length,
       node: alert.node,
       topic: alert.topic,
       level,
       receivers,
       isDeadEnd: alert.topic !== '' && receivers.every(({ via }) => via[0]?.topic !== alert.topic),
-      isUnread: open.some(({ end }) => end.kind === 'unread'),
+      isUnread: openRoutes.some(({ end }) => end.kind === 'unread'),
     };
   });
 }
 
-/** Two ways to one handler are one receiver. */
-function distinct(routes: readonly SendingRoute[]): readonly SendingRoute[] {
-  return [
-    ...new Map(routes.map((route) => [`${route.via.at(-1)?.topic}/${route.via.at(-1)?.handler}`, route])).values(),
-  ];
+/** Identifies an alert node across edits: by its topic, its level, and the best handler in its script. */
+function reachKey(topic: string, level: AlertLevel, nodeRoutes: readonly Route[]): string {
+  const scriptRoutes = nodeRoutes.filter(isSending).filter(({ via }) => via[0]?.origin === 'script');
+  const scriptRole = bestRole(scriptRoutes.map(({ end }) => end.destination.role));
+
+  // A log or a chat beside a topic must not change the key, or adding one would excuse a deleted pager.
+  const isPartOfKey = topic === '' || roleRank(scriptRole) > roleRank('chat');
+  return JSON.stringify([topic, level, isPartOfKey ? scriptRole : 'log']);
+}
+
+/** Keeps one route for each receiver, because several routes may lead to the same handler. */
+function distinctReceivers(routes: readonly SendingRoute[]): readonly SendingRoute[] {
+  const byHandler = new Map<string, SendingRoute>();
+  for (const route of routes) {
+    const last = route.via.at(-1);
+    byHandler.set(`${last?.topic}/${last?.handler}`, route);
+  }
+  return [...byHandler.values()];
 }
 
 /**
@@ -91,10 +111,14 @@ export function shortfallsOf(settled: readonly Reach[], nodes: readonly NodeReac
   const present = mergedByKey(nodes);
   const edited = withoutSuccessor(settled, present);
   const reachesAnybody = present.some(({ count }) => count > 0);
+
   return present.flatMap((now) => {
-    const before = settled.find(({ key }) => key === now.key) ?? (now.isDeadEnd ? edited : undefined);
+    let before = settled.find(({ key }) => key === now.key);
+    if (now.isDeadEnd) before ??= edited;
+
     if (before === undefined || now.isUnread || !isLower(now, before)) return [];
     if (before.role === 'chat' && reachesAnybody) return [];
+
     const isDoubt = now.count > 0 && (before.role === 'unknown' || now.role === 'unknown');
     return { kind: isDoubt ? 'doubt' : 'cut', before, now };
   });
@@ -105,34 +129,41 @@ function withoutSuccessor(settled: readonly Reach[], present: readonly NodeReach
   const gone = settled
     .filter(({ key }) => present.every((now) => now.key !== key))
     .sort((a, b) => roleRank(b.role) - roleRank(a.role));
+
   for (const now of present) {
     if (now.isDeadEnd || settled.some(({ key }) => key === now.key)) continue;
+
     const replaced = gone.findIndex(({ role }) => roleRank(role) <= roleRank(now.role));
     if (replaced >= 0) gone.splice(replaced, 1);
   }
+
   return gone[0];
 }
 
-/** Nothing lasting tells nodes with one key apart, so they count as one, which has all their receivers. */
+/** Merges the nodes that share a key into one with all their receivers, because nothing lasting tells them apart. */
 export function mergedByKey(nodes: readonly NodeReach[]): readonly NodeReach[] {
   if (nodes.length < 2) return nodes;
-  return [...grouped(nodes, ({ key }) => key).values()].map((alike) =>
-    alike.reduce((all, one) => {
-      const receivers = distinct([...all.receivers, ...one.receivers]);
-      return {
-        ...all,
-        role: bestRole([all.role, one.role]),
-        count: receivers.length,
-        receivers,
-        isDeadEnd: all.isDeadEnd && one.isDeadEnd,
-        isUnread: all.isUnread || one.isUnread,
-      };
-    }),
-  );
+
+  const byKey = grouped(nodes, ({ key }) => key);
+  return Array.from(byKey.values(), (sameKey) => sameKey.reduce(mergeNodes));
 }
 
+function mergeNodes(first: NodeReach, second: NodeReach): NodeReach {
+  const receivers = distinctReceivers([...first.receivers, ...second.receivers]);
+  return {
+    ...first,
+    role: bestRole([first.role, second.role]),
+    count: receivers.length,
+    receivers,
+    isDeadEnd: first.isDeadEnd && second.isDeadEnd,
+    isUnread: first.isUnread || second.isUnread,
+  };
+}
+
+/** Whether a node has both a weaker role and fewer receivers than before. */
 export function isLower(now: Reach, before: Reach): boolean {
   return roleRank(now.role) < roleRank(before.role) && now.count < before.count;
 }
 
+/** A copy with only the fields that are stored. */
 export const storedReach = ({ key, role, count }: Reach): Reach => ({ key, role, count });

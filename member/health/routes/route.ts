@@ -5,9 +5,10 @@ import type { AlertLevel } from './outline.ts';
 export const roles = ['log', 'chat', 'unknown', 'pager'] as const;
 export type Role = (typeof roles)[number];
 
+/** A number by which roles can be compared. A pager has the highest. */
 export const roleRank = (role: Role): number => roles.indexOf(role);
 
-/** Every reader may see it. */
+/** The service to which a handler sends. It holds no secret, so every reader may see it. */
 export interface Destination {
   readonly kind: string;
   /** The workspace, endpoint, cluster or broker in the configuration. Empty for the default one. */
@@ -16,7 +17,8 @@ export interface Destination {
   readonly place: 'inbox' | 'here' | 'outside' | 'unknown';
 }
 
-export interface Step {
+/** One handler on a route. */
+export interface RouteStep {
   /** `main:TASK:NODE` for a handler in a script, and for one that the configuration adds to all scripts. */
   readonly topic: string;
   readonly handler: string;
@@ -28,12 +30,13 @@ export interface Route {
   readonly task: string;
   readonly node: string;
   /** The handlers on the way. The last one sends, if the route ends at a destination. */
-  readonly via: readonly Step[];
+  readonly via: readonly RouteStep[];
   /** The levels that may get this far. A `match` that depends on the data counts as open. */
   readonly levels: readonly AlertLevel[];
   readonly end: Arrival | { readonly kind: 'no-handler' | 'loop' | 'unread'; readonly topic: string };
 }
 
+/** The end of a route whose last handler sends to a service. */
 export interface Arrival {
   readonly kind: 'destination';
   readonly destination: Destination;
@@ -41,11 +44,12 @@ export interface Arrival {
   readonly obstacle: string | null;
 }
 
+/** A route that ends at a receiver. */
 export type SendingRoute = Route & { readonly end: Arrival };
 
 export const isSending = (route: Route): route is SendingRoute => route.end.kind === 'destination';
 
-/** Such as `pager of infra`, or `slack in its script`. */
+/** What people call the route's last handler, such as `pager of infra`, or `slack in its script`. */
 export function receiverName({ via }: Route): string {
   const last = via.at(-1);
   if (last === undefined) return '';

@@ -6,39 +6,47 @@ import { receiverName } from '../routes/route.ts';
 import { quiet, type Impact, type WarningKind } from '../warnings/warning-kind.ts';
 import type { TaskRecord } from './record.ts';
 
-/** Worst first. */
+/** The states of a task that need somebody's attention, worst first. */
 export const troubledStates = ['broken', 'overdue', 'refused', 'stuck', 'cut', 'blind'] as const;
+/** All states of a task, worst first. */
 export const taskStates = [
   ...troubledStates,
   ...(['off', 'unwired', 'muted', 'waiting', 'quiet', 'unverified', 'ready'] as const),
 ] as const;
 export type TaskState = (typeof taskStates)[number];
 
-/** Tasks with equal wordings share one warning. What is set here replaces that of the warning's code. */
+/**
+ * How a warning words one task's finding. Tasks with equal wordings share one warning. What is set here replaces
+ * that of the warning's code.
+ */
 export interface Wording {
-  /** For a cause that its database explains. */
+  /** Another code, for a cause that the task's database explains. */
   readonly code?: 'data-awaited';
   /** A whole summary, or what follows "1 task" and what follows "2 tasks". */
-  readonly says: string | readonly [one: string, several: string];
-  /** Set if `/health` lists the warning. It follows the tasks and their errors. */
+  readonly says: string | readonly [singular: string, plural: string];
+  /** What to do, which follows the tasks and their errors. `/health` lists the warning only if this is set. */
   readonly advice?: string;
-  /** For a code whose other warnings are not about single tasks. */
+  /** Adds the tasks' names to the summary, for a code whose other warnings are not about single tasks. */
   readonly namesTasks?: true;
   readonly impact?: Impact;
   readonly effect?: string;
   readonly remedy?: string;
 }
 
+/** What one cause means, and how it is shown. */
 export interface CauseRow {
   readonly state: TaskState;
   /** Its kind and its label in *Tasks*. Null if it is not worth a line in each row. */
   readonly shown: readonly [kind: string, label: string] | null;
   /** A clause about the task. Every reader sees it, so it quotes no error (rule D27). */
   readonly text: (record: TaskRecord) => string;
-  /** A cause without one is no news, or has a warning about something else, such as a handler or a database. */
+  /**
+   * Its row in the table of warnings. A cause without one is no news, or has a warning about something else, such as a
+   * handler or a database.
+   */
   readonly warning?: WarningKind & { readonly code: string };
   readonly wording?: (record: TaskRecord, name: string) => Wording;
-  /** The others give a warning only for tasks with alerts. */
+  /** Tasks without an alert node get the warning too. */
   readonly isOfAnyTask?: true;
 }
 
@@ -48,9 +56,9 @@ const orIntended = 'If it is meant to be so, choose That is intended, or run kap
 const listed = { listsSubjects: true, ...quiet } as const;
 const missing = { impact: 'member', effect: 'Its alerts are missing.', scope: 'cluster', listsSubjects: true } as const;
 
-const lack = ({ intake }: TaskRecord): string =>
+const missingDataText = ({ intake }: TaskRecord): string =>
   intake === 'none' ? 'it has had no data' : 'points arrive, but none has reached its alert';
-const lately = (record: TaskRecord): string => `${lack(record)} for ${ageText(record.silentMs)}`;
+const pauseText = (record: TaskRecord): string => `${missingDataText(record)} for ${ageText(record.silentMs)}`;
 
 const udfGone = 'its UDF has exited, hung or closed its socket';
 const hasLostUdf = ({ stop }: TaskRecord): boolean => isErrorOf('udf-gone', stop ?? '');
@@ -104,6 +112,7 @@ const idle = {
   },
   wording({ source, supply }: TaskRecord): Wording {
     if (source === null) return { says: has(`had no data ${supply === 'waiting' ? 'yet' : 'lately'}`) };
+
     const when = source.state === 'unwritten' ? 'since the start' : 'lately';
     return { code: dataAwaited.code, says: `no data has come for ${source.name} ${when}`, impact: 'none' };
   },
@@ -113,25 +122,14 @@ const silent = { state: 'blind', shown: ['silent', 'No input'] } as const;
 const cut = { state: 'cut', shown: ['cut', 'Cut off'], warning: cutOff } as const;
 const refused = { state: 'refused', shown: ['undelivered', 'Handler failing'] } as const;
 
-/** In the order in which their warnings are listed. The names of states, causes and codes are released. */
+/** All causes, in the order in which their warnings are listed. The names of states, causes and codes are released. */
 export const causes = {
   stopped: {
     state: 'broken',
     shown: ['stopped', 'Stopped by an error'],
-    text: (record) => `it has stopped${hasLostUdf(record) ? `, because ${udfGone}` : ''}`,
+    text: (record) => (hasLostUdf(record) ? `it has stopped, because ${udfGone}` : 'it has stopped'),
     warning: taskStopped,
-    wording: (record) =>
-      hasLostUdf(record)
-        ? {
-            says: [
-              `has stopped, because ${udfGone}`,
-              'have stopped, because their UDFs have exited, hung or closed their sockets',
-            ],
-            advice: "get the UDF's program running, and reload",
-            remedy:
-              "Get the UDF's program running again, and then run kapacitor reload TASK. kapacitor show TASK has the error.",
-          }
-        : { says: is('stopped with an error'), advice: 'correct the script and reload' },
+    wording: wordStop,
     isOfAnyTask: true,
   },
   failing: {
@@ -146,13 +144,13 @@ export const causes = {
         'Check the names and types of its fields, or its query and the login for InfluxDB. kapacitor show TASK has the error.',
       ...missing,
     },
-    wording: aboutFailures,
+    wording: wordFailures,
     isOfAnyTask: true,
   },
   overdue: {
     state: 'overdue',
     shown: ['overdue', 'Data is overdue'],
-    text: (record) => `${lately(record)}, and expect_data is ${lengthText(record.expectedMs ?? 0)}`,
+    text: (record) => `${pauseText(record)}, and expect_data is ${lengthText(record.expectedMs ?? 0)}`,
     warning: {
       code: 'data-overdue',
       meaning: 'A task has had no data for longer than its var expect_data allows.',
@@ -231,18 +229,10 @@ export const causes = {
         'Check that the database and its retention policy exist, and that the login may write there. The log has the error.',
       ...listed,
     },
-    wording: ({ lostWrites }) =>
-      isWriter(lostWrites?.node)
-        ? { says: is('losing every write to InfluxDB') }
-        : {
-            says: is('failing in a branch that feeds no alert'),
-            effect: 'What that branch writes or posts is missing. Its alerts are not affected.',
-            remedy:
-              'Check the fields that the node reads, or the service that it calls. kapacitor show TASK has the error.',
-          },
+    wording: wordLostOutput,
     isOfAnyTask: true,
   },
-  'receiver-lost': { ...cut, text: lossText, wording: aboutLoss },
+  'receiver-lost': { ...cut, text: lossText, wording: wordLoss },
   'long-silence': {
     ...cut,
     text: () => 'a silence of over a day holds back all its alerts',
@@ -274,15 +264,15 @@ export const causes = {
   'source-gap': { ...silent, text: ({ source }) => `only the other members get data for ${source?.name}` },
   'behind-peers': {
     ...silent,
-    text: (record) => `${lately(record)}, while other members get its data`,
+    text: (record) => `${pauseText(record)}, while other members get its data`,
     warning: noData,
-    wording: () => blindness(has('had no data lately, while other members have')),
+    wording: () => wordBlindness(has('had no data lately, while other members have')),
   },
   blind: {
     ...silent,
-    text: (record) => `${lately(record)}, which is much longer than usual`,
+    text: (record) => `${pauseText(record)}, which is much longer than usual`,
     warning: noData,
-    wording: () => blindness(has('had no data for much longer than usual')),
+    wording: () => wordBlindness(has('had no data for much longer than usual')),
   },
   'source-paused': {
     ...silent,
@@ -298,10 +288,10 @@ export const causes = {
   waiting: {
     state: 'waiting',
     shown: ['waiting', 'No input yet'],
-    text: (record) => `${lack(record)} since it started`,
+    text: (record) => `${missingDataText(record)} since it started`,
     ...idle,
   },
-  quiet: { state: 'quiet', shown: ['quiet', 'No input lately'], text: lately, ...idle },
+  quiet: { state: 'quiet', shown: ['quiet', 'No input lately'], text: pauseText, ...idle },
   disabled: {
     state: 'off',
     shown: null,
@@ -373,65 +363,112 @@ function isWriter(node: string | undefined): boolean {
   return node?.startsWith('influxdb_out') === true;
 }
 
-function blindness(says: Wording['says']): Wording {
+function wordBlindness(says: Wording['says']): Wording {
   const remedy = `Check the writers, and the names of the measurement, its tags and its fields. ${orIntended}`;
   return { says, impact: 'risks', remedy, namesTasks: true };
 }
 
-function aboutFailures({ failures }: TaskRecord): Wording {
-  const { node = '', error = '' } = failures ?? {};
-  const isQuery = node.startsWith('query');
-  const what = isQuery
-    ? /\b40[13]\b|auth/i.test(error)
-      ? 'the login in [[influxdb]], and what it may read'
-      : 'the query, and the address and login in [[influxdb]]'
-    : /^http_post|autoscale/.test(node)
-      ? 'the service that it calls'
-      : 'the names and types of the fields';
+function wordStop(record: TaskRecord): Wording {
+  if (!hasLostUdf(record)) return { says: is('stopped with an error'), advice: 'correct the script and reload' };
+
   return {
-    says: is(`failing on every ${isQuery ? 'query' : 'point'}`),
-    advice: `check ${what}`,
-    remedy: `Check ${what}. ${error === '' ? "The server's log" : 'kapacitor show TASK'} has the error.`,
+    says: [
+      `has stopped, because ${udfGone}`,
+      'have stopped, because their UDFs have exited, hung or closed their sockets',
+    ],
+    advice: "get the UDF's program running, and reload",
+    remedy:
+      "Get the UDF's program running again, and then run kapacitor reload TASK. kapacitor show TASK has the error.",
   };
 }
 
+function wordLostOutput({ lostWrites }: TaskRecord): Wording {
+  if (isWriter(lostWrites?.node)) return { says: is('losing every write to InfluxDB') };
+
+  return {
+    says: is('failing in a branch that feeds no alert'),
+    effect: 'What that branch writes or posts is missing. Its alerts are not affected.',
+    remedy: 'Check the fields that the node reads, or the service that it calls. kapacitor show TASK has the error.',
+  };
+}
+
+function wordFailures({ failures }: TaskRecord): Wording {
+  const { node = '', error = '' } = failures ?? {};
+  const unit = node.startsWith('query') ? 'query' : 'point';
+  const suspect = whatToCheck(node, error);
+  const errorPlace = error === '' ? "The server's log" : 'kapacitor show TASK';
+
+  return {
+    says: is(`failing on every ${unit}`),
+    advice: `check ${suspect}`,
+    remedy: `Check ${suspect}. ${errorPlace} has the error.`,
+  };
+}
+
+/** The likeliest reason why a node fails every time. */
+function whatToCheck(node: string, error: string): string {
+  if (node.startsWith('query')) {
+    const isLoginRefused = /\b40[13]\b|auth/i.test(error);
+    if (isLoginRefused) return 'the login in [[influxdb]], and what it may read';
+    return 'the query, and the address and login in [[influxdb]]';
+  }
+
+  if (/^http_post|autoscale/.test(node)) return 'the service that it calls';
+  return 'the names and types of the fields';
+}
+
+/** Says why a task's alerts reach nobody, such as `the topic cpu has no handler`. */
 export function unheardText({ unheard }: Pick<TaskRecord, 'unheard'>): string {
   if (unheard.length === 0) return 'its alerts go to nobody';
-  const [topics, isOne] = [fewNames(unheard.map(({ topic }) => topic)), unheard.length === 1];
-  const what = unheard.every(({ isEmpty }) => isEmpty)
-    ? `${isOne ? 'has' : 'have'} no handler`
-    : `${isOne ? 'passes' : 'pass'} alerts to no receiver`;
-  return `the ${isOne ? 'topic' : 'topics'} ${topics} ${what}`;
+
+  const names = fewNames(unheard.map(({ topic }) => topic));
+  const lacksHandlers = unheard.every(({ isEmpty }) => isEmpty);
+
+  if (unheard.length === 1) {
+    return lacksHandlers ? `the topic ${names} has no handler` : `the topic ${names} passes alerts to no receiver`;
+  }
+  return lacksHandlers ? `the topics ${names} have no handler` : `the topics ${names} pass alerts to no receiver`;
 }
 
 /** The topics that need a handler. */
 export function lackingTopics({ shortfalls: [worst], receivers, unheard }: TaskRecord): readonly string[] {
-  const all = receivers?.length === 0 ? unheard.map(({ topic }) => topic) : [worst?.now.topic ?? ''];
-  return all.filter((topic) => topic !== '');
+  const topics = receivers?.length === 0 ? unheard.map(({ topic }) => topic) : [worst?.now.topic ?? ''];
+  return topics.filter((topic) => topic !== '');
 }
 
 function lossText(record: TaskRecord): string {
   const [worst] = record.shortfalls;
   if (worst === undefined || record.receivers?.length === 0) return unheardText(record);
+
   const { level, receivers } = worst.now;
   const left = receivers.length === 0 ? 'nobody' : `only ${fewNames(receivers.map(receiverName))}`;
   return `it has lost a receiver, so its ${level} alerts reach ${left}`;
 }
 
-function aboutLoss(record: TaskRecord): Wording {
-  const [topics, [worst], { receivers }] = [lackingTopics(record), record.shortfalls, record];
+function wordLoss(record: TaskRecord): Wording {
+  const topics = lackingTopics(record);
   const where = topics.length === 0 ? 'the script' : `the topic ${fewNames(topics)}`;
   const remedy = `Give ${where} a handler, or correct the script. ${orIntended}`;
-  if (worst === undefined || receivers?.length === 0)
+
+  const [worst] = record.shortfalls;
+  if (worst === undefined || record.receivers?.length === 0)
     return { says: ['has lost its last handler', 'have lost their last handler'], remedy };
+
   const { kind, now } = worst;
   if (now.count === 0)
     return { says: has(`lost every receiver of ${now.level} alerts`), effect: 'Those alerts reach nobody.', remedy };
-  return kind === 'cut'
-    ? { says: ['has lost its pager', 'have lost their pager'], effect: 'Its alerts reach only a chat or mail.', remedy }
-    : {
-        says: has('lost a receiver that may have paged'),
-        effect: 'It is unknown whether its alerts still page anybody.',
-        remedy,
-      };
+
+  if (kind === 'cut') {
+    return {
+      says: ['has lost its pager', 'have lost their pager'],
+      effect: 'Its alerts reach only a chat or mail.',
+      remedy,
+    };
+  }
+
+  return {
+    says: has('lost a receiver that may have paged'),
+    effect: 'It is unknown whether its alerts still page anybody.',
+    remedy,
+  };
 }

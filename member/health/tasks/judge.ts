@@ -5,7 +5,8 @@
 import { causes, lackingTopics, taskStates, type Cause, type TaskState } from './causes.ts';
 import type { Failures, TaskRecord } from './record.ts';
 
-export type Finding = {
+/** One thing that the judge has found about a task. */
+export type TaskFinding = {
   readonly state: TaskState;
   readonly cause: Cause;
   /** A clause about the task. Every reader sees it, so it quotes no error (rule D27). */
@@ -18,64 +19,122 @@ export type Finding = {
 const minuteMs = 60_000;
 
 /** A cause, and the error behind it. */
-type Found = readonly [cause: Cause, error?: string | undefined];
+interface Symptom {
+  readonly cause: Cause;
+  readonly error?: string | undefined;
+}
 
-/** The first finding is the task's state. The others follow, so that a worse one never ends the alert of another. */
-export function judgeTask(record: TaskRecord): readonly [Finding, ...Finding[]] {
-  const { isEnabled, unfed, stop } = record;
-  const findingOf = ([cause, error = '']: Found): Finding => {
-    const { state, text } = causes[cause];
-    const [topic] = cause === 'unheard' || cause === 'receiver-lost' ? lackingTopics(record) : [];
-    return { state, cause, text: text(record), ...(error !== '' && { error }), ...(topic !== undefined && { topic }) };
-  };
-  if (!isEnabled) return [findingOf([unfed === null ? 'disabled' : 'needed'])];
-  const running: readonly Found[] = stop === null ? [...ofNodes(record), ...ofData(record)] : [['stopped', stop]];
-  const [worst = findingOf(['ready']), ...others] = [...running, ...ofReceivers(record)]
-    .map(findingOf)
-    .sort((a, b) => taskStates.indexOf(a.state) - taskStates.indexOf(b.state));
+/**
+ * Returns a task's findings, worst first. The first one is the task's state. The others follow, so that a worse
+ * finding never ends the alert of another.
+ */
+export function judgeTask(record: TaskRecord): readonly [TaskFinding, ...TaskFinding[]] {
+  if (!record.isEnabled) {
+    const cause = record.unfed === null ? 'disabled' : 'needed';
+    return [describeSymptom({ cause }, record)];
+  }
+
+  const symptoms: Symptom[] = [];
+  if (record.stop === null) symptoms.push(...nodeSymptoms(record), ...dataSymptoms(record));
+  else symptoms.push({ cause: 'stopped', error: record.stop });
+  symptoms.push(...receiverSymptoms(record));
+
+  const findings = symptoms.map((symptom) => describeSymptom(symptom, record));
+  findings.sort((a, b) => taskStates.indexOf(a.state) - taskStates.indexOf(b.state));
+
+  const [worst, ...others] = findings;
+  if (worst === undefined) return [describeSymptom({ cause: 'ready' }, record)];
   return [worst, ...others];
 }
 
-/** One bad point says nothing. A node that has worked must fail for a minute, or ten times over ten seconds. */
-function lasts({ count, spanMs, hasWorked }: Failures): boolean {
-  return count >= 2 && (!hasWorked || spanMs >= minuteMs || (count >= 10 && spanMs >= 10_000));
+function describeSymptom({ cause, error = '' }: Symptom, record: TaskRecord): TaskFinding {
+  const { state, text } = causes[cause];
+  const lacksHandler = cause === 'unheard' || cause === 'receiver-lost';
+  const topic = lacksHandler ? lackingTopics(record)[0] : undefined;
+
+  return {
+    state,
+    cause,
+    text: text(record),
+    ...(error !== '' && { error }),
+    ...(topic !== undefined && { topic }),
+  };
 }
 
-function* ofNodes({ failures, lostWrites, lastError, query, misdatedMs, fatalText }: TaskRecord): Iterable<Found> {
-  if (fatalText !== undefined) yield ['unrenderable'];
-  const isFailing = failures !== null && lasts(failures);
-  if (isFailing) yield ['failing', failures.error];
-  if (query !== null && query.waitedMs > Math.max(minuteMs, 3 * query.everyMs)) yield ['query-unanswered'];
-  if (misdatedMs >= 10_000) yield ['misdated'];
-  if (lostWrites !== null && lasts(lostWrites)) yield ['output-lost', lostWrites.error];
-  else if (lastError !== null && !isFailing) yield ['some-errors', lastError.error];
+/**
+ * Whether errors are more than a bad point. A node that has worked must fail for a minute, or ten times over ten
+ * seconds.
+ */
+function isPersistent({ count, spanMs, hasWorked }: Failures): boolean {
+  if (count < 2) return false;
+  if (!hasWorked) return true;
+  return spanMs >= minuteMs || (count >= 10 && spanMs >= 10_000);
 }
 
-function* ofData({ supply, expectedMs, source, receivers, isBehindPeers, isNew }: TaskRecord): Iterable<Found> {
-  if (source?.state === 'gap') return yield ['source-gap'];
-  if (supply === 'overdue') yield ['overdue'];
-  const isMissed = expectedMs !== 0 && receivers?.length !== 0;
-  if (source?.state === 'stopped' && expectedMs !== 0) yield ['source-stopped'];
-  else if (supply === 'overdue') return;
-  else if (isMissed && supply === 'blind') yield ['blind'];
-  else if (isMissed && isBehindPeers) yield ['behind-peers'];
-  else if (isMissed && source?.state === 'paused') yield ['source-paused'];
-  else if (supply === 'waiting') yield [isNew ? 'new' : 'waiting'];
-  else if (supply === 'quiet' || supply === 'blind' || source?.state === 'resting') yield ['quiet'];
+function* nodeSymptoms(record: TaskRecord): Iterable<Symptom> {
+  const { failures, lostWrites, lastError, query, misdatedMs, fatalText } = record;
+  const isFailing = failures !== null && isPersistent(failures);
+  const isQueryHanging = query !== null && query.waitedMs > Math.max(minuteMs, 3 * query.everyMs);
+  const isLosingWrites = lostWrites !== null && isPersistent(lostWrites);
+
+  if (fatalText !== undefined) yield { cause: 'unrenderable' };
+  if (isFailing) yield { cause: 'failing', error: failures.error };
+  if (isQueryHanging) yield { cause: 'query-unanswered' };
+  if (misdatedMs >= 10_000) yield { cause: 'misdated' };
+
+  if (isLosingWrites) yield { cause: 'output-lost', error: lostWrites.error };
+  else if (lastError !== null && !isFailing) yield { cause: 'some-errors', error: lastError.error };
 }
 
-function* ofReceivers({ receivers, unusable, hasAlerts, cutMs, shortMs, supply }: TaskRecord): Iterable<Found> {
-  if (!hasAlerts) return yield ['no-alerts'];
-  const isShort = shortMs >= minuteMs;
-  if (isShort) yield ['receiver-lost'];
-  if (receivers === null) return yield ['unverified'];
-  if (unusable.length > 0) yield ['unusable'];
+function dataSymptoms({ supply, expectedMs, source, receivers, isBehindPeers, isNew }: TaskRecord): readonly Symptom[] {
+  if (source?.state === 'gap') return [{ cause: 'source-gap' }];
+
+  const expectsRegularData = expectedMs !== 0;
+  const outages: Symptom[] = [];
+  if (supply === 'overdue') outages.push({ cause: 'overdue' });
+  if (source?.state === 'stopped' && expectsRegularData) outages.push({ cause: 'source-stopped' });
+  if (outages.length > 0) return outages;
+
+  const wouldBeMissed = expectsRegularData && receivers?.length !== 0;
+  if (wouldBeMissed) {
+    if (supply === 'blind') return [{ cause: 'blind' }];
+    if (isBehindPeers) return [{ cause: 'behind-peers' }];
+    if (source?.state === 'paused') return [{ cause: 'source-paused' }];
+  }
+
+  if (supply === 'waiting') return [{ cause: isNew ? 'new' : 'waiting' }];
+  if (supply === 'quiet' || supply === 'blind' || source?.state === 'resting') return [{ cause: 'quiet' }];
+  return [];
+}
+
+function* receiverSymptoms({ receivers, unusable, hasAlerts, cutMs, shortMs, supply }: TaskRecord): Iterable<Symptom> {
+  if (!hasAlerts) {
+    yield { cause: 'no-alerts' };
+    return;
+  }
+
+  const hasLostReceiver = shortMs >= minuteMs;
+  if (hasLostReceiver) yield { cause: 'receiver-lost' };
+
+  if (receivers === null) {
+    yield { cause: 'unverified' };
+    return;
+  }
+
+  if (unusable.length > 0) yield { cause: 'unusable' };
+
   const refusing = receivers.find(({ isRefusing }) => isRefusing === true);
-  if (refusing !== undefined) yield ['refused', refusing.error];
-  const isCut = cutMs >= minuteMs;
+  if (refusing !== undefined) yield { cause: 'refused', error: refusing.error };
+
+  const isCutOff = cutMs >= minuteMs;
   if (receivers.length === 0) {
-    if (!isShort) yield [isCut ? 'receiver-lost' : 'unheard'];
-  } else if (isCut) yield ['long-silence'];
-  else if (receivers.every(({ silence }) => silence !== 'none')) yield ['silenced'];
-  if (supply === null || receivers.some(({ isRefusing }) => isRefusing === null)) yield ['unverified'];
+    if (!hasLostReceiver) yield { cause: isCutOff ? 'receiver-lost' : 'unheard' };
+  } else if (isCutOff) {
+    yield { cause: 'long-silence' };
+  } else if (receivers.every(({ silence }) => silence !== 'none')) {
+    yield { cause: 'silenced' };
+  }
+
+  const lacksEvidence = supply === null || receivers.some(({ isRefusing }) => isRefusing === null);
+  if (lacksEvidence) yield { cause: 'unverified' };
 }

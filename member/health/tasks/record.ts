@@ -2,13 +2,13 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { NodeReach, Shortfall } from '../routes/reach.ts';
 import type { SendingRoute } from '../routes/route.ts';
-import type { Supply } from './rhythm.ts';
-import type { Vitals } from './vitals.ts';
+import type { DataState } from './arrival-stats.ts';
+import type { TaskCounters } from './task-counters.ts';
 
-export type TaskRecord = Circumstances & Course;
+export type TaskRecord = CurrentFacts & HistoryFacts;
 
 /** What is true at this moment. */
-export interface Circumstances {
+export interface CurrentFacts {
   readonly isEnabled: boolean;
   readonly hasAlerts: boolean;
   /** It reads only the member's own statistics, so it proves nothing about data from outside. */
@@ -17,7 +17,7 @@ export interface Circumstances {
   readonly stop: string | null;
   /** Why a text of its alerts can't be rendered. Only for an original, where that stops the task. */
   readonly fatalText?: string | undefined;
-  /** Null while one of its databases is written, and for a batch task. */
+  /** Why none of its databases gets data. Null while one of its databases is written, and for a batch task. */
   readonly source: SourceLack | null;
   /** Its copies on other members keep getting data. */
   readonly isBehindPeers: boolean;
@@ -26,27 +26,29 @@ export interface Circumstances {
   /** Whom each of its alert nodes reaches at its highest level. */
   readonly reach: readonly NodeReach[] | null;
   /** The best receivers of those nodes at which none of the best can send. */
-  readonly unusable: readonly Unusable[];
+  readonly unusable: readonly UnusableReceiver[];
   /** Its topics that lead to no receiver. */
-  readonly unheard: readonly Unheard[];
+  readonly unheard: readonly UnheardTopic[];
   /** One of its topics that has handlers, and that no running task feeds. */
   readonly unfed: string | null;
 }
 
 /** What only watching the task over time shows. */
-export interface Course {
+export interface HistoryFacts {
+  /** The longest series of errors among the nodes that do the task's main work. */
   readonly failures: Failures | null;
   /** The same for an `influxDBOut` node, and for any node of a rule that feeds no alert. */
   readonly lostWrites: Failures | null;
   /** A node that has failed lately, whether or not it has worked since. */
   readonly lastError: Pick<Failures, 'node' | 'error'> | null;
-  readonly query: Vitals['query'];
+  readonly query: TaskCounters['query'];
   /** For this long, points have come that are dated 1970, and whose time has stood still. */
   readonly misdatedMs: Millis;
-  /** That of its worst alert node that has had data. */
-  readonly supply: Supply | null;
+  /** Whether data comes as usual, at the worst of its alert nodes that have had data. */
+  readonly supply: DataState | null;
+  /** How long that node has had no data. */
   readonly silentMs: Millis;
-  /** See `Vitals`. */
+  /** The script's `expect_data`. Null if it has none. */
   readonly expectedMs: Millis | null;
   /** How far its points get at present: into the task, or also past its `from` and `query` nodes. */
   readonly intake: 'none' | 'arriving' | 'selected';
@@ -59,13 +61,15 @@ export interface Course {
   readonly shortMs: Millis;
 }
 
-export interface Unheard {
+/** A topic that a task feeds, and that leads to no receiver. */
+export interface UnheardTopic {
   readonly topic: string;
-  /** Otherwise its handlers take none of the task's alerts, or pass them on to nobody. */
+  /** True if it has no handlers. Otherwise its handlers take none of the task's alerts, or pass them on to nobody. */
   readonly isEmpty: boolean;
 }
 
-export interface Unusable {
+/** A handler that can't send, because of its options or the configuration. */
+export interface UnusableReceiver {
   readonly route: SendingRoute;
   /** Continues the sentence "It can't send, because". */
   readonly reason: string;
@@ -80,6 +84,7 @@ export interface Failures {
   readonly hasWorked: boolean;
 }
 
+/** A database that gets no writes at present. */
 export interface SourceLack {
   /** Such as `telegraf.autogen`. */
   readonly name: string;
@@ -90,6 +95,7 @@ export interface SourceLack {
   readonly state: 'stopped' | 'paused' | 'resting' | 'unwritten' | 'gap';
 }
 
+/** A handler that sends a task's alerts, and whether they get through at present. */
 export interface Receiver {
   /** Such as `pager of infra`. */
   readonly name: string;
@@ -101,6 +107,6 @@ export interface Receiver {
   readonly silence: Silencing;
 }
 
-/** Weakest first. */
+/** For how long silences hold back a receiver's alerts. Weakest first. */
 export const silencings = ['none', 'short', 'long'] as const;
 export type Silencing = (typeof silencings)[number];

@@ -2,28 +2,56 @@
 import type { Millis } from '../../base/deadline.ts';
 import type { Reach, Shortfall } from '../routes/reach.ts';
 import { isObject } from '../../base/shape.ts';
-import type { Circumstances, Course, Failures, TaskRecord } from './record.ts';
-import { arrived, doubted, supplies, supplyOf, type Rhythm } from './rhythm.ts';
-import { isRouteMemory, lowered, noRoutes, noteRoutes, settledMs, type RouteMemory } from './route-memory.ts';
-import type { ErringNode, Flow, Vitals } from './vitals.ts';
+import type { CurrentFacts, HistoryFacts, Failures, TaskRecord } from './record.ts';
+import {
+  dataStates,
+  judgeData,
+  recordArrival,
+  restartLearning,
+  type ArrivalStats,
+  type DataState,
+} from './arrival-stats.ts';
+import {
+  isRouteMemory,
+  lowerExpectation,
+  noRoutes,
+  updateRouteMemory,
+  settledMs,
+  type RouteMemory,
+} from './route-memory.ts';
+import type { ErringNode, Flow, TaskCounters } from './task-counters.ts';
 
-/** `isEdited`: its rhythm is from before an edit above the node, and no point has come since. */
-type Learned = { readonly lineage: string; rhythm: Rhythm | null; isEdited?: boolean };
+/** What has been learned about the points that reach one place in a task. */
+type LearnedFlow = {
+  /** See `Flow`. */
+  readonly lineage: string;
+  rhythm: ArrivalStats | null;
+  /** The statistics are from before an edit above the node, and no point has come since. */
+  isEdited?: boolean;
+};
 
-/** What outlasts a restart. The first flow is the task's input, and the others are its alert nodes. */
+/** The part of a task's history that outlasts a restart. Its field names are a stored format. */
 export type TaskMemory = {
   /** How long the task has run. All other times are on this clock. */
   ranMs: Millis;
-  flows: readonly Learned[];
+  /** The first flow is the task's input, and the others are its alert nodes. */
+  flows: readonly LearnedFlow[];
   /** Whether it reaches a receiver, since when that is so, and whether it is expected to. */
   reach: { readonly isHeard: boolean; readonly sinceMs: Millis; readonly isOwed: boolean };
-  /** A row from before 0.8.0 has none, so an upgrade cuts nothing. */
+  /** Whom each alert node reaches. A row from before 0.8.0 has none, so an upgrade cuts nothing. */
   routes: RouteMemory;
 };
 
-interface Series extends Failures {
+interface ErrorSeries extends Failures {
   readonly firstMs: Millis;
   readonly lastMs: Millis;
+}
+
+/** Whether one place in a task gets its data. */
+interface FlowState {
+  readonly state: DataState;
+  readonly periodMs: Millis;
+  readonly silentMs: Millis;
 }
 
 const minuteMs = 60_000;
@@ -31,61 +59,73 @@ const minuteMs = 60_000;
 const patienceMs = 30_000;
 const secondsOf1970 = 365 * 86_400;
 
-const flowsOf = (vitals: Vitals | null): readonly Flow[] => (vitals === null ? [] : [vitals.input, ...vitals.alerts]);
-const isOutput = ({ node }: Failures, vitals: Vitals | null): boolean =>
-  node.startsWith('influxdb_out') || vitals?.besideAlerts.includes(node) === true;
+function flowsOf(counters: TaskCounters | null): readonly Flow[] {
+  return counters === null ? [] : [counters.input, ...counters.alerts];
+}
 
+/** Whether the failing node only writes points, or lies in a branch that feeds no alert. */
+function isOutput({ node }: Failures, counters: TaskCounters | null): boolean {
+  return node.startsWith('influxdb_out') || counters?.besideAlerts.includes(node) === true;
+}
+
+/**
+ * The history of one task. Give it the counters regularly with `sample`, and get the judge's input from
+ * `updateRecord`.
+ */
 export class TaskHistory {
   readonly memory: TaskMemory;
-  #vitals: Vitals | null = null;
+  #counters: TaskCounters | null = null;
   #shortfalls: readonly Shortfall[] = [];
-  /** While the reach and its memory stay these objects, nothing can change before that time. */
-  #noted: { readonly reach: unknown; readonly memory: RouteMemory; readonly untilMs: Millis } | undefined;
+  /** Saves work: while the reach and its memory stay these objects, nothing can change before `untilMs`. */
+  #lastRouteUpdate: { readonly reach: unknown; readonly memory: RouteMemory; readonly untilMs: Millis } | undefined;
   #startedMs = 0;
   #arrivedMs = -Infinity;
-  /** Data from before a member's restart is no evidence that any comes now. */
+  /**
+   * Whether this object has seen the task select a point. Data from before a member's restart is no evidence that any
+   * comes now.
+   */
   #hasSeenInput = false;
   /** What is said of data that is not late yet, while this history has seen none. */
-  #unseen: 'waiting' | null = 'waiting';
-  readonly #series = new Map<string, Series>();
+  #stateBeforeInput: 'waiting' | null = 'waiting';
+  readonly #errorSeries = new Map<string, ErrorSeries>();
   #misdated: { readonly firstMs: Millis; readonly lastMs: Millis; readonly seconds: number } | null = null;
 
-  /** A memory that can't be read is learned again. */
+  /** `saved` is the `memory` of an earlier run. If it can't be read, everything is learned again. */
   constructor(saved?: unknown) {
-    this.memory = isMemory(saved)
-      ? { ...saved, routes: isRouteMemory(saved.routes) ? saved.routes : noRoutes }
-      : { ranMs: 0, flows: [], reach: { isHeard: false, sinceMs: 0, isOwed: false }, routes: noRoutes };
+    this.memory = restoreMemory(saved);
   }
 
-  /** For a task that has run for `ageMs` before anybody watched it. Its counts don't say when those points came. */
-  adopt(vitals: Vitals, ageMs: Millis): void {
-    this.sample(vitals, 0);
+  /**
+   * Takes the first sample of a task that has run for `ageMs` before anybody watched it. Its counts don't say when
+   * those points came.
+   */
+  adopt(counters: TaskCounters, ageMs: Millis): void {
+    this.sample(counters, 0);
     this.#startedMs -= ageMs;
     this.#arrivedMs = -Infinity;
     this.#hasSeenInput = false;
-    this.#unseen = null;
-    for (const [node, { count }] of this.#series) if (count === 0) this.#series.delete(node);
+    this.#stateBeforeInput = null;
+
+    for (const [node, { count }] of this.#errorSeries) {
+      if (count === 0) this.#errorSeries.delete(node);
+    }
   }
 
-  /** `vitals` is null if the task doesn't run. `elapsedMs` is the time since the last sample. */
-  sample(vitals: Vitals | null, elapsedMs: Millis): void {
-    const before = this.#vitals?.run === vitals?.run ? this.#vitals : null;
-    this.#vitals = vitals;
-    if (vitals === null) return;
-    const nowMs = (this.memory.ranMs += elapsedMs);
-    if (before === vitals) return;
-    if (before === null) this.#begin(vitals);
-    const earlier = flowsOf(before);
-    for (const [index, { points, calm, periodMs }] of flowsOf(vitals).entries()) {
-      const [learned, old] = [this.memory.flows[index], earlier[index]];
-      if (learned === undefined || points <= (old?.points ?? 0)) continue;
-      const known = learned.isEdited === true ? doubted(learned.rhythm) : learned.rhythm;
-      learned.rhythm = arrived(known, nowMs, calm > (old?.calm ?? 0), periodMs);
-      learned.isEdited = false;
-    }
-    if (vitals.arrived > (before?.arrived ?? 0)) this.#arrivedMs = nowMs;
-    if (vitals.input.points > (before?.input.points ?? 0)) this.#noteInput(vitals.pointSeconds);
-    for (const node of vitals.erring) this.#noteErrors(node, before, elapsedMs);
+  /** Learns from the task's counters, which are null if it doesn't run. `elapsedMs` is the time since the last sample. */
+  sample(counters: TaskCounters | null, elapsedMs: Millis): void {
+    const isSameRun = this.#counters?.run === counters?.run;
+    const before = isSameRun ? this.#counters : null;
+    this.#counters = counters;
+    if (counters === null) return;
+
+    this.memory.ranMs += elapsedMs;
+    if (before === counters) return;
+    if (before === null) this.#beginRun(counters);
+
+    this.#noteArrivals(flowsOf(counters), flowsOf(before));
+    if (counters.arrived > (before?.arrived ?? 0)) this.#arrivedMs = this.memory.ranMs;
+    if (counters.input.points > (before?.input.points ?? 0)) this.#noteInput(counters.pointSeconds);
+    for (const node of counters.erring) this.#noteErrors(node, before, elapsedMs);
   }
 
   /** How long ago the task has last selected a point. Null if this history has not seen it do so. */
@@ -99,20 +139,25 @@ export class TaskHistory {
     return (this.memory.flows[0]?.rhythm?.proofMs ?? 0) > 0;
   }
 
-  recordOf(now: Circumstances): TaskRecord {
-    if (now.isEnabled && now.receivers !== null)
-      this.#noteReach(now.receivers.some(({ silence }) => silence !== 'long'));
-    if (now.isEnabled && now.reach !== null) this.#noteRoutes(now.reach);
+  /** Notes whom the task reaches now, and returns these facts together with those from its history. */
+  updateRecord(current: CurrentFacts): TaskRecord {
+    if (current.isEnabled && current.receivers !== null) {
+      const isHeard = current.receivers.some(({ silence }) => silence !== 'long');
+      this.#noteReach(isHeard);
+    }
+    if (current.isEnabled && current.reach !== null) this.#noteRoutes(current.reach);
+
     const { ranMs, reach, routes } = this.memory;
-    const all = [...this.#series.values()].sort((a, b) => b.count - a.count);
-    const data = this.#data();
+    const longestFirst = [...this.#errorSeries.values()].sort((a, b) => b.count - a.count);
+    const data = this.#dataFacts();
     const misdated = data.intake === 'selected' ? this.#misdated : null;
+
     // In Node 20, this is several times as fast as spreading.
-    return Object.assign(data, now, {
-      failures: all.find((one) => !isOutput(one, this.#vitals)) ?? null,
-      lostWrites: all.find((one) => isOutput(one, this.#vitals)) ?? null,
-      lastError: all.find(({ lastMs }) => ranMs - lastMs < settledMs) ?? null,
-      query: this.#vitals?.query ?? null,
+    return Object.assign(data, current, {
+      failures: longestFirst.find((series) => !isOutput(series, this.#counters)) ?? null,
+      lostWrites: longestFirst.find((series) => isOutput(series, this.#counters)) ?? null,
+      lastError: longestFirst.find(({ lastMs }) => ranMs - lastMs < settledMs) ?? null,
+      query: this.#counters?.query ?? null,
       misdatedMs: misdated === null ? 0 : misdated.lastMs - misdated.firstMs,
       cutMs: reach.isOwed && !reach.isHeard ? ranMs - reach.sinceMs : 0,
       shortfalls: this.#shortfalls,
@@ -120,115 +165,190 @@ export class TaskHistory {
     });
   }
 
-  /** Somebody has said that the task's data is meant to pause. */
+  /** Stops expecting data, because somebody has called the present pause intended. */
   acceptPause(): void {
-    for (const learned of this.memory.flows) learned.rhythm = doubted(learned.rhythm);
+    for (const learned of this.memory.flows) learned.rhythm = restartLearning(learned.rhythm);
   }
 
-  /** Somebody has said that the task is meant to lack the receivers that it has lost within this time. */
+  /** Stops expecting the receivers that the task has lost within this time, because somebody has called that intended. */
   acceptCut(withinMs: Millis = Infinity): void {
     const { reach, routes, ranMs } = this.memory;
-    if (!reach.isHeard && ranMs - reach.sinceMs <= withinMs) this.memory.reach = { ...reach, isOwed: false };
-    if (ranMs - (routes.lowSinceMs ?? 0) > withinMs) return;
-    for (const { now } of this.#shortfalls) this.memory.routes = lowered(this.memory.routes, now, ranMs);
+
+    const wasCutOffLately = !reach.isHeard && ranMs - reach.sinceMs <= withinMs;
+    if (wasCutOffLately) this.memory.reach = { ...reach, isOwed: false };
+
+    const shortfallAgeMs = ranMs - (routes.lowSinceMs ?? 0);
+    if (shortfallAgeMs > withinMs) return;
+
+    for (const { now } of this.#shortfalls) this.memory.routes = lowerExpectation(this.memory.routes, now, ranMs);
     this.#shortfalls = [];
   }
 
-  /** A plan leaves one of its nodes with only this. */
+  /** Expects no more of an alert node than what a plan has `left` it. */
   acceptLoss(left: Reach): void {
     const { reach, routes, ranMs } = this.memory;
-    this.memory.routes = lowered(routes, left, ranMs);
+    this.memory.routes = lowerExpectation(routes, left, ranMs);
     if (left.count === 0) this.memory.reach = { ...reach, sinceMs: ranMs, isOwed: false };
   }
 
   /**
-   * A node keeps its rhythm when others are added or moved. After an edit above it, the old proof holds until the first point
-   * comes, so that a wrong filter is noticed. The rhythm must then be proven again.
+   * Carries what has been learned over to a new run. A node keeps its statistics when others are added or moved. After
+   * an edit above it, the old proof holds until the first point comes, so that a wrong filter is noticed.
    */
-  #begin(vitals: Vitals): void {
-    const [old, flows] = [this.memory.flows, flowsOf(vitals)];
-    const replaced = old.slice(1).filter((one) => flows.every(({ lineage }) => lineage !== one.lineage));
+  #beginRun(counters: TaskCounters): void {
+    const oldFlows = this.memory.flows;
+    const flows = flowsOf(counters);
+    const [oldInput, ...oldAlerts] = oldFlows;
+    const replacedAlerts = oldAlerts.filter((old) => flows.every(({ lineage }) => lineage !== old.lineage));
+
     this.memory.flows = flows.map(({ lineage }, index) => {
-      const same = [old[index], ...old].find((one) => one?.lineage === lineage);
-      if (same !== undefined) return { ...same };
-      return { lineage, rhythm: (index === 0 ? old[0] : replaced.shift())?.rhythm ?? null, isEdited: true };
+      // Several nodes may have one lineage, so the one at the same position comes first.
+      const unchanged = [oldFlows[index], ...oldFlows].find((old) => old?.lineage === lineage);
+      if (unchanged !== undefined) return { ...unchanged };
+
+      const predecessor = index === 0 ? oldInput : replacedAlerts.shift();
+      return { lineage, rhythm: predecessor?.rhythm ?? null, isEdited: true };
     });
+
     this.#startedMs = this.memory.ranMs;
-    this.#series.clear();
+    this.#errorSeries.clear();
     this.#misdated = null;
   }
 
-  /** Milliseconds that are read as nanoseconds fall into 1970, where their time passes a million times too slowly. */
+  #noteArrivals(flows: readonly Flow[], earlierFlows: readonly Flow[]): void {
+    for (const [index, { points, calm, periodMs }] of flows.entries()) {
+      const learned = this.memory.flows[index];
+      const earlier = earlierFlows[index];
+      if (learned === undefined || points <= (earlier?.points ?? 0)) continue;
+
+      const stats = learned.isEdited === true ? restartLearning(learned.rhythm) : learned.rhythm;
+      const isCalm = calm > (earlier?.calm ?? 0);
+      learned.rhythm = recordArrival(stats, this.memory.ranMs, isCalm, periodMs);
+      learned.isEdited = false;
+    }
+  }
+
+  /**
+   * Notes a selected point, and checks its time. Milliseconds that are read as nanoseconds fall into 1970, where their
+   * time passes a million times too slowly.
+   */
   #noteInput(seconds: number | null): void {
     this.#hasSeenInput = true;
-    const [nowMs, known] = [this.memory.ranMs, this.#misdated];
-    if (seconds === null || seconds >= secondsOf1970) this.#misdated = null;
-    else if (known !== null && Math.abs(seconds - known.seconds) <= 1 + (nowMs - known.firstMs) / 100_000)
-      this.#misdated = { ...known, lastMs: nowMs };
+    if (seconds === null || seconds >= secondsOf1970) {
+      this.#misdated = null;
+      return;
+    }
+
+    const nowMs = this.memory.ranMs;
+    const earlier = this.#misdated;
+    const standsStill =
+      earlier !== null && Math.abs(seconds - earlier.seconds) <= 1 + (nowMs - earlier.firstMs) / 100_000;
+
+    if (standsStill) this.#misdated = { ...earlier, lastMs: nowMs };
     else this.#misdated = { firstMs: nowMs, lastMs: nowMs, seconds };
   }
 
-  #noteErrors(
-    { name: node, received, emitted, failed, error }: ErringNode,
-    before: Vitals | null,
-    elapsedMs: Millis,
-  ): void {
+  /** Extends a node's series of errors, or ends it if the node has worked since the last sample. */
+  #noteErrors(erring: ErringNode, before: TaskCounters | null, elapsedMs: Millis): void {
+    const { name: node, received, emitted, failed, error } = erring;
     const old = before?.erring.find(({ name }) => name === node) ?? { received: 0, emitted: 0, failed: 0 };
-    const [nowMs, known] = [this.memory.ranMs, this.#series.get(node)];
-    const works = emitted > old.emitted || received - old.received > failed - old.failed;
-    if (failed === old.failed) {
-      if (works && known !== undefined) this.#series.set(node, { ...known, count: 0, hasWorked: true });
+    const newErrors = failed - old.failed;
+    const works = emitted > old.emitted || received - old.received > newErrors;
+
+    const lastSeries = this.#errorSeries.get(node);
+    if (newErrors === 0) {
+      if (works && lastSeries !== undefined) this.#errorSeries.set(node, { ...lastSeries, count: 0, hasWorked: true });
       return;
     }
-    const series = known?.count === 0 ? undefined : known;
-    const count = works ? 0 : (series?.count ?? 0) + failed - old.failed;
-    const firstMs = series?.firstMs ?? nowMs - elapsedMs;
-    const hasWorked = works || emitted > 0 || received > failed || known?.hasWorked === true;
-    this.#series.set(node, { node, error, count, hasWorked, firstMs, lastMs: nowMs, spanMs: nowMs - firstMs });
+
+    const nowMs = this.memory.ranMs;
+    const openSeries = lastSeries?.count === 0 ? undefined : lastSeries;
+    const count = works ? 0 : (openSeries?.count ?? 0) + newErrors;
+    const firstMs = openSeries?.firstMs ?? nowMs - elapsedMs;
+    const hasWorked = works || emitted > 0 || received > failed || lastSeries?.hasWorked === true;
+    this.#errorSeries.set(node, { node, error, count, hasWorked, firstMs, lastMs: nowMs, spanMs: nowMs - firstMs });
   }
 
   #noteReach(isHeard: boolean): void {
     const { reach, ranMs } = this.memory;
-    if (isHeard !== reach.isHeard) this.memory.reach = { ...reach, isHeard, sinceMs: ranMs };
-    else if (isHeard && !reach.isOwed && ranMs - reach.sinceMs >= settledMs)
-      this.memory.reach = { ...reach, isOwed: true };
+    if (isHeard !== reach.isHeard) {
+      this.memory.reach = { ...reach, isHeard, sinceMs: ranMs };
+      return;
+    }
+
+    const hasSettled = ranMs - reach.sinceMs >= settledMs;
+    if (isHeard && hasSettled && !reach.isOwed) this.memory.reach = { ...reach, isOwed: true };
   }
 
-  #noteRoutes(reach: NonNullable<Circumstances['reach']>): void {
-    const [noted, { routes, ranMs }] = [this.#noted, this.memory];
-    if (noted?.reach === reach && noted.memory === routes && ranMs < noted.untilMs) return;
-    const { memory, shortfalls } = noteRoutes(routes, reach, ranMs);
-    const settling = memory.present.map(({ sinceMs }) => sinceMs + settledMs).filter((atMs) => atMs > ranMs);
-    this.#noted = { reach, memory, untilMs: Math.min(...settling) };
+  #noteRoutes(reach: NonNullable<CurrentFacts['reach']>): void {
+    const { routes, ranMs } = this.memory;
+    const last = this.#lastRouteUpdate;
+    if (last?.reach === reach && last.memory === routes && ranMs < last.untilMs) return;
+
+    const { memory, shortfalls } = updateRouteMemory(routes, reach, ranMs);
+    const settlingTimes = memory.present.map(({ sinceMs }) => sinceMs + settledMs).filter((atMs) => atMs > ranMs);
+    this.#lastRouteUpdate = { reach, memory, untilMs: Math.min(...settlingTimes) };
+
     this.memory.routes = memory;
     this.#shortfalls = shortfalls.toSorted((a, b) => Number(a.kind === 'doubt') - Number(b.kind === 'doubt'));
   }
 
-  #data(): Pick<Course, 'supply' | 'silentMs' | 'expectedMs' | 'intake' | 'isNew'> {
-    const { ranMs, flows } = this.memory;
-    const expectedMs = this.#vitals?.expectedMs ?? null;
-    const [input, ...alerts] = flowsOf(this.#vitals).map(({ periodMs }, index) => {
-      const rhythm = flows[index]?.rhythm ?? null;
-      // The input is never called blind on a guess, because it may come only during incidents.
-      const supply = supplyOf(rhythm, ranMs, periodMs, index === 0 ? (expectedMs ?? 0) : expectedMs);
-      return { supply, periodMs, silentMs: ranMs - (rhythm?.lastMs ?? this.#startedMs) };
-    });
+  #dataFacts(): Pick<HistoryFacts, 'supply' | 'silentMs' | 'expectedMs' | 'intake' | 'isNew'> {
+    const expectedMs = this.#counters?.expectedMs ?? null;
+    const [input, ...alerts] = this.#flowStates(expectedMs);
     if (input === undefined) return { supply: null, silentMs: 0, expectedMs, intake: 'none', isNew: false };
-    const [{ supply, silentMs } = input] = (input.supply === 'fed' ? alerts : [input, ...alerts]).toSorted(
-      (a, b) => supplies.indexOf(a.supply) - supplies.indexOf(b.supply),
-    );
-    const isSelecting = input.supply === 'fed' && this.#hasSeenInput;
-    const isArriving = ranMs - this.#arrivedMs < Math.min(minuteMs, input.silentMs);
-    const firstMs = Math.max(input.periodMs, ...(input.supply === 'fed' ? alerts.map(({ periodMs }) => periodMs) : []));
-    const isNew = ranMs - this.#startedMs < patienceMs + 2 * firstMs;
-    const intake = isSelecting ? 'selected' : isArriving ? 'arriving' : 'none';
-    return { supply: supply === 'fed' && !isSelecting ? this.#unseen : supply, silentMs, expectedMs, isNew, intake };
+
+    const isInputFed = input.state === 'fed';
+    const candidates = isInputFed ? alerts : [input, ...alerts];
+    const worstFirst = candidates.toSorted((a, b) => dataStates.indexOf(a.state) - dataStates.indexOf(b.state));
+    const worst = worstFirst[0] ?? input;
+
+    const intake = this.#intake(input);
+    const supply = worst.state === 'fed' && intake !== 'selected' ? this.#stateBeforeInput : worst.state;
+
+    const alertPeriods = isInputFed ? alerts.map(({ periodMs }) => periodMs) : [];
+    const longestPeriodMs = Math.max(input.periodMs, ...alertPeriods);
+    const isNew = this.memory.ranMs - this.#startedMs < patienceMs + 2 * longestPeriodMs;
+
+    return { supply, silentMs: worst.silentMs, expectedMs, isNew, intake };
+  }
+
+  #flowStates(expectedMs: Millis | null): readonly FlowState[] {
+    const { ranMs, flows } = this.memory;
+
+    return flowsOf(this.#counters).map(({ periodMs }, index) => {
+      const stats = flows[index]?.rhythm ?? null;
+      // The input is never called blind on a guess, because it may come only during incidents.
+      const declaredMs = index === 0 ? (expectedMs ?? 0) : expectedMs;
+      const state = judgeData(stats, ranMs, periodMs, declaredMs);
+      return { state, periodMs, silentMs: ranMs - (stats?.lastMs ?? this.#startedMs) };
+    });
+  }
+
+  #intake(input: FlowState): HistoryFacts['intake'] {
+    if (input.state === 'fed' && this.#hasSeenInput) return 'selected';
+
+    const arrivalAgeMs = this.memory.ranMs - this.#arrivedMs;
+    return arrivalAgeMs < Math.min(minuteMs, input.silentMs) ? 'arriving' : 'none';
   }
 }
 
+function restoreMemory(saved: unknown): TaskMemory {
+  if (!isMemory(saved)) {
+    return { ranMs: 0, flows: [], reach: { isHeard: false, sinceMs: 0, isOwed: false }, routes: noRoutes };
+  }
+
+  const routes = isRouteMemory(saved.routes) ? saved.routes : noRoutes;
+  return { ...saved, routes };
+}
+
 function isMemory(row: unknown): row is Omit<TaskMemory, 'routes'> & { readonly routes?: unknown } {
-  const isLearned = (one: unknown): boolean => isObject(one) && (one['rhythm'] === null || isObject(one['rhythm']));
   if (!isObject(row)) return false;
+
   const { ranMs, flows, reach } = row;
-  return typeof ranMs === 'number' && isObject(reach) && Array.isArray(flows) && flows.every(isLearned);
+  return typeof ranMs === 'number' && isObject(reach) && Array.isArray(flows) && flows.every(isLearnedFlow);
+}
+
+function isLearnedFlow(flow: unknown): boolean {
+  return isObject(flow) && (flow['rhythm'] === null || isObject(flow['rhythm']));
 }

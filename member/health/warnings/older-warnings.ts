@@ -1,7 +1,10 @@
 /** Members before 0.6.0 give their warnings, and the messages of their problems, only as sentences. This reads those. */
 import type { WarningCode } from './warnings.ts';
 
-/** The first match counts. A warning that is missing here is taken for a risk. */
+/**
+ * The words by which each code is recognized. The first match counts. A warning that is missing here is taken for a
+ * risk.
+ */
 const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['handler-behind', /^handler .* events? waiting|^\d+ more handlers/],
   ['handler-gave-up', /has given up on/],
@@ -34,6 +37,7 @@ const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['join-secret-empty', /join-secret is/],
 ];
 
+/** The code of the warning that an older member has worded like this. Undefined if the words are unknown. */
 export function codeOfSentence(text: string): WarningCode | undefined {
   return sentences.find(([, words]) => words.test(text))?.[0];
 }

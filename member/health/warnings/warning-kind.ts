@@ -7,6 +7,7 @@
 export const impacts = ['stops', 'member', 'risks', 'unknown', 'none'] as const;
 export type Impact = (typeof impacts)[number];
 
+/** What all warnings with one code have in common. */
 export interface WarningKind {
   readonly meaning: string;
   /** The ID of its alert in `problems.tick`. Never reword one: an upgrade would end the open alert, and page again. */
@@ -32,5 +33,8 @@ export interface WarningKind {
   readonly needsComparison?: true;
 }
 
-/** For what is often normal for a while. It raises no alert, and `/health` doesn't list it. */
+/**
+ * The settings of a warning about something that is often normal for a while. It raises no alert, and `/health`
+ * doesn't list it.
+ */
 export const quiet = { isQuiet: true, severity: 'none', id: (subject: string) => subject } as const;

@@ -7,7 +7,7 @@ export interface Warning {
   readonly code: WarningCode;
   /** The files, tasks, handlers or members that it is about. One that is added later raises another alert. */
   readonly subjects: readonly string[];
-  /** Every reader sees this, so it quotes no error (rule D27). */
+  /** What is wrong, in a clause. Every reader sees this, so it quotes no error (rule D27). */
   readonly summary: string;
   /** The whole sentence, which may quote an error and so a secret. Empty if `/health` doesn't list it. */
   readonly text: string;
@@ -25,13 +25,16 @@ export interface Warning {
   readonly cause?: { readonly code: WarningCode; readonly name?: string };
 }
 
-/** `name` is one of the cause's subjects, or the first part of its ID. */
-export function isCauseOf(one: Warning, { cause }: Pick<Warning, 'cause'>): boolean {
-  if (cause?.code !== one.code) return false;
-  return cause.name === undefined || one.subjects.includes(cause.name) || one.idParts?.[0] === cause.name;
+/**
+ * Whether `candidate` explains the other warning. The cause's `name` is one of the candidate's subjects, or the
+ * first part of its ID.
+ */
+export function isCauseOf(candidate: Warning, { cause }: Pick<Warning, 'cause'>): boolean {
+  if (cause?.code !== candidate.code) return false;
+  return cause.name === undefined || candidate.subjects.includes(cause.name) || candidate.idParts?.[0] === cause.name;
 }
 
-/** `rest` continues the summary, and begins with its own punctuation. */
+/** Makes a warning that `/health` lists. `rest` continues the summary, and begins with its own punctuation. */
 export function warning(code: WarningCode, subjects: readonly string[], summary: string, rest = ''): Warning {
   return { code, subjects, summary, text: summary + rest };
 }
@@ -51,28 +54,37 @@ export function finding(code: WarningCode, subjects: readonly string[], summary:
   return { code, subjects, summary, text: '' };
 }
 
-/** Files are named without their folder. */
+/** The summary, followed by the subjects if it doesn't name them itself. Files are named without their folder. */
 export function namedSummary({ code, subjects, names, summary }: Warning): string {
   if (warningKinds[code].listsSubjects !== true) return summary;
-  return `${summary}: ${fewNames(names ?? subjects.map((subject) => subject.replace(/.*[/\\]/, '')))}`;
+
+  const shownNames = names ?? subjects.map((subject) => subject.replace(/.*[/\\]/, ''));
+  return `${summary}: ${fewNames(shownNames)}`;
 }
 
 /** The part of a handler's error that can't hold a secret. */
 export function harmlessCause(error: string | null | undefined): string | undefined {
-  return /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/.exec(
-    error ?? '',
-  )?.[0];
+  const statusOrNetworkError =
+    /\b(?:status|code):? [1-5]\d\d\b|\bE(?:CONN(?:REFUSED|RESET)|NOTFOUND|TIMEDOUT|HOSTUNREACH)\b|connection refused|no such host|timeout|timed out/;
+  return statusOrNetworkError.exec(error ?? '')?.[0];
 }
 
+/** The sentences that `/health` lists. */
 export function warningTexts(warnings: readonly Warning[]): readonly string[] {
-  return warnings.flatMap(({ text }) => (text === '' ? [] : text));
+  return warnings.map(({ text }) => text).filter((text) => text !== '');
 }
 
-/** One for each subject, and the same on every member. They don't change while the warning lasts. */
+/**
+ * The keys that identify a warning: one for each subject, and the same on every member. They don't change while the
+ * warning lasts.
+ */
 export function warningKeys({ code, subjects, idParts }: Warning): readonly string[] {
   const { id } = warningKinds[code];
-  if (idParts !== undefined || subjects.length === 0) return [id(...(idParts ?? []))];
-  return subjects.map((subject) => (hasSharedId(code) ? `${id()}: ${subject}` : id(subject)));
+  if (idParts !== undefined) return [id(...idParts)];
+  if (subjects.length === 0) return [id()];
+
+  if (hasSharedId(code)) return subjects.map((subject) => `${id()}: ${subject}`);
+  return subjects.map((subject) => id(subject));
 }
 
 /** Whether the ID of this code's alert is the same for all subjects. */

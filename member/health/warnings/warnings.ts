@@ -3,7 +3,8 @@ import { differenceWarningKinds } from './difference-warnings.ts';
 import { taskWarningKinds } from '../tasks/causes.ts';
 import { quiet, type WarningKind } from './warning-kind.ts';
 
-const [minuteMs, hourMs] = [60_000, 3_600_000];
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
 
 const kinds = {
   // Receivers and handlers
@@ -511,4 +512,5 @@ export function isWarningCode(code: string): code is WarningCode {
   return Object.hasOwn(kinds, code);
 }
 
+/** All codes, in the order in which warnings are listed. */
 export const warningCodes = Object.keys(kinds).filter(isWarningCode);

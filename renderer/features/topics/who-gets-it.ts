@@ -5,7 +5,7 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
-import type { Step } from '../../../member/health/routes/route.ts';
+import type { RouteStep } from '../../../member/health/routes/route.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
@@ -79,7 +79,7 @@ export function handlerRows(
   handlers: HandlersByTopic,
   events: readonly EventColumn[],
 ): readonly HandlerRow[] {
-  const specOf = (step: Step) => handlers.get(step.topic)?.find(({ id }) => id === step.handler) ?? [];
+  const specOf = (step: RouteStep) => handlers.get(step.topic)?.find(({ id }) => id === step.handler) ?? [];
   return (handlers.get(topic) ?? []).flatMap((first) => {
     const handlersOf = (name: string) => (name === topic ? [first] : (handlers.get(name) ?? []));
     const ways = new Map<HandlerSpec, readonly HandlerSpec[]>([[first, []]]);

@@ -3,7 +3,7 @@
  * round trip unchanged, so the form never loses anything.
  */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
-import { expectDataVar } from '../../../member/health/tasks/vitals.ts';
+import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import type { CallNode, Node, StatementNode } from '../../../member/tick/syntax/node.ts';

@@ -3,7 +3,7 @@ import type { Matched } from '../../../alerts/matchers/matching.ts';
 import { unpackMatch } from '../../../alerts/matchers/packed-match.ts';
 import { activeSilences } from '../../../alerts/silences/book.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
-import type { Route, Step } from '../../../health/routes/route.ts';
+import type { Route, RouteStep } from '../../../health/routes/route.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { silencings, type Receiver, type Silencing } from '../../../health/tasks/record.ts';
 import type { AttachedAlert } from '../../../pipeline/live-task.ts';
@@ -51,7 +51,7 @@ export function handlerKeyOf({ via }: Route, outlet: Outlet | undefined, moment:
 }
 
 /** A handler in a script gets the events of the script topic, if members share it. */
-function feedOf({ topic, handler, origin }: Step, outlet: Outlet | undefined, { state }: Moment): string {
+function feedOf({ topic, handler, origin }: RouteStep, outlet: Outlet | undefined, { state }: Moment): string {
   if (origin === 'topic' || outlet === undefined) return topic;
   return state.handlers.get(outlet.scriptTopic)?.some(({ spec }) => spec.id === handler) === true
     ? outlet.scriptTopic

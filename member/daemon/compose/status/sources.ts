@@ -2,7 +2,7 @@
 import type { Millis } from '../../../base/deadline.ts';
 import { isObject } from '../../../base/shape.ts';
 import type { SourceLack } from '../../../health/tasks/record.ts';
-import { steadyPauseMs } from '../../../health/tasks/rhythm.ts';
+import { steadyPauseMs } from '../../../health/tasks/arrival-stats.ts';
 import { Pace } from './pace.ts';
 
 export interface SourceState {

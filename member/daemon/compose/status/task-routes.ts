@@ -1,7 +1,7 @@
 /** Keeps the routes of a member's tasks. They are followed again only after a script, a handler or the configuration has changed. */
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { KnownOutline } from '../../../health/routes/outline.ts';
-import { wiredOf, type Wired } from '../../../health/tasks/ways.ts';
+import { summarizeRoutes, type RouteSummary } from '../../../health/tasks/receiver-status.ts';
 import { routesOf, wiringOf, type Services } from '../../../handlers/routes/routes.ts';
 
 export type Obstacles = Services['obstacle'];
@@ -10,7 +10,7 @@ export class TaskRoutes {
   #handlers: readonly HandlerSpec[] = [];
   #obstacle: Obstacles = () => null;
   #wiring = wiringOf([]);
-  #wired = new WeakMap<KnownOutline, Wired>();
+  #wired = new WeakMap<KnownOutline, RouteSummary>();
 
   /** Call this before asking. `obstacle` must be another function whenever its answers may have changed. */
   update(handlers: readonly HandlerSpec[], obstacle: Obstacles): void {
@@ -26,11 +26,11 @@ export class TaskRoutes {
   }
 
   /** `globals` are the services that the configuration has added to the running task. */
-  of(outline: KnownOutline, globals: () => readonly string[]): Wired {
+  of(outline: KnownOutline, globals: () => readonly string[]): RouteSummary {
     const known = this.#wired.get(outline);
     if (known !== undefined) return known;
     const services = { globals: globals(), obstacle: this.#obstacle };
-    const wired = wiredOf(outline, routesOf(outline, { ...this.#wiring, services }));
+    const wired = summarizeRoutes(outline, routesOf(outline, { ...this.#wiring, services }));
     this.#wired.set(outline, wired);
     return wired;
   }

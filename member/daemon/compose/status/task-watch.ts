@@ -10,8 +10,8 @@ import type { Receiver, SourceLack } from '../../../health/tasks/record.ts';
 import type { RouteMemory } from '../../../health/tasks/route-memory.ts';
 import { TaskHistory } from '../../../health/tasks/task-history.ts';
 import { isTroubled, type JudgedTask } from '../../../health/tasks/task-report.ts';
-import type { Vitals } from '../../../health/tasks/vitals.ts';
-import { unknownWays, waysOf } from '../../../health/tasks/ways.ts';
+import type { TaskCounters } from '../../../health/tasks/task-counters.ts';
+import { unknownReceivers, receiverStatus } from '../../../health/tasks/receiver-status.ts';
 import type { OpinionPeers } from '../opinion-peers.ts';
 import type { StoreLink } from '../store-link.ts';
 import { PeerInputs } from './peer-inputs.ts';
@@ -28,7 +28,7 @@ export interface DefinedTask {
   /** The last failure, or empty. */
   readonly error: string;
   /** Null unless it runs. */
-  readonly vitals: Vitals | null;
+  readonly counters: TaskCounters | null;
   /** The same object until the task changes. */
   outline(): Outline;
 }
@@ -95,7 +95,7 @@ export class TaskWatch {
   sample(tasks: readonly DefinedTask[], nowMs: Millis): void {
     const elapsedMs = Math.round(Math.min(nowMs - this.#sampledMs, longestStepMs));
     this.#sampledMs = nowMs;
-    for (const { id, vitals } of tasks) this.#historyOf(id).sample(vitals, elapsedMs);
+    for (const { id, counters } of tasks) this.#historyOf(id).sample(counters, elapsedMs);
     this.#sources.sample(this.#options.running().sources, nowMs, elapsedMs);
   }
 
@@ -107,30 +107,30 @@ export class TaskWatch {
     const lackOf = (sources: readonly SourceState[]) =>
       remembered(lacks, sources, () => this.#sources.lackOf(sources, nowMs));
     const judged = tasks.map((task): JudgedTask => {
-      const { id, isEnabled, isInternal, error, vitals } = task;
+      const { id, isEnabled, isInternal, error, counters } = task;
       const [history, sources, outlets] = [this.#historyOf(id), running.sourcesOf(id), running.outletsOf(id)];
-      history.sample(vitals, 0);
+      history.sample(counters, 0);
       const outline = task.outline();
       const alerts = alertsIn(outline);
       const ways =
-        vitals === null || outline.known === 'nothing'
-          ? unknownWays
-          : waysOf(
+        counters === null || outline.known === 'nothing'
+          ? unknownReceivers
+          : receiverStatus(
               routes.of(outline, () => [...new Set(outlets.flatMap(({ globals }) => globals))]),
               (route) => stateOfRoute(route, outletOf(outlets, route), moment),
             );
-      const record = history.recordOf({
+      const record = history.updateRecord({
         isEnabled,
         isInternal,
         hasAlerts: alerts.length > 0,
-        stop: vitals === null && error !== '' ? error : null,
+        stop: counters === null && error !== '' ? error : null,
         source: isInternal ? null : lackOf(sources),
         isBehindPeers: this.#peers.isBehind(id),
         receivers: ways.receivers,
         reach: ways.reach,
         unusable: ways.unusable,
         unheard: ways.unheard,
-        unfed: vitals === null ? (alerts.find(({ topic }) => isUnfed(topic))?.topic ?? null) : null,
+        unfed: counters === null ? (alerts.find(({ topic }) => isUnfed(topic))?.topic ?? null) : null,
       });
       const isCritical = record.shortfalls.some(({ now }) =>
         record.reach?.some((one) => one.key === now.key && outletOf(outlets, one)?.isCritical() === true),

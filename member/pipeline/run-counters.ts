@@ -1,6 +1,6 @@
 /** Reads from a run's nodes what the judge of a task's health needs. It samples counters, so a point costs nothing. */
 import type { Millis } from '../base/deadline.ts';
-import type { ErringNode, Flow, Vitals } from '../health/tasks/vitals.ts';
+import type { ErringNode, Flow, TaskCounters } from '../health/tasks/task-counters.ts';
 import type { Dbrp } from './definition.ts';
 import type { Machine } from './engine/machine.ts';
 import type { PipelineNode } from './graph/node.ts';
@@ -11,13 +11,13 @@ import { QueryMachine } from './nodes/query/query-machine.ts';
 import { WindowNode } from './nodes/window.ts';
 import { alertFeeders } from './outline/alert-feeders.ts';
 
-export type RunVitals = Omit<Vitals, 'run' | 'expectedMs'>;
+export type RunCounters = Omit<TaskCounters, 'run' | 'expectedMs'>;
 
 /** The returned function takes the time of the run's last point, in seconds. */
-export function vitalsReader(
+export function countersReader(
   ofNode: ReadonlyMap<PipelineNode, Machine>,
   dbrps: readonly Dbrp[],
-): (pointSeconds: number | null) => RunVitals {
+): (pointSeconds: number | null) => RunCounters {
   const [nodes, machines] = [[...ofNode.keys()], [...ofNode.values()]];
   const hashes = new Map(nodes.map((node) => [node, readParameters(node.parameters()).hash]));
   const wayThrough = (above: readonly PipelineNode[]): Pick<Flow, 'lineage' | 'periodMs'> => ({

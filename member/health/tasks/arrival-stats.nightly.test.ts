@@ -1,6 +1,6 @@
 /** Plays sixty days of arrivals for each pattern, fifty times. Each run starts at some time of the week, and has eight restarts and six edits. */
 import { expect, test } from 'vitest';
-import { arrived, doubted, supplyOf } from './rhythm.ts';
+import { recordArrival, restartLearning, judgeData } from './arrival-stats.ts';
 
 const [minute, hour, day] = [60, 3_600, 86_400];
 const [end, runs] = [60 * day, 50];
@@ -58,7 +58,7 @@ function play({ times, outages = [], fires = false, period = 0, doubtAt = Infini
   const acts = [...stops, { from: doubtAt, to: doubtAt, what: 'doubt' }].sort((a, b) => a.from - b.from);
   let [rhythm, down, last, began, wasBlind] = [null, 0, 0, 0, false];
   const look = (now: number): void => {
-    const isBlind = supplyOf(rhythm, 1_000 * (now - down), 1_000 * period, null) === 'blind';
+    const isBlind = judgeData(rhythm, 1_000 * (now - down), 1_000 * period, null) === 'blind';
     if (isBlind && !wasBlind && !outages.some(({ from, to }) => from < now && to > last)) sum.falseAlarms++;
     wasBlind = isBlind;
   };
@@ -67,7 +67,7 @@ function play({ times, outages = [], fires = false, period = 0, doubtAt = Infini
       const { from, to, what } = acts.shift();
       look(from);
       if (what === 'restart') down += to - from;
-      if (what === 'doubt') rhythm = doubted(rhythm);
+      if (what === 'doubt') rhythm = restartLearning(rhythm);
     }
     look(now);
   };
@@ -77,7 +77,7 @@ function play({ times, outages = [], fires = false, period = 0, doubtAt = Infini
     if (wasBlind && outages.some(({ from, to }) => to - from > 30 * minute && from >= last && to <= now)) sum.seen++;
     if (now - last > hour) began = now;
     // A rule takes five minutes to fire.
-    rhythm = arrived(rhythm, 1_000 * (now - down), !fires || now - began < 5 * minute, 1_000 * period);
+    rhythm = recordArrival(rhythm, 1_000 * (now - down), !fires || now - began < 5 * minute, 1_000 * period);
     wasBlind = false;
     last = now;
   }

@@ -4,7 +4,7 @@ import type { Millis } from '../../base/deadline.ts';
 /** `var expect_data = 15m` declares how long a task's data may pause. `0s` says that it comes at no fixed times. */
 export const expectDataVar = 'expect_data';
 
-export interface Vitals {
+export interface TaskCounters {
   /** Changes when the task is started again, and its counts begin at 0. */
   readonly run: unknown;
   /** The script's `expect_data`. Null if it has none. */
@@ -25,6 +25,7 @@ export interface Vitals {
   readonly pointSeconds: number | null;
 }
 
+/** The points that have reached one place in a task: its input, or an alert node. */
 export interface Flow {
   /** Changes with each edit that may change which points come this far. */
   readonly lineage: string;
@@ -35,6 +36,7 @@ export interface Flow {
   readonly periodMs: Millis;
 }
 
+/** The counters of a node that has had errors. */
 export interface ErringNode {
   /** Such as `eval2`. */
   readonly name: string;
@@ -42,6 +44,6 @@ export interface ErringNode {
   readonly received: number;
   readonly emitted: number;
   readonly failed: number;
-  /** The last one. Empty if it is unknown. */
+  /** The last error. Empty if it is unknown. */
   readonly error: string;
 }
