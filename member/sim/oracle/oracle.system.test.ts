@@ -31,6 +31,7 @@ test.for([
   [2287, 'two members pass a clear on with different times'],
   [3002, "a member's clock is two minutes behind, and another member crashes"],
   [3182, 'an old OK from a member whose clock was ahead reaches a new owner'],
+  [24_019, "an inhibiting alert's recovery waits for a member that has a newer version, and lags"],
 ] as const)('with seed %i, scripts with handlers tell the truth although %s', async ([seed]) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
 });
