@@ -30,6 +30,14 @@ export function isBehindHead(node: NodeState, computed: Ranked, head: Ranked | n
   return computed.placeNs <= node.placeNs || contradictsHead;
 }
 
+/** Whether the result of a retried query contradicts a newer event (rule D47). */
+export function isSuperseded(
+  { level, timeNs, isRetried }: { readonly level: number; readonly timeNs: bigint; readonly isRetried?: true },
+  head: Ranked,
+): boolean {
+  return isRetried === true && head.placeNs > timeNs && head.level !== level;
+}
+
 /** `disputed` is a head that is apart with another level. If that lasts for a delay, it is `stuck`. */
 export function compareWithHead(
   node: NodeState,

@@ -23,6 +23,8 @@ export interface KnownOutline {
   readonly nodes: readonly OutlinedNode[];
   readonly alerts: readonly OutlinedAlert[];
   readonly outputs: readonly OutlinedOutput[];
+  /** A UDF is a program, so its effects are unknown. */
+  readonly hasUdf: boolean;
   readonly varNames: readonly string[];
   /** The script's `expect_data`. Null if it has none. */
   readonly expectedMs: Millis | null;

@@ -86,6 +86,14 @@ const kinds = {
     scope: 'cluster',
   },
   ...taskWarningKinds,
+  'task-missed-runs': {
+    meaning:
+      "In the last day, InfluxDB has not answered a batch task's query in time, and no other member is known to have made that run.",
+    impact: 'none',
+    effect: 'That run has raised no alert, and has written no result.',
+    remedy: "Look at that range's data yourself. A replay would repeat the task's effects, and send real alerts.",
+    ...quiet,
+  },
   'task-growing': {
     meaning: "A task's groups have doubled step by step, to over 10,000, and have still grown in the last three days.",
     id: (task) => `keeping ever more groups: ${task}`,

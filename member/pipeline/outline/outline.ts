@@ -43,6 +43,7 @@ export function outlineOfDefinition(
       unknown.add(node);
   return {
     known: standIns.length === 0 ? 'all' : 'partly',
+    hasUdf: nodes.some((node) => node instanceof UdfNode),
     task,
     type,
     dbrps,

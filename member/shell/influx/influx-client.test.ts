@@ -111,3 +111,30 @@ test('writes wait for each other, but a query waits for none', async () => {
     expect(await one).toBeNull();
   }
 });
+
+const answerWith = (status) => ({ kind: 'answer', status, headers: {}, body: '' });
+const refused = { kind: 'failed', reason: 'connection refused' };
+const timedOut = { kind: 'failed', reason: 'timeout', cause: 'timeout' };
+
+test.each([
+  [[refused], 'outage', false],
+  [[answerWith(502)], 'outage', false],
+  [[answerWith(503)], 'outage', false],
+  [[refused, answerWith(504)], 'outage', false],
+  [[timedOut, refused], 'timeout', false],
+  [[answerWith(500)], undefined, true],
+  [[refused, answerWith(401)], undefined, true],
+])(
+  'if the URLs answer %j, a query fails with the cause %s, and reachable is %s',
+  async (outcomes, cause, isReachable) => {
+    const exchange = ({ url }) => Promise.resolve(outcomes[Number(new URL(url).port) - 1]);
+    const sender = { exchange, send: (request, done) => void exchange(request).then(done) };
+    const urls = outcomes.map((_, index) => `http://influx:${index + 1}`);
+    const tls = { ca: '', cert: '', key: '', isInsecure: false };
+    const client = createInfluxClient({ urls, authorization: () => undefined, timeoutMs: null, tls }, sender).value;
+
+    const failed = new Promise((resolve) => client.select('SELECT v FROM m', { done: (_error, why) => resolve(why) }));
+    expect(await failed).toBe(cause);
+    expect((await client.reach(1_000)).ok).toBe(isReachable);
+  },
+);

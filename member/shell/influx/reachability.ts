@@ -1,5 +1,6 @@
 /** Warns of an InfluxDB that doesn't answer, whether it is meant for subscriptions or only for queries. */
 import { warning, type Warning } from '../../health/warnings/warning.ts';
+import { pingEveryMs } from '../../influx/downtime.ts';
 import type { InfluxClient } from './influx-client.ts';
 
 export interface ReachabilityWatch {
@@ -7,7 +8,6 @@ export interface ReachabilityWatch {
   close(): void;
 }
 
-const askEveryMs = 10_000;
 /** InfluxDB may start a little later than this member, or restart. */
 const failuresForWarning = 2;
 
@@ -16,11 +16,14 @@ export function watchReachability(name: string, client: Pick<InfluxClient, 'reac
   let failures = 0;
   let error = '';
   const ask = async (): Promise<void> => {
-    const result = await client.reach(askEveryMs);
+    const result = await client.reach(pingEveryMs);
     failures = result.ok ? 0 : failures + 1;
     if (!result.ok) error = result.error;
   };
-  const timer = setInterval(() => void ask(), askEveryMs).unref();
+
+  // Only the client's `downtime` needs the first answer. It is too early for a warning.
+  void client.reach(pingEveryMs);
+  const timer = setInterval(() => void ask(), pingEveryMs).unref();
   return {
     warnings: () =>
       failures < failuresForWarning

@@ -60,7 +60,11 @@ export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
   const run = { plan, cluster, reference: await play(plan, 'reference') };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
-    const problem = problemOf(story, [...checks[faultLevel], endsOnlyWhenFine, hasNoLastingFalseOk], run);
+    const problem = problemOf(
+      story,
+      [...checks[faultLevel], endsOnlyWhenFine, awaitsLatePoints, hasNoLastingFalseOk],
+      run,
+    );
     if (problem === undefined) return [];
     const alike = story.told.findIndex(({ event }, at) => !isTwin(event, story.expected[at]?.event));
     const from = Math.max(0, (alike < 0 ? story.told.length : alike) - 2);
@@ -214,6 +218,13 @@ function endsOnlyWhenFine({ task, told, expected }: Story, { plan, cluster }: Ru
     return event.level === 'OK' && !isCleared(event) && soundValue(plan, second) > 3;
   });
   return wrong && `has ${describe(wrong)}, although the fault goes on`;
+}
+
+/** The errors never stop, so an OK comes from a range whose points InfluxDB had not got yet. */
+function awaitsLatePoints({ task, told }: Story): string | undefined {
+  if (task !== 'slowErrors') return undefined;
+  const wrong = told.find(({ event }) => event.level === 'OK' && !isCleared(event));
+  return wrong && `has ${describe(wrong)}, although the errors go on ${serious}`;
 }
 
 /** One member's repeats are enough. Each change may bring another member to the front. */

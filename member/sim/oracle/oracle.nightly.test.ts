@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { drawInfluxPlan } from './influx-outages.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
@@ -21,4 +22,8 @@ test.for(seeds.slice(0, 8).map((seed) => 5_000 + seed))(
 
 test.for(seeds.slice(0, 15))('with seed %i, so does a cluster that shares its tasks', async (seed) => {
   expect((await judgePlan(drawSavePlan(seed))).violations).toEqual([]);
+});
+
+test.for(seeds.slice(0, 12))('with seed %i, so does a cluster whose InfluxDB has outages', async (seed) => {
+  expect((await judgePlan(drawInfluxPlan(seed))).violations).toEqual([]);
 });

@@ -60,6 +60,15 @@ export interface Fault {
   readonly to: number;
 }
 
+/** These members can't reach InfluxDB from the second `from` until just before `to`. */
+export interface InfluxOutage {
+  readonly members: readonly number[];
+  readonly from: number;
+  readonly to: number;
+  /** Set if InfluxDB itself is down. The points of that time are written only in this second. */
+  readonly flushedAt?: number;
+}
+
 export interface Plan {
   readonly seed: number;
   /** Each round plays the same plan with other small delays. Default: 0. */
@@ -98,6 +107,7 @@ export interface Plan {
   readonly isUndated?: boolean;
   /** When Telegraf gets no answer from a member, and so sends its lines again. The reference gets each line once. */
   readonly timeouts?: readonly Pick<Fault, 'member' | 'from' | 'to'>[];
+  readonly influxOutages?: readonly InfluxOutage[];
   /** See `WorldSettings`. */
   readonly dnsCacheMs?: number;
   readonly scripts?: ScriptHandlers | undefined;

@@ -19,6 +19,9 @@ export const shortWindow = 6;
 /** An unaligned window is evaluated after this many points, so that a member can be in as many phases. */
 export const phases = 3;
 
+/** The seconds between two runs of the tasks `slow` and `slowErrors`. */
+export const slowInterval = 30;
+
 export const hosts = ['odd', 'mute'] as const;
 export type Host = (typeof hosts)[number];
 
@@ -38,7 +41,7 @@ export const commonTasks = [
   'deadman',
 ] as const;
 /** `twinM` and `twinP` share their alert IDs. */
-export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held', 'errors'] as const;
+export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held', 'errors', 'slow', 'slowErrors'] as const;
 export type TaskName = (typeof taskNames)[number];
 
 export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic }: ScriptOptions): string {
@@ -52,7 +55,8 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
   const lasting = (above: number, as: string): string =>
     `|stateDuration(lambda: "v" > ${above}).unit(${span(1)}).as('${as}')`;
   const max = `|max('v').as('v')${levels}`;
-  const errorCount = `batch|query('SELECT count(v) AS v FROM "db"."rp".errors').period(5m).every(2s).align().groupBy('h')`;
+  const errorCount = (every: number): string =>
+    `batch|query('SELECT count(v) AS v FROM "db"."rp".errors').period(5m).every(${every}s).align().groupBy('h')`;
   const scripts: Record<TaskName, string> = {
     parent: `${from.replace("'m'", "'p'")}|alert().crit(lambda: "v" > 5).stateChangesOnly().inhibit('child', 'h')`,
     // After a wrong clock, a member that lags has to ask about each change, and judges inhibition only afterwards.
@@ -70,7 +74,10 @@ export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic
     held: `${inOrder}${lasting(limit, 'c')}${lasting(3, 'w')}|alert().warn(lambda: "w" >= 2).crit(lambda: "c" >= 2).stateChangesOnly()`,
     batch: `batch|query('SELECT v FROM "db"."rp".m').period(2s).every(2s).align().groupBy('h')${levels}`,
     // A query from a fast clock reaches beyond the data, and finds too few.
-    errors: `${errorCount}|alert().crit(lambda: "v" > 285).stateChangesOnly()`,
+    errors: `${errorCount(2)}|alert().crit(lambda: "v" > 285).stateChangesOnly()`,
+    slow: `batch|query('SELECT first(v) AS v FROM "db"."rp".m').period(20s).every(${slowInterval}s).align().groupBy('h')${levels}`,
+    // It can do without the points of twenty seconds. A member knows of any longer outage that it has lasted for over ten.
+    slowErrors: `${errorCount(slowInterval)}|alert().crit(lambda: "v" >= 279).stateChangesOnly()`,
     deadman: `${from}|deadman(0.0, 2s).stateChangesOnly()`,
     sparse: `${from.replace("'m'", "'s'")}${levels}.stateChangesOnly()`,
     twinM: `${inOrder}${levels}.stateChangesOnly()`,

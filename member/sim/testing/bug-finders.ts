@@ -2,6 +2,7 @@
 import { runGroups } from '../groups/judge.ts';
 import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';
+import { drawInfluxPlan } from '../oracle/influx-outages.ts';
 import { drawPlan, type Plan } from '../oracle/plan.ts';
 import { drawSavePlan } from '../oracle/saves.ts';
 import { drawScriptPlan } from '../oracle/script-handlers.ts';
@@ -20,5 +21,6 @@ export const finders = {
   'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
   'the oracle of clocks': (seed) => judged(drawClockPlan(seed)),
   'the oracle of saves': (seed) => judged(drawSavePlan(seed)),
+  'the oracle of InfluxDB': (seed) => judged(drawInfluxPlan(seed)),
   'the check of groups': async (seed) => (await runGroups(seed)).violations,
 } satisfies Record<string, Finder>;
