@@ -6,7 +6,7 @@ import { hasMod } from '../../shared/app/keys.ts';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { FiringNote, useFiring } from '../../shared/rules/make-it-fire.tsx';
 import type { NewTask } from '../../shared/rules/new-task.ts';
-import { scriptOf } from '../../shared/rules/rule-script.ts';
+import { scriptOf, textProblem } from '../../shared/rules/rule-script.ts';
 import { ruleSentence } from '../../shared/rules/rule-words.ts';
 import { missingIn, withAmount, type Rule } from '../../shared/rules/rule.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
@@ -59,7 +59,8 @@ export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {
   const [isScriptShown, setScriptShown] = useState(!isForm);
   const hasMember = useMemberNames().some((member) => !task.leftOut.includes(member));
   const lack = isForm && missingIn(rule).length > 0 ? askFor(rule) : destination.problem;
-  const whyOff = nameProblem ?? lack ?? (hasMember ? null : 'Choose a member under Message and more.');
+  const refusal = isForm ? textProblem(rule) : null;
+  const whyOff = nameProblem ?? refusal ?? lack ?? (hasMember ? null : 'Choose a member under Message and more.');
   const part = { rule, known, set: (changed: Partial<Rule>) => draft.setRule({ ...rule, ...changed }) };
   const step = stepFor(events);
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -8,7 +8,7 @@ import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { preview } from '../../../member/authoring/preview/preview.ts';
 import type { PreviewAlert } from '../../../member/authoring/preview/outcome.ts';
 import { calculations, comparisons, freshRule, withKind, type Comparison, type Limit, type Rule } from './rule.ts';
-import { ruleOf, scriptOf } from './rule-script.ts';
+import { ruleOf, scriptOf, textProblem } from './rule-script.ts';
 
 const cpu: Rule = {
   ...freshRule,
@@ -301,5 +301,32 @@ describe('in the real engine', () => {
       ['OK', 'idle:web is sending again'],
     ]);
     expect(firedBy(rule, 40, () => 1)).toEqual([]);
+  });
+});
+
+describe("a user's text", () => {
+  const pieces = ["'", "''", '\\', '"', '\n', '\r', '//', ')', "|exec('x')", '{{', '$&', ' ', 'a', 'é', '😀'];
+  const text = fc.string({ unit: fc.constantFrom(...pieces), minLength: 1, maxLength: 8 });
+  const places = [
+    ...['db', 'rp', 'measurement', 'field', 'whole', 'message', 'topic'].map((key) => (value) => ({ [key]: value })),
+    (value) => ({ each: [value] }),
+    (value) => ({ only: { tag: value, value: 'v' } }),
+    (value) => ({ only: { tag: 't', value } }),
+  ];
+
+  test('stays text wherever it stands, or is refused for the backslash at its end', () => {
+    const property = fc.property(text, fc.constantFrom(...places), (value, place) => {
+      const rule = { ...cpu, take: 'ratio', whole: 'all', isCounter: true, ...place(value) };
+      const parsed = ruleOf(scriptOf(rule), rule);
+      const problem = textProblem(rule);
+
+      expect(parsed).not.toBeNull();
+      expect(problem ?? parsed).toEqual(problem === null ? rule : expect.stringContaining('ends with a backslash'));
+    });
+    fc.assert(property, { numRuns: 300 });
+  });
+
+  test.for(["Clean up 'C:\\temp'", 'C:\\', "\\ ''" + "').exec('x"])('%s is a message', (message) => {
+    expect(ruleOf(scriptOf({ ...cpu, message }), freshRule).message).toBe(message);
   });
 });

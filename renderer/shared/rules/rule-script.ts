@@ -20,12 +20,33 @@ import {
   type Rule,
   type RuleLevel,
 } from './rule.ts';
+import { referenceLiteral, stringLiteral } from './tick-literals.ts';
 
 const levels = ['warn', 'crit'] as const;
 
 export function scriptOf(rule: Rule): string {
   const title = rule.title === '' ? [] : rule.title.split('\n').map((line) => `// ${line}`.trimEnd());
   return [...title, bodies[rule.kind](rule)].join('\n');
+}
+
+/** Why one of the rule's texts can't be written into a script. Null if all can. */
+export function textProblem(rule: Rule): string | null {
+  const { db, rp, measurement, only, each, message, topic } = rule;
+  const fields = usedFields(rule);
+  const strings = [db, rp, measurement, only?.value ?? '', ...each, ...fields, message, topic];
+  const references = [only?.tag ?? '', ...(hasCounters(rule) ? fields : [])];
+
+  const refused =
+    strings.find((text) => stringLiteral(text) === null) ?? references.find((name) => referenceLiteral(name) === null);
+  if (refused === undefined) return null;
+
+  const reason = refused.endsWith('\\') ? 'it ends with a backslash' : 'it has an invalid character';
+  return `TICKscript can’t hold “${refused}”, because ${reason}.`;
+}
+
+function usedFields({ kind, take, field, whole }: Rule): readonly string[] {
+  if (kind === 'deadman') return [];
+  return take === 'ratio' ? [field, whole] : [field];
 }
 
 /**
@@ -214,13 +235,13 @@ function sending({ onlyChanges, topic }: Rule): string {
   return `${onlyChanges ? '        .stateChangesOnly()\n' : ''}${topic === '' ? '' : `        .topic(${quoted(topic)})\n`}`;
 }
 
-/** Text with a backslash is triple-quoted. In an ordinary string, the backslash could escape a quote. */
+/** A text that no script can hold is written as `?`, and `textProblem` refuses the rule. */
 function quoted(text: string): string {
-  return text.includes('\\') ? `'''${text}'''` : `'${text.replaceAll("'", "\\'")}'`;
+  return stringLiteral(text) ?? "'?'";
 }
 
 function reference(name: string): string {
-  return `"${name.replaceAll('"', '\\"')}"`;
+  return referenceLiteral(name) ?? '"?"';
 }
 
 // ---- reading ----
