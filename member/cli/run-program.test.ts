@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { runProgram } from './run-program.ts';
+import { bytecodePath, runProgram } from './run-program.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -20,8 +20,7 @@ function run(source: string, bytecode?: Buffer): unknown[] {
   vi.stubGlobal('told', (value: unknown) => told.push(value));
   const file = join(folder, 'program.js');
   writeFileSync(file, source);
-  if (bytecode !== undefined)
-    writeFileSync(join(folder, `program.${process.platform}-${process.arch}.bytecode`), bytecode);
+  if (bytecode !== undefined) writeFileSync(bytecodePath(file), bytecode);
   runProgram(file);
   return told;
 }
@@ -44,4 +43,18 @@ test('a program also runs if V8 rejects its bytecode', () => {
   expect(run('told("of the source");', foreign)).toEqual(['of the source']);
   expect(run('told("of the source");', Buffer.from('no bytecode'))).toEqual(['of the source']);
   expect(run('told("of the source");', Buffer.alloc(0))).toEqual(['of the source']);
+});
+
+test.for([
+  ['patch of Node', { versions: { ...process.versions, node: '20.0.0' } }],
+  ['patch of V8', { versions: { ...process.versions, v8: `${process.versions.v8}1` } }],
+  ['build of the same version', { config: { ...process.config, variables: {} } }],
+  ['processor', { arch: 'other' }],
+])("another %s does not get this runtime's bytecode", ([, difference]) => {
+  const own = bytecodePath('program.js');
+  vi.stubGlobal('process', { ...process, ...difference });
+  const other = bytecodePath('program.js');
+  vi.unstubAllGlobals();
+
+  expect(other).not.toBe(own);
 });
