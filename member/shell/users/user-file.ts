@@ -3,8 +3,8 @@
  * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
  * effect on the next request.
  */
-import fs, { chownSync, lstatSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import fs, { chownSync, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -12,7 +12,7 @@ import { isObject } from '../../base/shape.ts';
 import { readTextFile } from '../../base/text-file.ts';
 import { isRemoved } from '../../cluster/logins.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
-import { replaceFile } from '../files/replace-file.ts';
+import { replaceFile, replaceNamedFile } from '../files/replace-file.ts';
 import { jsonObject } from '../json/json-object.ts';
 import type { Logger } from '../log/log.ts';
 import { costOf } from './bcrypt.ts';
@@ -106,7 +106,7 @@ export function isManaged(path: string): boolean {
   return stats !== undefined && (!stats.isFile() || (stats.mode & 0o200) === 0);
 }
 
-/** Replaces the file atomically, so that a member never reads a partial one. */
+/** Replaces the file atomically, so that a member never reads a partial one. A link stays, and its target is replaced. */
 export async function writeUserFile(path: string, { users, removals }: UserList): Promise<Result<void, string>> {
   const timeText = (ms: number | undefined): string | undefined => (ms ? new Date(ms).toISOString() : undefined);
   const document = {
@@ -121,14 +121,24 @@ export async function writeUserFile(path: string, { users, removals }: UserList)
     }),
   };
   try {
-    makeFolder(dirname(path));
-    // This often runs as root, while the member runs under another account. That account must own the new file.
-    const owner = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
-    await replaceFile(path, `${JSON.stringify(document, null, 2)}\n`, { mode: privateFileMode, owner });
+    await replaceUserFile(path, `${JSON.stringify(document, null, 2)}\n`);
     return ok(undefined);
   } catch (error) {
     return err(`cannot write the users: ${errorText(error)}`);
   }
+}
+
+async function replaceUserFile(path: string, content: string): Promise<void> {
+  const old = statSync(path, { throwIfNoEntry: false });
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  // The target keeps its mode too, because the member may read it only through its group.
+  if (isLink && old !== undefined) return replaceNamedFile(path, content);
+  if (isLink) return replaceUserFile(resolve(realpathSync(dirname(path)), readlinkSync(path)), content);
+
+  makeFolder(dirname(path));
+  // This often runs as root, while the member runs under another account. That account must own the new file.
+  const owner = old ?? statSync(dirname(path));
+  return replaceFile(path, content, { mode: privateFileMode, owner });
 }
 
 /**
