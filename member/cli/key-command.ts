@@ -1,6 +1,10 @@
 import type { Command } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 
+const stillValid =
+  "InfluxDB's subscription tokens, the join secret, passwords and the keys of alert services stay valid. " +
+  'To revoke them, see "If a backup leaks" in the manual.\n';
+
 export const keyCommand: Command = {
   words: 'rotate',
   text: 'Replaces the keys that secure calls and gossip between members.',
@@ -14,6 +18,7 @@ export const keyCommand: Command = {
       throw badArguments(`unknown subcommand ${JSON.stringify(args.join(' '))}: it must be rotate`);
     const waitingFor = (await context.connection.json('POST', '/cluster/keys'))['waiting-for'];
     context.out(rotatedText(Array.isArray(waitingFor) ? waitingFor.map(String) : []));
+    context.out(stillValid);
   },
 };
 
