@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:http';
-import { connect, type AddressInfo } from 'node:net';
+import { connect, createServer as createTcpServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -128,12 +128,30 @@ test('downloads nothing without a display or with --browser', async () => {
   expect(mirror.downloads()).toBe(0);
 });
 
+test('waits for a mirror that answers late, and names --browser meanwhile', async () => {
+  mirror.setMood('silent');
+  const started = start();
+  await until(() => started.output().includes('start with --browser'), 60_000, started.output);
+  mirror.setMood('works');
+  expect(await started.ended).toContain(desktop());
+});
+
+test('opens the browser after 5 s if no connection comes about', async () => {
+  // Like a network that drops all packets, it never completes the handshake.
+  const server = createTcpServer((socket) => socket.on('error', () => undefined).resume()).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const output = await start([], ':0', { ELECTRON_MIRROR: `https://127.0.0.1:${server.address().port}/` }).ended;
+  server.close();
+
+  expect(output).toContain('no connection within 5 s');
+  expect(output).toContain(inBrowser);
+});
+
 for (const [mood, reason] of [
-  ['silent', 'nothing arrived for 5 s'],
   ['breaks', 'other side closed'],
   ['lies about the checksum', 'did not match'],
 ] as const) {
-  test(`a mirror that ${mood === 'silent' ? 'is silent' : mood} opens the browser and leaves no files; the next start tries again`, async () => {
+  test(`a mirror that ${mood} opens the browser and leaves no files; the next start tries again`, async () => {
     const before = installed();
     mirror.setMood(mood);
     const output = await start().ended;

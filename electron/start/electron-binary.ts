@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { labHome } from '../lab/storage/lab-files.ts';
 import { rename } from '../system/rename.ts';
 import { installerNetwork, npmrcTexts } from './npm-network.ts';
-import type { Arrived } from './run-installer.ts';
+import type { Arrived, InstallerReport } from './run-installer.ts';
 
 export const fileInDistribution =
   { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' }[process.platform as string] ?? 'electron';
@@ -117,7 +117,10 @@ function runInstaller(
   let errors = '';
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (errors += text));
   const progress = new Progress(output, versionOf(folder));
-  child.on('message', (arrived) => progress.show(arrived as Arrived));
+  child.on('message', (report: InstallerReport) => {
+    if (report === 'waiting') progress.showWaiting();
+    else progress.show(report);
+  });
   return new Promise((resolve) => {
     child.on('error', (error) => resolve(error.message));
     child.on('close', (code, signal) => {
@@ -138,6 +141,13 @@ class Progress {
   constructor(output: NodeJS.WriteStream, version: string) {
     this.output = output;
     this.version = version;
+  }
+
+  showWaiting(): void {
+    this.end();
+    this.output.write(
+      'Still waiting for the download of Electron. To use your browser instead, press Ctrl+C and start with --browser.\n',
+    );
   }
 
   show({ bytes, total }: Arrived): void {

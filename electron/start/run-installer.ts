@@ -4,6 +4,7 @@
  *
  * The installer is in a folder created just for this run. If the parent dies, this process removes that folder.
  */
+import { subscribe } from 'node:diagnostics_channel';
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
@@ -15,14 +16,24 @@ export interface Arrived {
   readonly total: number | null;
 }
 
-const firstByteLimitMs = 5_000;
-/**
- * How long the download may stall once it has begun. This is longer than `firstByteLimitMs`, because giving up midway
- * would discard what has already been downloaded.
- */
+/** `waiting` says that the server has got the request, and has sent nothing yet. */
+export type InstallerReport = Arrived | 'waiting';
+
+/** Without a connection by then, the computer is probably offline, and the browser opens instead. */
+const connectLimitMs = 5_000;
+/** A company's proxy may scan the whole download before it answers. */
+const firstByteLimitMs = 300_000;
+/** How long the download may stall once it has begun. */
 const pauseLimitMs = 30_000;
 
 const plainFetch = globalThis.fetch;
+
+/** How many requests have gone out on an open connection. Asking a proxy for a tunnel doesn't count. */
+let sentRequests = 0;
+subscribe('undici:client:sendHeaders', (message) => {
+  const { request } = message as { readonly request: { readonly method: string } };
+  if (request.method !== 'CONNECT') sentRequests++;
+});
 
 /**
  * Like `fetch`, but times out if the server is unresponsive, reports progress, and includes the cause in its errors.
@@ -31,7 +42,13 @@ async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise
   const silence = new AbortController();
   const limit = (ms: number): NodeJS.Timeout =>
     setTimeout(() => silence.abort(new Error(`nothing arrived for ${ms / 1000} s`)), ms);
-  let timer = limit(firstByteLimitMs);
+
+  const sentBefore = sentRequests;
+  let timer = setTimeout(() => {
+    if (sentRequests === sentBefore) return silence.abort(new Error(`no connection within ${connectLimitMs / 1000} s`));
+    tell('waiting');
+    timer = limit(firstByteLimitMs);
+  }, connectLimitMs);
 
   async function* watched(body: AsyncIterable<Uint8Array>, total: number | null): AsyncGenerator<Uint8Array> {
     let bytes = 0;
@@ -52,7 +69,11 @@ async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise
 
   try {
     const response = await plainFetch(input, { ...init, signal: silence.signal });
-    if (!response.ok || response.body === null) return response;
+    if (!response.ok || response.body === null) {
+      clearTimeout(timer);
+      return response;
+    }
+
     const length = response.headers.get('content-length');
     return new Response(ReadableStream.from(watched(response.body, length === null ? null : Number(length))), response);
   } catch (error) {
@@ -65,8 +86,8 @@ async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise
  * Reports download progress to the parent process. Sending fails if the parent has just died. That error is ignored, so
  * that this process lives long enough for its `disconnect` handler to clean up.
  */
-function tell(arrived: Arrived): void {
-  process.send?.(arrived, () => undefined);
+function tell(report: InstallerReport): void {
+  process.send?.(report, () => undefined);
 }
 
 /** Surfaces the underlying cause, because `fetch` itself reports only "fetch failed" or "terminated". */
