@@ -17,14 +17,26 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { tsImport } from 'tsx/esm/api';
 import { parse } from 'yaml';
+
+const { ownNode } = await tsImport('./package/own-node.ts', import.meta.url);
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const release = join(root, 'release');
 const wanted = process.argv.slice(2);
 const distribution = process.env.ELECTRON_OVERRIDE_DIST_PATH;
 const hasDpkg = process.platform === 'linux' && spawnSync('dpkg-deb', ['--version']).status === 0;
-const makes = (part) => wanted.includes(part) || (wanted.length === 0 && (hasDpkg || !part.endsWith('-deb')));
+const makes = (part) => wanted.includes(part) || (wanted.length === 0 && obstacleTo(part) === null);
+
+/** Why this part can't be built here, or null. */
+function obstacleTo(part) {
+  if (part.endsWith('-deb') && !hasDpkg) return 'a .deb needs Linux and dpkg-deb';
+  if (part !== 'server-deb') return null;
+
+  const node = ownNode();
+  return node.ok ? null : node.error;
+}
 
 function fail(message) {
   console.error(`dist: ${message}`);
@@ -114,7 +126,11 @@ function makeApp() {
 const known = ['server', 'server-deb', 'vscode', 'app', 'app-deb'];
 const unknown = wanted[0] === 'files' ? undefined : wanted.find((word) => !known.includes(word));
 if (unknown !== undefined) fail(`there is no part ${unknown}; choose from ${known.join(', ')} and files`);
-if (!hasDpkg && (makes('server-deb') || makes('app-deb'))) fail('a .deb needs Linux and dpkg-deb');
+for (const part of known) {
+  const obstacle = obstacleTo(part);
+  if (obstacle !== null && wanted.includes(part)) fail(obstacle);
+  if (obstacle !== null && wanted.length === 0) console.warn(`dist: skipping ${part}: ${obstacle}`);
+}
 run(process.execPath, [join(root, '.tools/build.mjs'), '--stale']);
 if (wanted[0] === 'files') {
   copyAppFiles(resolve(wanted[1] ?? join(release, 'app-files')));

@@ -2,9 +2,10 @@
  * Makes a Debian package: `tsx .tools/package/debs.ts desktop|server FILES OUTPUT`. FILES is the folder of the packed app,
  * or that of the server archive. The control files and scripts are in `linux/`.
  */
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { DebTree } from './deb-tree.ts';
+import { ownNode } from './own-node.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
@@ -26,8 +27,9 @@ const packages: Readonly<Record<string, (tree: DebTree, files: string, recipe: s
   server(tree, files) {
     const [home, share] = ['/usr/lib/kapacitor-member', '/usr/share/kapacitor-member'];
     const node = ownNode();
-    tree.copy(node.program, `${home}/node`);
-    tree.copy(node.licence, `${home}/LICENSE.node.txt`);
+    if (!node.ok) throw new Error(node.error);
+    tree.copy(node.value.program, `${home}/node`);
+    tree.copy(node.value.licence, `${home}/LICENSE.node.txt`);
     tree.copy(join(files, 'dist'), `${home}/dist`);
     tree.copy(join(files, 'node_modules'), `${home}/node_modules`, (path) => !isUnused(path));
     for (const name of ['kapacitord', 'kapacitorctl', 'kapacitor'])
@@ -46,18 +48,6 @@ const packages: Readonly<Record<string, (tree: DebTree, files: string, recipe: s
 function isUnused(path: string): boolean {
   const abi = /\.abi(\d+)\.[^/]*node$/.exec(path)?.[1] ?? process.versions.modules;
   return abi !== process.versions.modules || /\.musl\.node$|\/lmdb\/(dependencies|src)$/.test(path);
-}
-
-/** The package gets the Node that runs this build, because the member's bytecode fits only that one. */
-function ownNode(): { readonly program: string; readonly licence: string } {
-  const program = realpathSync(process.execPath);
-  const prefix = dirname(dirname(program));
-  const licence = ['LICENSE', 'share/doc/nodejs/LICENSE'].map((path) => join(prefix, path)).find(existsSync);
-  const isShared = Object.entries(process.config.variables).some(
-    ([name, value]) => name.startsWith('node_shared') && String(value) === 'true',
-  );
-  if (licence !== undefined && !isShared) return { program, licence };
-  throw new Error(`${program} needs other libraries, or has no licence beside it. Build with a Node from nodejs.org.`);
 }
 
 const [kind = '', files = '', output = ''] = process.argv.slice(2);
