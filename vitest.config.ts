@@ -18,6 +18,8 @@ const slowShell = slow.filter(
 );
 const setupFiles = process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'];
 const exclude = [...defaultExclude, ...system, ...pure, ...slow];
+/** A newer Node has a `localStorage` of its own, which would hide jsdom's. Node 20 refuses the flag. */
+const storageFlags = 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [];
 /** Starting jsdom and React takes seconds, so the files that render share them. Our own modules are loaded anew. */
 const rendering = {
   environment: 'jsdom',
@@ -32,7 +34,7 @@ const shared = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: 20_000 } },
   setupFiles,
-  execArgv: shortRunFlags,
+  execArgv: [...shortRunFlags, ...storageFlags],
 };
 
 /** With the same plugins, the projects share the cache. */

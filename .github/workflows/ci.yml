@@ -28,6 +28,8 @@ jobs:
         include:
           - os: ubuntu-latest
             node: 20
+          - os: ubuntu-latest
+            node: 26
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
