@@ -85,7 +85,7 @@ jobs:
           ELECTRON_OVERRIDE_DIST_PATH: ${{ github.workspace }}/node_modules/electron/dist
         run: '"$WITH_DISPLAY" npx playwright test --project=electron window/readme.spec.ts --grep failover'
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v6
         with:
           name: traces-${{ matrix.os }}
           path: .cache/e2e
@@ -118,7 +118,7 @@ jobs:
       - name: Install the servers, then run the suites
         run: .ci/run ${{ matrix.suites }}
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v6
         with:
           name: traces-system-${{ strategy.job-index }}
           path: .cache/e2e-*
@@ -190,7 +190,7 @@ jobs:
       - name: Keep only one copy of the VS Code extension, which is the same on every system
         if: matrix.os != 'ubuntu-latest'
         run: rm release/*.vsix
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         with:
           name: installers-${{ matrix.os }}
           if-no-files-found: error
@@ -226,7 +226,7 @@ jobs:
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
           docker run --rm "$IMAGE" kapacitord version
           docker save --output "${IMAGE#*:}.tar" "$IMAGE"
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         with:
           name: image-${{ matrix.arch }}
           retention-days: 7
@@ -244,12 +244,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v7
         with:
           pattern: installers-*
           merge-multiple: true
           path: release
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v7
         with:
           pattern: image-*
           merge-multiple: true
