@@ -5,6 +5,7 @@ import { flag } from './options.ts';
 
 export const applyCommand = command({
   name: 'apply',
+  synonyms: ['deploy'],
   words: '[FOLDER] --to CLUSTER',
   text: 'Carry out the plan, one member at a time.',
   more: [

@@ -5,6 +5,7 @@ import { clusterFlag, helperWords } from './helper-command.ts';
 
 export const checkCommand = command({
   name: 'check',
+  synonyms: ['lint', 'validate'],
   words: '[PATH …]',
   text: 'Find errors and common traps in scripts and handlers. The exit status is 0 if there are none.',
   more: ['A comment such as // check-ignore: alert-id turns off one warning for its file.'],

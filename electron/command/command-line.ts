@@ -28,7 +28,7 @@ export function parseLine(line: readonly string[], variables: Variables): Result
   const name = first === 'help' ? words[0] : first;
   if (name === undefined) return ok({ help: null });
   const command = commandNamed(name);
-  if (command === undefined) return err(`there is no command ${quoted(name)}${meant(name, commands)}`);
+  if (command === undefined) return err(`there is no command ${quoted(name)}${commandHint(name)}`);
   if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: name });
   const stranger = [...values.keys()].find((given) => command.options.every((option) => option.name !== given));
   if (stranger !== undefined) return err(`${name} has no option --${stranger}; see kapacitor-lab help ${name}`);
@@ -48,8 +48,9 @@ function readFlags(line: readonly string[]): Result<Flags, string> {
     }
     const [, name = '', attached] = match;
     const isHelp = name === 'help' || name === 'h';
-    const option = [...(commandNamed(words[0] ?? '')?.options ?? []), ...allOptions].find((one) => one.name === name);
-    if (!isHelp && option === undefined) return err(`there is no option --${name}${meant(name, allOptions, '--')}`);
+    const command = commandNamed(words[0] ?? '');
+    const option = [...(command?.options ?? []), ...allOptions].find((one) => one.name === name);
+    if (!isHelp && option === undefined) return err(`there is no option --${name}${optionHint(name, command)}`);
     const isSwitch = isHelp || option?.value === null;
     const value = attached ?? (isSwitch ? 'true' : line[++i]);
     if (value === undefined) return err(`--${name} needs a value: ${option?.text ?? ''}`);
@@ -60,10 +61,24 @@ function readFlags(line: readonly string[]): Result<Flags, string> {
   return ok({ values, words });
 }
 
-function meant(word: string, known: readonly { readonly name: string }[], dashes = ''): string {
-  const near = nearest(
-    word,
-    known.map(({ name }) => name),
-  );
-  return near === null ? '; see kapacitor-lab help' : `; did you mean ${dashes}${near}?`;
+const helpHint = '; see kapacitor-lab help';
+
+/** The end of the error for an unknown command. A synonym counts for more than a similar spelling. */
+function commandHint(word: string): string {
+  const spellings = [...commands.map(({ name }) => name), ...commands.flatMap(({ synonyms = [] }) => synonyms)];
+  const spelling = nearest(word, spellings) ?? '';
+  const meant = commands.find(({ name, synonyms = [] }) => name === spelling || synonyms.includes(spelling));
+
+  return meant === undefined ? helpHint : `; did you mean ${meant.name}?`;
+}
+
+/** The end of the error for an unknown option. It suggests only options that the command has. */
+function optionHint(word: string, command: Command | undefined): string {
+  const names = [...new Set((command?.options ?? allOptions).map(({ name }) => name))];
+
+  // One letter abbreviates a name. By its spelling, it would be near to every short name.
+  const meant = word.length === 1 ? names.filter((name) => name.startsWith(word)) : [nearest(word, names)];
+  const choices = meant.filter((name) => name !== null).map((name) => `--${name}`);
+
+  return choices.length === 0 ? helpHint : `; did you mean ${choices.join(' or ')}?`;
 }

@@ -26,6 +26,8 @@ export type Options = Readonly<Record<string, Option<unknown>>>;
 
 export interface Syntax<O, R> extends Omit<CommandHelp, 'options'> {
   readonly name: string;
+  /** What other tools call this command. These words don't run it, but their error suggests it. */
+  readonly synonyms?: readonly string[];
   /** Each key names the option's value in the order that `run` gets. */
   readonly options: O;
   /** Without it, `read` checks the number of words. */

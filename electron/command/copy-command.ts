@@ -21,6 +21,7 @@ import { startDetached } from './up-command.ts';
 
 const syntax = syntaxOf({
   name: 'copy',
+  synonyms: ['cp', 'clone'],
   words: '--from CLUSTER',
   text: 'Copy tasks, templates, topic handlers and alert services from a saved connection into a lab.',
   more: [savedClusterHelp, 'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.'],

@@ -7,6 +7,7 @@ import { ask } from './questions.ts';
 
 export const deleteCommand = command({
   name: 'delete',
+  synonyms: ['rm', 'remove', 'destroy'],
   words: 'LAB',
   text: "Delete a stopped lab with all its data. A project's folder stays.",
   options: { isSure: flag('yes', 'do not ask first'), isJson: jsonFlag },

@@ -1,20 +1,30 @@
+import { ok } from '../../member/base/result.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { command } from './command.ts';
-import { inLab } from './common-options.ts';
-import { withLab } from './lab-client.ts';
+import { inLab, labFolder } from './common-options.ts';
+import { hasLab, withLab } from './lab-client.ts';
 import { refuse, type Output } from './output.ts';
 
 export const downCommand = command({
   name: 'down',
-  words: '',
+  synonyms: ['stop', 'halt', 'quit', 'shutdown', 'kill'],
+  words: '[NAME]',
   text: 'Stop the lab.',
   options: inLab,
+  mostWords: 1,
+  read([name], options, variables) {
+    const dir = labFolder(name, options.dir, variables);
+    return dir.ok ? ok({ name, dir: dir.value }) : dir;
+  },
   run: (order, context) => {
-    const succeed = async (dir: string): Promise<number> => {
+    const reportNotRunning = async (dir: string): Promise<number> => {
+      if (order.name !== undefined && !hasLab(context.home, order.name))
+        return refuse(`there is no lab ${order.name}; kapacitor-lab list shows the labs`, context.output);
+
       context.output.trouble(`no lab is running in ${dir}`);
       return 0;
     };
-    return withLab(order, context, (client) => down(client, context.output), succeed);
+    return withLab(order, context, (client) => down(client, context.output), reportNotRunning);
   },
 });
 

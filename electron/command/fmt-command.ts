@@ -5,6 +5,7 @@ import { flag } from './options.ts';
 
 export const fmtCommand = command({
   name: 'fmt',
+  synonyms: ['format'],
   words: '[PATH …]',
   text: 'Format scripts, and print the names of those that change.',
   more: ['The path - stands for standard input.'],

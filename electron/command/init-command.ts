@@ -12,6 +12,7 @@ import { refuse, type Output } from './output.ts';
 
 export const initCommand = command({
   name: 'init',
+  synonyms: ['new', 'create'],
   words: '[FOLDER]',
   text: 'Write a small project: three ready-made rules, handlers, tests, two environments and a GitHub workflow.',
   more: ['It overwrites nothing.'],

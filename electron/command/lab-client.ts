@@ -1,17 +1,21 @@
 /** Lets a command control a lab in another process. */
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
+import { shellWord } from '../contract/shell-word.ts';
 import type { HostState } from '../contract/state.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
-import { lastLab } from '../lab/storage/lab-files.ts';
+import { labFiles, lastLab } from '../lab/storage/lab-files.ts';
+import { isLabName } from '../lab/storage/lab-folder.ts';
 import { command, type Command, type Context, type Options, type Order, type Syntax } from './command.ts';
 import type { inLab } from './common-options.ts';
 import type { Given } from './options.ts';
 import { watchSlowStarts } from './slow-starts.ts';
 
 const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
-const notRunning = (dir: string): string => `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${dir}`;
+const notRunning = (dir: string): string =>
+  `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${shellWord(dir)}`;
 
 export async function connectLab(
   command: { readonly dir: string | null },
@@ -50,6 +54,11 @@ export async function withLab(
 /** A lab sets `KAPACITOR_LAB_DIR` in its own terminals, so that commands typed there target that lab. */
 export async function labDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
   return dir === null ? (context.variables['KAPACITOR_LAB_DIR'] ?? lastLab(context.home)) : resolve(dir);
+}
+
+/** Whether the home folder has a lab of this name, running or not. */
+export function hasLab(home: string, name: string): boolean {
+  return isLabName(name) && existsSync(labFiles.plan(join(home, name)));
 }
 
 export function snapshot(bridge: LabBridge): Promise<HostState> {

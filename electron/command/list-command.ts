@@ -5,6 +5,7 @@ import { table } from './human.ts';
 
 export const listCommand = command({
   name: 'list',
+  synonyms: ['ls', 'ps'],
   words: '',
   text: 'List the labs on this computer.',
   options: { isJson: jsonFlag },

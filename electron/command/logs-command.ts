@@ -12,6 +12,7 @@ import { refuse, type Output } from './output.ts';
 
 const syntax = syntaxOf({
   name: 'logs',
+  synonyms: ['tail'],
   words: '[MEMBER]',
   text: 'Print the log of one member or of all members.',
   options: { isFollowing: flag('follow', 'wait for new lines'), ...inLab },

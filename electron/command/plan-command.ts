@@ -5,6 +5,7 @@ import { planOptions, readPlanOrder, runPlan } from './deployment.ts';
 
 export const planCommand = command({
   name: 'plan',
+  synonyms: ['diff'],
   words: '[FOLDER] --to CLUSTER',
   text: 'Show what would change on each member if it had the definitions in a folder. It only reads.',
   more: [

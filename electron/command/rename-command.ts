@@ -7,6 +7,7 @@ import { refuse } from './output.ts';
 
 export const renameCommand = command({
   name: 'rename',
+  synonyms: ['mv', 'move'],
   words: 'LAB NAME',
   text: 'Give a stopped lab another name.',
   options: { isJson: jsonFlag },

@@ -1,17 +1,19 @@
 /** `kapacitor-lab status`: the app's verdict and its list of problems, for a lab or for a cluster elsewhere. */
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { ageText } from '../../member/base/duration.ts';
 import { err, ok } from '../../member/base/result.ts';
 import { areOriginals } from '../contract/originals.ts';
 import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
 import type { Verdict } from '../contract/verdict/verdict.ts';
+import { connectionNames } from '../host/saved-labs.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { membersTable, table, writeText } from './human.ts';
-import { connectLab, snapshot } from './lab-client.ts';
+import { connectLab, hasLab, snapshot } from './lab-client.ts';
 import { clusterReader, labReader } from './member-reading.ts';
 import { flag, valued } from './options.ts';
 import { firingOn, originalsText } from './originals-text.ts';
@@ -21,9 +23,12 @@ import { guardedAccess } from './status-login.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
 
+const labIsWatched = '--watch needs a cluster, because a running lab is always watched';
+
 const syntax = syntaxOf({
   name: 'status',
-  words: '[CLUSTER]',
+  synonyms: ['health', 'info'],
+  words: '[LAB|CLUSTER]',
   text: 'Say whether alerts are getting through, in the lab or in a cluster, and list the problems.',
   more: [clusterHelp, ...loginHelp],
   options: {
@@ -39,8 +44,7 @@ const syntax = syntaxOf({
     ...inLab,
   },
   read(words, { dir, watchMs }) {
-    if (watchMs !== undefined && words.length === 0)
-      return err('--watch needs a cluster, because a running lab is always watched');
+    if (watchMs !== undefined && words.length === 0) return err(labIsWatched);
     if (dir !== null && words.length > 0)
       return err('status takes either a lab or a cluster; see kapacitor-lab help status');
     const cluster = words.length === 0 ? ok(null) : namedCluster('status', words);
@@ -55,12 +59,33 @@ export const statusCommand = command({ ...syntax, run: runStatus });
 export const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;
 
 async function runStatus(command: StatusCommand, surroundings: Context): Promise<number> {
-  const { cluster, isCheck } = command;
-  const verdict = await (cluster === null
-    ? labStatus(command, surroundings)
-    : clusterStatus(cluster, command, surroundings));
-  if (isCheck) return exitCodes[verdict?.state ?? 'unknown'];
+  const verdict = await printStatus(command, surroundings);
+
+  if (command.isCheck) return exitCodes[verdict?.state ?? 'unknown'];
   return verdict === null ? 1 : 0;
+}
+
+/** Prints the status of what the command names. Returns null if that could not be asked. */
+async function printStatus(command: StatusCommand, surroundings: Context): Promise<Verdict | null> {
+  const { cluster, watchMs } = command;
+  if (cluster === null) return labStatus(command, surroundings);
+
+  const dir = await findNamedLab(cluster, surroundings.home);
+  if (dir === null) return clusterStatus(cluster, command, surroundings);
+
+  if (watchMs !== undefined) {
+    refuse(labIsWatched, surroundings.output);
+    return null;
+  }
+  return labStatus({ ...command, dir }, surroundings);
+}
+
+/** The folder of the lab that the word on the command line names. A saved connection of that name comes first. */
+async function findNamedLab(cluster: NamedCluster, home: string): Promise<string | null> {
+  if (!('connection' in cluster) || !hasLab(home, cluster.connection)) return null;
+
+  const connections = await connectionNames(home);
+  return connections.includes(cluster.connection) ? null : join(home, cluster.connection);
 }
 
 async function labStatus(command: StatusCommand, surroundings: Context): Promise<Verdict | null> {

@@ -7,9 +7,12 @@ import { flag, optional, quoted } from './options.ts';
 
 export const testCommand = command({
   name: 'test',
-  words: '[FOLDER]',
+  words: '[FOLDER|FILE]',
   text: 'Run the tests of scripts and of whole projects. The exit status is 0 if all alerts are as expected.',
-  more: ['Without FOLDER, it runs the tests in the current folder and below. They need no lab.'],
+  more: [
+    'Without FOLDER, it runs the tests in the current folder and below. They need no lab.',
+    'FILE is one test, whose name ends with .test.yml.',
+  ],
   options: {
     env: envOption,
     strict: flag('strict', 'make a test fail if it has a warning'),

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { shellWord } from '../contract/shell-word.ts';
 import { BrowserServer } from '../host/transport/browser-server.ts';
 import { connectControl } from '../host/control/control-client.ts';
 import { openHost, type OpenedHost } from '../host/open-host.ts';
@@ -26,6 +27,7 @@ import { fileText, projectText } from './project-text.ts';
 
 const syntax = syntaxOf({
   name: 'up',
+  synonyms: ['start', 'run', 'launch'],
   words: '[NAME]',
   text: 'Start a lab. Ctrl C stops it.',
   options: {
@@ -106,7 +108,7 @@ export async function up(command: UpCommand, surroundings: Context): Promise<num
     output.trouble(
       `the lab in ${folder.dir} is already running, supervised by process ${other.pid}. ` +
         'You can use the other commands with it, such as kapacitor-lab status. ' +
-        `To start it from here, stop it first: kapacitor-lab down --dir ${folder.dir}`,
+        `To start it from here, stop it first: kapacitor-lab down --dir ${shellWord(folder.dir)}`,
     );
     return 1;
   }
@@ -300,7 +302,7 @@ export function startDetached(
       if ('slow' in message) return output.trouble(message.slow);
       output.event(message.line);
       output.text(
-        `${message.text}\n\nThe lab keeps running as process ${child.pid ?? ''}. To stop it: kapacitor-lab down --dir ${folder.dir}`,
+        `${message.text}\n\nThe lab keeps running as process ${child.pid ?? ''}. To stop it: kapacitor-lab down --dir ${shellWord(folder.dir)}`,
       );
       child.disconnect();
       child.unref();

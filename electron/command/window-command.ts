@@ -5,6 +5,7 @@ import { flag, quoted } from './options.ts';
 
 export const windowCommand = command({
   name: 'window',
+  synonyms: ['ui', 'gui', 'app'],
   words: '[FILM]',
   text: 'Open the window, or a saved film in it.',
   more: ['The first start downloads Electron. Without a display or a network, the window opens in your browser.'],

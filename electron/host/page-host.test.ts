@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
 import { up } from '../command/up-command.ts';
+import { shellWord } from '../contract/shell-word.ts';
 import { rememberLab } from '../lab/storage/lab-files.ts';
 import type { Programs } from '../system/programs.ts';
 import { parseCommand } from '../testing/parse-command.ts';
@@ -66,5 +67,5 @@ test('up says what to do about a lab that is already running', async () => {
       /already running, .* You can use the other commands with it, .* stop it first: kapacitor-lab down --dir /,
     ),
   ]);
-  expect(said[0]).toContain(`down --dir ${dir}`);
+  expect(said[0]).toContain(`down --dir ${shellWord(dir)}`);
 });

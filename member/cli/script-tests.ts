@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder. `test-command.ts` declares its options, and passes them as `--name=value`. With `--current`,
+ * Runs the tests in a folder or file. `test-command.ts` declares its options, and passes them as `--name=value`. With `--current`,
  * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
  * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
@@ -25,6 +25,7 @@ import {
   type FinishedTest,
   type TestOptions,
 } from '../authoring/shell/script-tests/test-folder.ts';
+import { selectTests } from '../authoring/shell/script-tests/test-selection.ts';
 import { updateTest } from '../authoring/shell/script-tests/update-file.ts';
 import type { TestAlert } from '../authoring/script-tests/script-test.ts';
 import { pointText, type TestPoint } from '../authoring/script-tests/test-points.ts';
@@ -35,28 +36,35 @@ const { values, positionals } = parseArgs({ strict: false, allowPositionals: tru
 const [environment, junit] = [values['env'], values['junit']].map((value) =>
   typeof value === 'string' ? value : undefined,
 );
-const [folder = '.'] = positionals;
+const [path = '.'] = positionals;
 const watchEveryMs = 300;
 
 async function main(): Promise<number> {
-  if (values['data'] === true) return printData(folder);
-  if (values['watch'] !== true)
-    return runAll(values['current'] === true ? (JSON.parse(await text(process.stdin)) as CurrentScripts) : {});
+  if (values['data'] === true) return printData(path);
+  if (values['current'] === true) return runAll(path, JSON.parse(await text(process.stdin)) as CurrentScripts);
+
+  const selection = selectTests(path);
+  if (!selection.ok) throw new Error(selection.error);
+  const { folder, ...filter } = selection.value;
+  if (filter.only !== undefined && values['coverage'] === true)
+    throw new Error("--coverage needs all tests, so name the project's folder");
+
+  if (values['watch'] !== true) return runAll(folder, filter);
   for (let seen = ''; ; await pause(watchEveryMs)) {
     const stamp = await folderStamp(folder);
     if (stamp === seen) continue;
     seen = stamp;
-    await runAll({}).catch(complain);
+    await runAll(folder, filter).catch(complain);
     if (values['json'] !== true) print(process.stdout, 'Waiting for changes. Ctrl C stops.\n\n');
   }
 }
 
-async function runAll(current: CurrentScripts): Promise<number> {
+async function runAll(folder: string, current: CurrentScripts): Promise<number> {
   const tests: FinishedTest[] = [];
   const options = { ...current, environment, isStrict: values['strict'] === true, runProjectTest };
   let updated = 0;
   for await (const ran of runTestsIn(folder, warnSkipped, options)) {
-    const test = values['update'] === true ? await update(ran, options) : ran;
+    const test = values['update'] === true ? await update(folder, ran, options) : ran;
     tests.push(test);
     if (test !== ran) updated++;
     print(
@@ -65,7 +73,7 @@ async function runAll(current: CurrentScripts): Promise<number> {
     );
   }
   if (tests.length === 0 && values['current'] !== true)
-    throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
+    throw new Error(`there are no tests in ${path}: test file names must end with .test.yml`);
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
   if (junit !== undefined) await replaceNamedFile(junit, junitReport(tests, textOf));
   if (values['json'] !== true)
@@ -79,12 +87,12 @@ async function runAll(current: CurrentScripts): Promise<number> {
       process.stdout,
       `If these results are right for ${environment}, add --update. Other environments keep what they expect.\n`,
     );
-  const isCovered = values['coverage'] !== true || printCoverage(tests);
+  const isCovered = values['coverage'] !== true || printCoverage(folder, tests);
   return failed === 0 && isCovered ? 0 : 1;
 }
 
 /** Prints what has changed, makes the test expect the present results, and runs it again. */
-async function update(test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
+async function update(folder: string, test: FinishedTest, options: TestOptions): Promise<FinishedTest> {
   const again = await updateTest(folder, test, options);
   if (again === test) return test;
   const told = JSON.stringify({ ...jsonOf(test), event: 'updated' });
@@ -96,7 +104,7 @@ async function update(test: FinishedTest, options: TestOptions): Promise<Finishe
 }
 
 /** Returns true if the tests leave nothing out. */
-function printCoverage(tests: readonly FinishedTest[]): boolean {
+function printCoverage(folder: string, tests: readonly FinishedTest[]): boolean {
   const project = runnableProject(projectAround(folder, folder), { environment });
   if (!project.ok) throw new Error(project.error);
   const found = untested(

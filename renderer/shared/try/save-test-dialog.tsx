@@ -1,5 +1,6 @@
 import { FlaskConical } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { shellWord } from '../../../electron/contract/shell-word.ts';
 import type { Result } from '../../../member/base/result.ts';
 import type { NewTest } from '../../../member/authoring/script-tests/new-test.ts';
 import { counted } from '../../state/selectors/words.ts';
@@ -39,7 +40,7 @@ export function SaveTestDialog({ suggestedName, test, readData, onClose }: SaveT
     onClose();
     showNote({
       title: `Saved as a test that expects ${counted(saved.value.alerts, 'alert')}.`,
-      text: `${data.value.notice ?? ''} Run it with kapacitor-lab test ${saved.value.folder}`.trim(),
+      text: `${data.value.notice ?? ''} Run it with kapacitor-lab test ${shellWord(saved.value.folder)}`.trim(),
       icon: FlaskConical,
     });
   };

@@ -1,0 +1,42 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { shellWord } from '../contract/shell-word.ts';
+import { labFiles } from '../lab/storage/lab-files.ts';
+import { parseLine } from './command-line.ts';
+
+/** Runs a command with a home folder that has a space in its name, and the stopped lab `demo.1`. */
+async function run(...words: string[]) {
+  const home = mkdtempSync(join(tmpdir(), 'my labs '));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const dir = join(home, 'demo.1');
+  mkdirSync(dir);
+  writeFileSync(labFiles.plan(dir), '{}');
+
+  const errors = [];
+  const variables = { KAPACITOR_LAB_HOME: home };
+  const output = { trouble: (text) => errors.push(text), event: () => undefined };
+  const code = await parseLine(words, variables).value.run({ home, variables, output });
+  return { dir, code, errors };
+}
+
+test("status takes a lab's name, and prints a command that can be pasted", async () => {
+  const { dir, code, errors } = await run('status', 'demo.1', '--check');
+
+  expect(code).toBe(3);
+  expect(shellWord(dir)).not.toBe(dir);
+  expect(errors).toEqual([`no lab is running in ${dir}; start it with kapacitor-lab up --dir ${shellWord(dir)}`]);
+});
+
+test("down takes a lab's name", async () => {
+  const { dir, code, errors } = await run('down', 'demo.1');
+
+  expect([code, errors]).toEqual([0, [`no lab is running in ${dir}`]]);
+});
+
+test('down fails for a name that no lab has', async () => {
+  const { code, errors } = await run('down', 'dmeo');
+
+  expect([code, errors]).toEqual([1, ['there is no lab dmeo; kapacitor-lab list shows the labs']]);
+});
