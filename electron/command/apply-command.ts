@@ -1,3 +1,4 @@
+/** `kapacitor-lab apply`: gives a cluster the definitions in a project folder. `deployment.ts` does the work. */
 import { command } from './command.ts';
 import { clusterHelp, influxHelp, jsonFlag, loginHelp, pauseOption, skipVerifyFlag } from './common-options.ts';
 import { planOptions, readPlanOrder, runPlan } from './deployment.ts';

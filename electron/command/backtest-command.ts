@@ -10,23 +10,13 @@ import type {
   SentDifference,
 } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { lengthText } from '../../member/base/duration.ts';
-import {
-  emptyReport,
-  incidentText,
-  pageDifference,
-  summarize,
-  withNotice,
-  type BacktestReport,
-  type BacktestSummary,
-  type PerVersion,
-} from '../contract/backtest-summary.ts';
+import { emptyReport, summarize, withNotice, type BacktestReport } from '../contract/backtest-summary.ts';
 import { taskSchema } from '../deploy/server/definitions.ts';
 import { followBacktest } from '../host/backtests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
 import { givenInflux, withInfluxLogin } from '../deploy/server/influx-access.ts';
-import { headline, listed, remarks, timeText } from './backtest-text.ts';
+import { timeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
@@ -42,11 +32,11 @@ import {
 } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { readGivenFile } from './given-file.ts';
-import { table } from './human.ts';
 import { failureSummary, fenced, withinSummary } from './markdown.ts';
 import { orNull, quoted, repeated, valued } from './options.ts';
 import { refuse } from './output.ts';
 import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
+import { scriptReport } from './script-report.ts';
 import { outcomesOf } from './sent-comparison.ts';
 
 const syntax = syntaxOf({
@@ -63,7 +53,7 @@ const syntax = syntaxOf({
       (text, name) => durationMs(name, text, { example: '12h or 30d', least: '1s' }),
       7 * 86_400_000,
     ),
-    untilMs: valued('until', 'TIME', 'where the data ends, as in 2026-03-02T10:00:00Z (now)', timeMs, null),
+    untilMs: valued('until', 'TIME', 'where the data ends, as in 2026-03-02T10:00:00Z (now)', parseTime, null),
     against: orNull(
       'against',
       'VERSION',
@@ -77,89 +67,106 @@ const syntax = syntaxOf({
   },
   mostWords: 1,
   takesPaths: true,
-  read([script], given, variables) {
-    const influx = givenInflux(given.influx, variables);
+  read([script], options, variables) {
+    const influx = givenInflux(options.influx, variables);
     if (!influx.ok) return influx;
-    if (script === undefined || (influx.value ?? given.environment) === undefined)
+
+    if (script === undefined || (influx.value ?? options.environment) === undefined)
       return err(
         'backtest needs a script and InfluxDB, as in kapacitor-lab backtest cpu.tick --influx http://localhost:8086 --last 30d',
       );
-    if (given.isMarkdown && given.isJson) return err('choose --markdown or --json, not both');
+    if (options.isMarkdown && options.isJson) return err('choose --markdown or --json, not both');
     return ok({ script, influx: influx.value });
   },
 });
 
-type BacktestCommand = OrderOf<typeof syntax>;
+type BacktestOrder = OrderOf<typeof syntax>;
 export const backtestCommand = command({ ...syntax, run: runBacktest });
 
+/** Which InfluxDB is read, and for which time. */
 type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'>;
 type Ended = Result<void, string>;
 
 const minuteMs = 60_000;
 
 /** Returns the exit code: 0 if the whole range was read. */
-async function runBacktest(command: BacktestCommand, surroundings: Context): Promise<number> {
-  const range = await rangeOf(command, surroundings);
-  const run = isFolder(command.script) ? runProject : runScript;
-  const ended = range.ok ? await run(command, range.value, surroundings) : range;
+async function runBacktest(order: BacktestOrder, context: Context): Promise<number> {
+  const ended = await backtest(order, context);
   if (ended.ok) return 0;
-  if (command.isMarkdown) surroundings.output.text(`\n${failureSummary('The backtest failed', ended.error)}`);
-  return refuse(ended.error, surroundings.output);
+
+  if (order.isMarkdown) context.output.text(`\n${failureSummary('The backtest failed', ended.error)}`);
+  return refuse(ended.error, context.output);
+}
+
+async function backtest(order: BacktestOrder, context: Context): Promise<Ended> {
+  const range = await resolveRange(order, context);
+  if (!range.ok) return range;
+
+  if (isFolder(order.script)) return backtestProject(order, range.value, context);
+  return backtestScript(order, range.value, context);
 }
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
-async function runScript(command: BacktestCommand, range: Range, surroundings: Context): Promise<Ended> {
-  const { output } = surroundings;
-  const job = await jobOf(command, range, surroundings);
+async function backtestScript(order: BacktestOrder, range: Range, context: Context): Promise<Ended> {
+  const { output } = context;
+  const job = await prepareScriptJob(order, range, context);
   if (!job.ok) return job;
-  const report = await follow(job.value, surroundings);
-  if (report.reachedMs > report.fromMs) {
-    const summary = summarize(report, report.reachedMs);
-    const { changes: _changes, ...facts } = report;
-    output.event({ event: 'backtest', ...facts, ...summary });
-    const text = reportText(report, summary, job.value.deployed !== null);
-    output.text(command.isMarkdown ? `## Backtest\n\n${fenced('', withinSummary(text))}` : text);
-  }
-  return endOf(report);
+
+  const report = await runJob(job.value, context);
+  if (report.reachedMs <= report.fromMs) return toResult(report);
+
+  const summary = summarize(report, report.reachedMs);
+  const { changes: _changes, ...facts } = report;
+  output.event({ event: 'backtest', ...facts, ...summary });
+
+  const text = scriptReport(report, summary, job.value.deployed !== null);
+  output.text(order.isMarkdown ? `## Backtest\n\n${fenced('', withinSummary(text))}` : text);
+  return toResult(report);
 }
 
-async function runProject(command: BacktestCommand, range: Range, surroundings: Context): Promise<Ended> {
-  const { output } = surroundings;
-  const { script, environment, against, dbrps, isMarkdown } = command;
+async function backtestProject(order: BacktestOrder, range: Range, context: Context): Promise<Ended> {
+  const { output } = context;
+  const { script, environment, against, dbrps, isMarkdown } = order;
   if (dbrps.length > 0) return err('--dbrp is for one script');
-  // It is not repeated, because it may be an address with a password.
+  // The error doesn't quote the value, because it may be an address with a password.
   if (against !== null && !isFolder(against))
     return err("for a project, --against must be a folder, such as the base branch's checkout or a cluster's export");
+
   const job = {
     ...range,
     folder: resolve(script),
     environment,
     against: against === null ? undefined : resolve(against),
   };
-  const [sent, sentBefore] = [new Map<string, HandlerFigures>(), new Map<string, HandlerFigures>()];
+  const sent = new Map<string, HandlerFigures>();
+  const sentBefore = new Map<string, HandlerFigures>();
   const differences: (readonly SentDifference[])[] = [];
-  const report = await follow(job, surroundings, ({ handlers = [], against: other }) => {
+
+  const report = await runJob(job, context, ({ handlers = [], against: other }) => {
     addUp(sent, handlers);
     addUp(sentBefore, other?.handlers ?? []);
     differences.push(other?.differences ?? []);
     for (const { handler, paged } of handlers)
       for (const { at, id } of paged) output.event({ event: 'page', handler, id, at: new Date(at).toISOString() });
   });
-  if (report.reachedMs > report.fromMs) {
-    const [handlers, before] = [
-      Array.from(sent.values(), handlerSummary),
-      Array.from(sentBefore.values(), handlerSummary),
-    ];
-    const outcomes = outcomesOf(differences.flat());
-    for (const one of outcomes) output.event({ event: 'difference', ...one, at: new Date(one.at).toISOString() });
-    const [lost, gained] = [pagesThatAre('lost', outcomes).length, pagesThatAre('gained', outcomes).length];
-    const { changes: _changes, ...facts } = report;
-    output.event({ event: 'backtest', ...facts, handlers, ...(against !== null && { before, lost, gained }) });
-    const text = projectReport(report, handlers, against === null ? null : { before, outcomes }, isMarkdown);
-    output.text(isMarkdown ? withinSummary(text) : text);
-  }
-  return endOf(report);
+  if (report.reachedMs <= report.fromMs) return toResult(report);
+
+  const outcomes = outcomesOf(differences.flat());
+  for (const outcome of outcomes)
+    output.event({ event: 'difference', ...outcome, at: new Date(outcome.at).toISOString() });
+
+  const handlers = Array.from(sent.values(), handlerSummary);
+  const before = Array.from(sentBefore.values(), handlerSummary);
+  const lost = pagesThatAre('lost', outcomes).length;
+  const gained = pagesThatAre('gained', outcomes).length;
+  const { changes: _changes, ...facts } = report;
+  output.event({ event: 'backtest', ...facts, handlers, ...(against !== null && { before, lost, gained }) });
+
+  const comparison = against === null ? null : { before, outcomes };
+  const text = projectReport(report, handlers, comparison, isMarkdown);
+  output.text(isMarkdown ? withinSummary(text) : text);
+  return toResult(report);
 }
 
 function addUp(totals: Map<string, HandlerFigures>, more: readonly HandlerFigures[]): void {
@@ -169,161 +176,142 @@ function addUp(totals: Map<string, HandlerFigures>, more: readonly HandlerFigure
   }
 }
 
-async function rangeOf(command: BacktestCommand, surroundings: Context): Promise<Result<Range, string>> {
-  const { skipVerify, untilMs, lastMs } = command;
-  const address = await addressOf(command, surroundings);
+async function resolveRange(order: BacktestOrder, context: Context): Promise<Result<Range, string>> {
+  const { skipVerify, untilMs, lastMs } = order;
+  const address = await resolveInfluxAddress(order, context);
   if (!address.ok) return address;
+
   const toMs = untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
   return ok({ influx: withInfluxLogin(address.value, process.env), skipVerify, fromMs: toMs - lastMs, toMs });
 }
 
-async function addressOf(
-  { influx, script, environment }: BacktestCommand,
+async function resolveInfluxAddress(
+  { influx, script, environment }: BacktestOrder,
   { programs }: Context,
 ): Promise<Result<string, string>> {
   if (influx !== undefined) return ok(influx);
+
   const place = isFolder(script) ? { dir: script } : { file: resolve(script) };
   const read = await readProjectOnce(programs.scriptFiles, { ...place, environment });
   if (!read.ok) return read;
-  return read.value.influx === undefined
-    ? err(`backtest needs InfluxDB: give --influx, set INFLUX_URL, or write influx in environments/${environment}.yaml`)
-    : ok(read.value.influx);
+
+  if (read.value.influx !== undefined) return ok(read.value.influx);
+  return err(
+    `backtest needs InfluxDB: give --influx, set INFLUX_URL, or write influx in environments/${environment}.yaml`,
+  );
 }
 
-function endOf({ status, error, fromMs, reachedMs }: BacktestReport): Ended {
+function toResult({ status, error, fromMs, reachedMs }: BacktestReport): Ended {
   if (status === 'done') return ok(undefined);
-  return err(`${error ?? 'cancelled'}${reachedMs > fromMs ? `. The figures end at ${timeText(reachedMs)}` : ''}`);
+
+  const cause = error ?? 'cancelled';
+  return err(reachedMs > fromMs ? `${cause}. The figures end at ${timeText(reachedMs)}` : cause);
 }
 
-async function jobOf(
-  command: BacktestCommand,
+async function prepareScriptJob(
+  order: BacktestOrder,
   range: Range,
-  surroundings: Context,
+  context: Context,
 ): Promise<Result<BacktestJob, string>> {
-  const own = await versionIn(command.script, command, surroundings);
-  if (!own.ok) return own;
-  const other =
-    command.against === null ? ok(null) : await deployedVersion(command.against, own.value.task, command, surroundings);
-  if (!other.ok) return other;
-  const deployed = other.value && { ...other.value, task: own.value.task };
-  const draft = own.value.dbrps.length === 0 ? { ...own.value, dbrps: deployed?.dbrps ?? [] } : own.value;
-  return ok({ ...range, draft, deployed, project: resolve(command.script) });
+  const draft = await readVersion(order.script, order, context);
+  if (!draft.ok) return draft;
+
+  const job = { ...range, draft: draft.value, deployed: null, project: resolve(order.script) };
+  if (order.against === null) return ok(job);
+
+  const { task } = draft.value;
+  const deployed = await readComparedVersion(order.against, task, order, context);
+  if (!deployed.ok) return deployed;
+
+  const dbrps = draft.value.dbrps.length > 0 ? draft.value.dbrps : deployed.value.dbrps;
+  return ok({ ...job, draft: { ...draft.value, dbrps }, deployed: { ...deployed.value, task } });
 }
 
-/** A task of a project may have its variables in a second file, or come from a template. */
-async function versionIn(
+/** Reads a script from a file. A task of a project may have its vars in a second file, or come from a template. */
+async function readVersion(
   file: string,
-  { dbrps, environment }: BacktestCommand,
+  order: BacktestOrder,
   { programs }: Context,
 ): Promise<Result<ScriptVersion, string>> {
-  const [task, folder] = [basename(file, extname(file)), dirname(resolve(file))];
+  const { dbrps, environment } = order;
+  const task = basename(file, extname(file));
+  const folder = dirname(resolve(file));
   const hasSettings = ['yaml', 'yml', 'json'].some((ending) => existsSync(resolve(folder, `${task}.${ending}`)));
-  const read =
-    hasSettings || environment !== undefined
-      ? await readProjectOnce(programs.scriptFiles, { file: resolve(file), environment })
-      : ok(null);
-  if (!read.ok) return read;
-  const [found] = read.value?.files ?? [];
-  if (found !== undefined) {
-    const version = versionOf(found.definition?.body, `${file}: ${found.error ?? 'this is not a task'}`);
-    return version.ok && found.guessesDatabase === true && dbrps.length > 0 ? ok({ ...version.value, dbrps }) : version;
-  }
+  if (!hasSettings && environment === undefined) return readLoneScript(file, task, order);
+
+  const project = await readProjectOnce(programs.scriptFiles, { file: resolve(file), environment });
+  if (!project.ok) return project;
+
+  const [projectFile] = project.value.files;
+  if (projectFile === undefined) return readLoneScript(file, task, order);
+
+  const { data } = taskSchema.safeParse(projectFile.definition?.body);
+  if (data === undefined) return err(`${file}: ${projectFile.error ?? 'this is not a task'}`);
+
+  const usesOption = projectFile.guessesDatabase === true && dbrps.length > 0;
+  return ok({ task: data.id, script: data.script, dbrps: usesOption ? dbrps : data.dbrps, vars: data.vars });
+}
+
+function readLoneScript(file: string, task: string, { dbrps }: BacktestOrder): Result<ScriptVersion, string> {
   const script = readGivenFile(file, 'tick');
-  return script.ok
-    ? ok({ task, script: script.value, dbrps, vars: {} })
-    : err(`${file} could not be read: ${script.error}`);
+  if (!script.ok) return err(`${file} could not be read: ${script.error}`);
+  return ok({ task, script: script.value, dbrps, vars: {} });
 }
 
-function versionOf(body: unknown, otherwise: string): Result<ScriptVersion, string> {
-  const { data } = taskSchema.safeParse(body);
-  return data === undefined
-    ? err(otherwise)
-    : ok({ task: data.id, script: data.script, dbrps: data.dbrps, vars: data.vars });
-}
-
-async function deployedVersion(
+/** Reads the version that `--against` names, from a file or from a cluster. */
+async function readComparedVersion(
   source: string,
   task: string,
-  command: BacktestCommand,
-  surroundings: Context,
+  order: BacktestOrder,
+  context: Context,
 ): Promise<Result<ScriptVersion, string>> {
   const isFile = !/^https?:\/\//i.test(source) && (existsSync(source) || /[\\/]|\.tick$/.test(source));
-  if (isFile) return versionIn(source, command, surroundings);
+  if (isFile) return readVersion(source, order, context);
+
   const cluster = namedCluster('--against', [source]);
-  const target = cluster.ok ? await ownTargetOf(cluster.value, command.skipVerify, surroundings.home) : cluster;
+  if (!cluster.ok) return cluster;
+
+  const target = await ownTargetOf(cluster.value, order.skipVerify, context.home);
   if (!target.ok) return target;
+
   const { settings, secrets } = target.value;
-  const found = await readDeployedTask(settings, secrets, task);
-  if (!found.ok) return found;
-  return found.value === null ? err(`${settings.name} has no task ${task}`) : ok(found.value);
+  const deployed = await readDeployedTask(settings, secrets, task);
+  if (!deployed.ok) return deployed;
+  return deployed.value === null ? err(`${settings.name} has no task ${task}`) : ok(deployed.value);
 }
 
-function follow(
+/** Runs a job in the backtest program, and prints its progress. Ctrl C ends it with the report so far. */
+function runJob(
   job: BacktestJob | ProjectJob,
   { programs, output, interrupted }: Context,
   onProgress: (notice: BacktestNotice & { readonly kind: 'progress' }) => void = () => undefined,
 ): Promise<BacktestReport> {
   let report = emptyReport(job.fromMs);
+
   return new Promise<BacktestReport>((resolve) => {
     const cancel = followBacktest(programs.backtest, job, (notice) => {
       report = withNotice(report, notice);
-      for (const change of notice.kind === 'progress' ? notice.changes : [])
-        output.event({ event: 'alert', ...change, at: new Date(change.at).toISOString() });
-      if (notice.kind === 'progress') onProgress(notice);
+      if (notice.kind === 'progress') {
+        for (const change of notice.changes)
+          output.event({ event: 'alert', ...change, at: new Date(change.at).toISOString() });
+        onProgress(notice);
+      }
+
       const percent = Math.floor((100 * (report.reachedMs - job.fromMs)) / (job.toMs - job.fromMs));
       output.progress(
         `${percent} %, at ${timeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
       );
       if (report.status !== 'running') resolve(report);
     });
-    void interrupted.then(() => (cancel(), resolve({ ...report, status: 'cancelled' })));
+
+    void interrupted.then(() => {
+      cancel();
+      resolve({ ...report, status: 'cancelled' });
+    });
   }).finally(() => output.progress(''));
 }
 
-function reportText(report: BacktestReport, summary: BacktestSummary, isCompared: boolean): string {
-  const { figures, days, ids, incidents, lost, gained, missed } = summary;
-  const versions = isCompared ? (['deployed', 'draft'] as const) : (['draft'] as const);
-  const section = (title: string, rows: readonly (readonly [string, PerVersion<number | string>])[]): string =>
-    table([
-      [title, ...(isCompared ? versions : [''])],
-      ...rows.map(([name, values]) => [`  ${name}`, ...versions.map((version) => String(values[version]))]),
-    ]);
-  const figure = (name: string, of: (own: typeof figures.draft) => number | string) =>
-    [name, { draft: of(figures.draft), deployed: of(figures.deployed) }] as const;
-  const changed = incidents.filter((incident) => !isCompared || pageDifference(incident) !== 0);
-  const rows = changed
-    .slice(0, listed)
-    .map((one) => [`  ${timeText(one.fromMs)}`, one.id, incidentText(one, isCompared)]);
-  const title = isCompared
-    ? `${lost} pages lost, ${gained} gained, ${missed} incidents missed`
-    : `${incidents.length} incidents${figures.draft.warnings === 0 ? '' : ` with a page, and ${figures.draft.warnings} warnings`}`;
-  return [
-    headline(report),
-    section('In all', [
-      figure('pages', ({ pages }) => pages),
-      figure('pages at night, 22:00 to 07:00', ({ nightPages }) => nightPages),
-      figure('flapping IDs', ({ flappingIds }) => flappingIds),
-      figure('time in CRITICAL', ({ criticalMs }) => lengthText(criticalMs)),
-      figure('warnings', ({ warnings }) => warnings),
-    ]),
-    section(
-      'Pages per day',
-      days.map(({ startMs, pages }) => [timeText(startMs).slice(0, 10), pages]),
-    ),
-    ...(ids.length === 0
-      ? []
-      : [
-          section(
-            'Noisiest IDs',
-            ids.slice(0, listed).map(({ id, pages }) => [id, pages]),
-          ),
-        ]),
-    `${title}${changed.length > listed ? `. The first ${listed}:` : ''}\n${table(rows)}`.trimEnd(),
-    ...remarks(report),
-  ].join('\n\n');
-}
-
-function timeMs(text: string, name: string): Result<number, string> {
+function parseTime(text: string, name: string): Result<number, string> {
   const ms = /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(ms) ? err(`${name} must be a time such as 2026-03-02T10:00:00Z, not ${quoted(text)}`) : ok(ms);
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab check`: lints scripts and handlers. A helper program does the work, because it has the task engine. */
 import { runInTerminal } from '../lab/processes/run-program.ts';
 import { command } from './command.ts';
 import { forOption, jsonFlag } from './common-options.ts';

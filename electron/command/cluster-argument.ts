@@ -6,32 +6,37 @@ import { connectionName } from '../contract/connections.ts';
 /** A saved connection, or addresses. Those that have a login all have the same one. */
 export type NamedCluster = { readonly connection: string } | { readonly addresses: readonly Address[] };
 
-/** `texts` are the values of `option`. An error repeats none of them, because they may have a password. */
+/** Parses `texts`, the values of `option`. An error repeats none of them, because they may have a password. */
 export function namedCluster(option: string, texts: readonly string[]): Result<NamedCluster, string> {
   const words = texts.flatMap((text) => text.split(separatorIn(text))).map((word) => word.trim());
   const [first = '', ...others] = words;
   if (others.length === 0 && connectionName.safeParse(first).success) return ok({ connection: first });
+
   const addresses: Address[] = [];
   for (const word of words) {
     const address = addressOf(word);
     if (!address.ok) return err(`${option}: ${address.error}`);
     addresses.push(address.value);
   }
-  const [login, ...logins] = addresses.filter(({ user }) => user !== null);
-  if (logins.some(({ user, password }) => user !== login?.user || password !== login.password))
+
+  const [login, ...otherLogins] = addresses.filter(({ user }) => user !== null);
+  if (otherLogins.some(({ user, password }) => user !== login?.user || password !== login.password))
     return err(`the addresses in ${option} have different logins; all members must accept the same one`);
+
   return ok({ addresses });
 }
 
-/** A password may have commas, before an `@` or in the parameter `p`. */
+/** Matches the commas between addresses. A password may have commas too, before an `@` or in the parameter `p`. */
 function separatorIn(text: string): RegExp {
   if (text.includes('@')) return /,(?=\s*https?:\/\/)/;
   return text.includes('?') ? /,(?=\s*(?:https?:\/\/|[\w.-]+:\d))/ : /,/;
 }
 
-/** As in KAPACITOR_URL, a whole URL without a port means the scheme's own port. */
+/** Parses one address. As in KAPACITOR_URL, a whole URL without a port means the scheme's own port. */
 export function addressOf(text: string): Result<Address, string> {
-  const read = readAddress(text);
-  if (!read.ok || !/^https?:\/\//i.test(text) || !URL.canParse(text)) return read;
-  return ok({ ...read.value, url: read.value.url.replace(/\/\/[^/]*/, `//${new URL(text).host}`) });
+  const address = readAddress(text);
+  if (!address.ok || !/^https?:\/\//i.test(text) || !URL.canParse(text)) return address;
+
+  const url = address.value.url.replace(/\/\/[^/]*/, `//${new URL(text).host}`);
+  return ok({ ...address.value, url });
 }

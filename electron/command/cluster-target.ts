@@ -9,129 +9,167 @@ import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 import { addressOf, type NamedCluster } from './cluster-argument.ts';
+import type { Variables } from './options.ts';
 import { ask } from './questions.ts';
 
+/** Everything that is needed to connect to a cluster. */
 export interface Target {
   readonly settings: ConnectionSettings;
   readonly secrets: ConnectionSecrets;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
-interface Given {
+interface TargetOrder {
   readonly cluster: NamedCluster;
   readonly skipVerify: boolean;
+  /** True with `--yes`, which forbids a prompt for the password. */
   readonly isConfirmed: boolean;
 }
 
-interface Opened {
+interface OpenedConnection {
   readonly book: ConnectionBook;
   readonly settings: ConnectionSettings;
 }
 
-/** What the environment sets wins over what is saved. A login in an address wins over both. */
-export async function targetOf(given: Given, environment: Environment, home: string): Promise<Result<Target, string>> {
-  const { cluster } = given;
-  const isSaved = 'connection' in cluster;
-  const found = isSaved
-    ? await savedTarget(await openBook(cluster, home))
-    : ok(addressedTarget(cluster.addresses, environment));
-  const target = found.ok ? withEnvironment(found.value, environment, isSaved) : found;
+/**
+ * Finds a cluster's settings and login, and prompts for a missing password or token. What the environment sets wins over
+ * what is saved. A login in an address wins over both.
+ */
+export async function targetOf(
+  order: TargetOrder,
+  environment: Variables,
+  home: string,
+): Promise<Result<Target, string>> {
+  const target = await loadWithEnvironment(order.cluster, environment, home);
   if (!target.ok) return target;
-  const { settings, secrets } = withSkipVerify(target.value, given.skipVerify);
-  const { login, user, name, certificate } = settings;
+
+  const { settings, secrets } = withSkipVerify(target.value, order.skipVerify);
+  const { login, name, certificate } = settings;
   if (certificate !== null && typeof secrets.clientKey !== 'string')
     return err('the client certificate has no key; set KAPACITOR_CLIENT_KEY');
   if (login === 'none' || typeof secrets[login] === 'string') return ok({ settings, secrets });
-  if (given.isConfirmed || !process.stdin.isTTY)
+
+  if (order.isConfirmed || !process.stdin.isTTY)
     return err(`${name} needs a ${login}; set KAPACITOR_${login.toUpperCase()}`);
-  const answer = await ask(login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `, true);
-  return ok({ settings, secrets: { ...secrets, [login]: answer } });
+
+  const secret = await askForSecret(settings);
+  return ok({ settings, secrets: { ...secrets, [login]: secret } });
 }
 
-/** Uses only the login in the address, or that of the connection. The one in the environment may be another cluster's. */
+async function loadWithEnvironment(
+  cluster: NamedCluster,
+  environment: Variables,
+  home: string,
+): Promise<Result<Target, string>> {
+  if ('addresses' in cluster)
+    return withEnvironment(addressedTarget(cluster.addresses, environment), environment, false);
+
+  const opened = await loadConnection(cluster, home);
+  if (!opened.ok) return opened;
+
+  const saved = await loadSecrets(opened.value);
+  return withEnvironment(saved, environment, true);
+}
+
+function askForSecret({ login, name, user }: ConnectionSettings): Promise<string> {
+  const question = login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `;
+  return ask(question, true);
+}
+
+/** Finds a cluster's settings, with only the login in its address or connection. The environment's may be another cluster's. */
 export async function ownTargetOf(
   cluster: NamedCluster,
   skipVerify: boolean,
   home: string,
 ): Promise<Result<Target, string>> {
-  const found =
-    'connection' in cluster
-      ? await savedTarget(await openConnection(cluster, home))
-      : ok(addressedTarget(cluster.addresses, {}));
-  return found.ok ? ok(withSkipVerify(found.value, skipVerify)) : found;
+  if ('addresses' in cluster) return ok(withSkipVerify(addressedTarget(cluster.addresses, {}), skipVerify));
+
+  const opened = await openConnection(cluster, home);
+  if (!opened.ok) return opened;
+
+  const saved = await loadSecrets(opened.value);
+  return ok(withSkipVerify(saved, skipVerify));
 }
 
 function withSkipVerify({ settings, secrets }: Target, skipVerify: boolean): Target {
   return { settings: { ...settings, skipVerify: settings.skipVerify || skipVerify }, secrets };
 }
 
-async function savedTarget(opened: Result<Opened, string>): Promise<Result<Target, string>> {
-  if (!opened.ok) return opened;
-  const { book, settings } = opened.value;
-  return ok({ settings, secrets: await book.secretsOf(settings.name) });
+async function loadSecrets({ book, settings }: OpenedConnection): Promise<Target> {
+  const secrets = await book.secretsOf(settings.name);
+  return { settings, secrets };
 }
 
 /** Opens a saved connection. Prompts for the password or token if it is not in the key store. */
-export async function openConnection(cluster: NamedCluster, home: string): Promise<Result<Opened, string>> {
+export async function openConnection(cluster: NamedCluster, home: string): Promise<Result<OpenedConnection, string>> {
   const typed = new Map<string, string>();
-  const opened = await openBook(cluster, home, typed);
+  const opened = await loadConnection(cluster, home, typed);
   if (!opened.ok) return opened;
-  const { name, login, user, certificate } = opened.value.settings;
+
+  const { name, login, certificate } = opened.value.settings;
   const secrets = await opened.value.book.secretsOf(name);
   if (certificate !== null && typeof secrets.clientKey !== 'string')
     return err(`the client certificate key for ${name} is not in this computer's key store`);
+
   if (login !== 'none' && typeof secrets[login] !== 'string') {
-    const answer = await ask(login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `, true);
+    const answer = await askForSecret(opened.value.settings);
     typed.set(name, JSON.stringify({ ...secrets, [login]: answer }));
   }
   return opened;
 }
 
-/** `typed` has the secrets that the user types later, which are not saved. */
-async function openBook(
+/** Loads the saved connections, and finds the cluster's. `typed` gets the secrets that the user types later, unsaved. */
+async function loadConnection(
   cluster: NamedCluster,
   home: string,
   typed = new Map<string, string>(),
-): Promise<Result<Opened, string>> {
+): Promise<Result<OpenedConnection, string>> {
   const store = (await desktopSecrets()) ?? memorySecrets();
   const book = await ConnectionBook.open(join(home, 'connections.json'), {
     ...store,
     get: async (key) => typed.get(key) ?? (await store.get(key)),
   });
   if (book.trouble !== null) return err(book.trouble);
-  const settings = savedIn(book, cluster);
-  return settings.ok ? ok({ book, settings: book.withFound(settings.value, settings.value.name) }) : settings;
+
+  const settings = findSaved(book, cluster);
+  if (!settings.ok) return settings;
+  return ok({ book, settings: book.withFound(settings.value, settings.value.name) });
 }
 
-/** Addresses stand for the only connection that has them all. */
-function savedIn(book: ConnectionBook, cluster: NamedCluster): Result<ConnectionSettings, string> {
-  const choice = (all: readonly ConnectionSettings[]): string =>
-    all.length === 0 ? 'add one in the window' : `choose from ${all.map(({ name }) => name).join(', ')}`;
+/** Finds a saved connection by its name, or the only one that has all of the addresses. */
+function findSaved(book: ConnectionBook, cluster: NamedCluster): Result<ConnectionSettings, string> {
   if ('connection' in cluster) {
     const { connection } = cluster;
     const settings = book.find(connection);
-    return settings === undefined
-      ? err(
-          `there is no connection ${connection}; ${choice(book.all)}. For an address, write http://${connection}:9092`,
-        )
-      : ok(settings);
+    if (settings !== undefined) return ok(settings);
+    return err(
+      `there is no connection ${connection}; ${choiceHint(book.all)}. For an address, write http://${connection}:9092`,
+    );
   }
+
   if (cluster.addresses.some(({ user }) => user !== null))
     return err('this command uses the login of a saved connection; write the address without one');
+
   const fitting = book.all.filter(({ urls }) => cluster.addresses.every(({ url }) => urls.includes(url)));
   const [settings, other] = fitting;
-  if (other !== undefined) return err(`several connections have this address; ${choice(fitting)}`);
-  return settings === undefined
-    ? err(`this command needs a saved connection, and none has this address; ${choice(book.all)}`)
-    : ok(settings);
+  if (other !== undefined) return err(`several connections have this address; ${choiceHint(fitting)}`);
+  if (settings === undefined)
+    return err(`this command needs a saved connection, and none has this address; ${choiceHint(book.all)}`);
+  return ok(settings);
 }
 
-function addressedTarget(addresses: readonly Address[], environment: Environment): Target {
+function choiceHint(connections: readonly ConnectionSettings[]): string {
+  const names = connections.map(({ name }) => name);
+  return names.length === 0 ? 'add one in the window' : `choose from ${names.join(', ')}`;
+}
+
+/** Makes up a connection for addresses. It takes the login in KAPACITOR_URL only if that names one of them. */
+function addressedTarget(addresses: readonly Address[], environment: Variables): Target {
   const urls = [...new Set(addresses.map(({ url }) => url))];
   const login = addresses.find(({ user }) => user !== null);
-  const usual = addressOf(environment['KAPACITOR_URL'] ?? '');
-  const { user = null, password = null } = login ?? (usual.ok && urls.includes(usual.value.url) ? usual.value : {});
+  const fromVariable = addressOf(environment['KAPACITOR_URL'] ?? '');
+  const fallbackLogin = fromVariable.ok && urls.includes(fromVariable.value.url) ? fromVariable.value : undefined;
+  const { user = null, password = null } = login ?? fallbackLogin ?? {};
+
   const settings: ConnectionSettings = {
     name: urls.join(', '),
     hue: 1,
@@ -149,36 +187,45 @@ function addressedTarget(addresses: readonly Address[], environment: Environment
   return { settings, secrets: { password } };
 }
 
+/** Lays the login and the certificates from the `KAPACITOR_…` variables over a target. */
 function withEnvironment(
   { settings, secrets }: Target,
-  environment: Environment,
+  environment: Variables,
   isSaved: boolean,
 ): Result<Target, string> {
   // CI systems set a secret that does not exist to an empty text.
-  const valueOf = (name: string): string | null => environment[`KAPACITOR_${name}`] || null;
+  const variable = (name: string): string | null => environment[`KAPACITOR_${name}`] || null;
+
   const pems: (string | null)[] = [];
   for (const name of ['CA_CERT', 'CLIENT_CERT', 'CLIENT_KEY']) {
-    const pem = pemOf(valueOf(name));
+    const pem = readPem(variable(name));
     if (!pem.ok) return err(`KAPACITOR_${name} must be PEM text, or name a file with it: ${pem.error}`);
     pems.push(pem.value);
   }
   const [ca, certificate, clientKey] = pems;
-  const own = !isSaved && settings.user !== null;
-  const user = own ? settings.user : (valueOf('USERNAME') ?? settings.user);
-  const password = (own ? secrets.password : null) ?? valueOf('PASSWORD') ?? secrets.password ?? null;
-  const token = own ? null : valueOf('TOKEN');
-  if (token === null && user === null && valueOf('PASSWORD') !== null && settings.login === 'none')
+
+  const hasAddressLogin = !isSaved && settings.user !== null;
+  const user = hasAddressLogin ? settings.user : (variable('USERNAME') ?? settings.user);
+  const password = (hasAddressLogin ? secrets.password : null) ?? variable('PASSWORD') ?? secrets.password ?? null;
+  const token = hasAddressLogin ? null : variable('TOKEN');
+  if (token === null && user === null && variable('PASSWORD') !== null && settings.login === 'none')
     return err('KAPACITOR_PASSWORD is set, but KAPACITOR_USERNAME is not');
-  const login = token !== null ? 'token' : valueOf('USERNAME') === null ? settings.login : 'password';
+
+  let { login } = settings;
+  if (token !== null) login = 'token';
+  else if (variable('USERNAME') !== null) login = 'password';
+
   return ok({
     settings: { ...settings, login, user, ca: ca ?? settings.ca, certificate: certificate ?? settings.certificate },
     secrets: { ...secrets, password, token: token ?? secrets.token, clientKey: clientKey ?? secrets.clientKey },
   });
 }
 
-function pemOf(value: string | null): Result<string | null, string> {
+/** Returns PEM text as it is, and reads any other value as the name of a file. */
+function readPem(value: string | null): Result<string | null, string> {
   const isPem = (text: string): boolean => text.includes('-----BEGIN ');
   if (value === null || isPem(value)) return ok(value);
+
   try {
     const text = readFileSync(value, 'utf8');
     return isPem(text) ? ok(text) : err('the file has no line that begins with -----BEGIN');

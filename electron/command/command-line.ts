@@ -8,6 +8,7 @@ import type { Command, Invocation } from './command.ts';
 import { commandNamed, commands } from './commands.ts';
 import { quoted, type Variables } from './options.ts';
 
+/** A request for help, on one command or on all, or a command that is ready to run. */
 type CommandLine =
   | { readonly help: string | null }
   | (Invocation & { readonly command: Command; readonly isJson: boolean });
@@ -17,28 +18,37 @@ interface Flags {
   readonly words: readonly string[];
 }
 
-/** An option may come before its command, so a name must be a switch in all commands or in none. */
+/** The options of all commands. One may come before its command, so a name must be a switch in all commands or in none. */
 const allOptions = commands.flatMap(({ options }) => options);
 
+/** Finds the command that the arguments name, and lets it check its words and options. It runs nothing. */
 export function parseLine(line: readonly string[], variables: Variables): Result<CommandLine, string> {
   const flags = readFlags(line);
   if (!flags.ok) return flags;
+
   const { values } = flags.value;
   const [first = 'help', ...words] = flags.value.words;
   const name = first === 'help' ? words[0] : first;
   if (name === undefined) return ok({ help: null });
+
   const command = commandNamed(name);
   if (command === undefined) return err(`there is no command ${quoted(name)}${commandHint(name)}`);
   if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: name });
-  const stranger = [...values.keys()].find((given) => command.options.every((option) => option.name !== given));
-  if (stranger !== undefined) return err(`${name} has no option --${stranger}; see kapacitor-lab help ${name}`);
+
+  const optionNames = command.options.map((option) => option.name);
+  const foreignOption = [...values.keys()].find((optionName) => !optionNames.includes(optionName));
+  if (foreignOption !== undefined)
+    return err(`${name} has no option --${foreignOption}; see kapacitor-lab help ${name}`);
+
   const parsed = command.parse(words, values, variables);
   return parsed.ok ? ok({ ...parsed.value, command, isJson: values.has('json') }) : parsed;
 }
 
+/** Separates the options, with their values, from the other words. */
 function readFlags(line: readonly string[]): Result<Flags, string> {
   const values = new Map<string, string[]>();
   const words: string[] = [];
+
   for (let i = 0; i < line.length; i++) {
     const word = line[i] ?? '';
     const match = /^--?([a-z][A-Za-z-]*)(?:=(.*))?$/s.exec(word);
@@ -46,18 +56,24 @@ function readFlags(line: readonly string[]): Result<Flags, string> {
       words.push(word);
       continue;
     }
+
     const [, name = '', attached] = match;
     const isHelp = name === 'help' || name === 'h';
     const command = commandNamed(words[0] ?? '');
     const option = [...(command?.options ?? []), ...allOptions].find((one) => one.name === name);
     if (!isHelp && option === undefined) return err(`there is no option --${name}${optionHint(name, command)}`);
+
     const isSwitch = isHelp || option?.value === null;
-    const value = attached ?? (isSwitch ? 'true' : line[++i]);
+    let value = attached;
+    if (isSwitch) value ??= 'true';
+    else value ??= line[++i];
+
     if (value === undefined) return err(`--${name} needs a value: ${option?.text ?? ''}`);
     if (isSwitch && value !== 'true' && value !== 'false')
       return err(`--${name} must be true or false, not ${quoted(value)}`);
     if (!isSwitch || value === 'true') values.set(name, [...(values.get(name) ?? []), value]);
   }
+
   return ok({ values, words });
 }
 

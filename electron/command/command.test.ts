@@ -6,8 +6,9 @@ import { parseCommand } from '../testing/parse-command.ts';
 import { hostState, labMemberState } from '../testing/states.ts';
 import { beliefs, EventLines } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
-import { faultCalls, outcomeText } from './fault-command.ts';
+import { faultCalls } from './fault-command.ts';
 import { humanLine, membersTable } from './human.ts';
+import { outcomeText } from './lab-calls.ts';
 import { helpText, labHelp } from './usage.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
 

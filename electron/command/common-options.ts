@@ -46,13 +46,14 @@ const dirOption: Option<string | null> = {
   read: (line, variables) => labFolder(line.get('lab')?.at(-1), line.get('dir')?.at(-1) ?? null, variables),
 };
 
-/** `dir` is the chosen lab's folder, whichever of the two options has named it. */
+/** The options of every command that works in a lab. `dir` is the lab's folder, whichever option has named it. */
 export const inLab = {
   lab: optional('lab', 'NAME', 'the lab with this name, see kapacitor-lab list (default: the lab used last)'),
   dir: dirOption,
   isJson: jsonFlag,
 };
 
+/** The folder of the lab that a name or `--dir` chooses. Null if neither is there. */
 export function labFolder(
   name: string | undefined,
   dir: string | null,
@@ -60,10 +61,13 @@ export function labFolder(
 ): Result<string | null, string> {
   if (name === undefined) return ok(dir);
   if (!isLabName(name)) return err(`${quoted(name)} is not a valid lab name; use --dir DIR for a folder`);
-  const named = join(labHome(variables), name);
-  return (dir ?? named) === named ? ok(named) : err(`choose the lab by ${name} or by --dir, not both`);
+
+  const namedDir = join(labHome(variables), name);
+  if (dir !== null && dir !== namedDir) return err(`choose the lab by ${name} or by --dir, not both`);
+  return ok(namedDir);
 }
 
+/** Parses the value of `--dbrp`. */
 export function dbrpArgument(text: string): Result<Place, string> {
   const place = parsePlace(text);
   return place === undefined

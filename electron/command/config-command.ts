@@ -1,3 +1,4 @@
+/** `kapacitor-lab config`: prints or changes the configuration file of a lab's member. */
 import { err, ok } from '../../member/base/result.ts';
 import { withTomlChange } from '../../member/base/toml-text.ts';
 import { readSetting } from '../contract/config-command.ts';
@@ -18,23 +19,29 @@ export const configCommand = labCommand({
   read([name, ...words]) {
     if (name === undefined)
       return err('config needs a member, as in kapacitor-lab config kapacitor-2 alert.redundancy=2');
+
     const changes = parseEach(words, readSetting);
     return changes.ok ? ok({ name, words, changes: changes.value }) : changes;
   },
   run: async (client, { name, words, changes }, { output }) => {
     const read = await client.bridge.request('config.read', { name });
     if (!read.ok) return refuse(read.error.message, output);
+
     const { file } = read.value;
     if (words.length === 0) {
       output.event({ event: 'config', member: name, text: file });
       output.text(file.trimEnd());
       return 0;
     }
+
     const text = changes.reduce(withTomlChange, file);
     const checked = await client.bridge.request('config.check', { name, text });
-    for (const { message } of checked.ok ? checked.value.warnings : []) output.trouble(`warning: ${message}`);
+    const warnings = checked.ok ? checked.value.warnings : [];
+    for (const { message } of warnings) output.trouble(`warning: ${message}`);
+
     const applied = await client.bridge.request('config.apply', { name, text });
     if (!applied.ok) return refuse(applied.error.message, output);
+
     output.event({ event: 'configured', member: name, settings: words });
     output.text(
       applied.value.isRunning

@@ -14,10 +14,10 @@ import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { jsonFlag, savedClusterHelp } from './common-options.ts';
+import { startDetached } from './detached-lab.ts';
 import { tellList, tellSummary } from './import-command.ts';
 import { flag, quoted, repeated } from './options.ts';
 import { refuse } from './output.ts';
-import { startDetached } from './up-command.ts';
 
 const syntax = syntaxOf({
   name: 'copy',
@@ -35,78 +35,92 @@ const syntax = syntaxOf({
     isJson: jsonFlag,
   },
   /** Release 0.3.0 took the connection and the lab as words, as in `copy prod-eu eu-copy`. */
-  read(words, given) {
-    const clusters = [...given.cluster, ...words.slice(0, 1)];
-    const [lab = null, otherLab] = [...given.lab, ...words.slice(1)];
+  read(words, options) {
+    const clusters = [...options.cluster, ...words.slice(0, 1)];
+    const [lab = null, otherLab] = [...options.lab, ...words.slice(1)];
     if (clusters.length !== 1 || otherLab !== undefined)
       return err('copy needs one cluster and may name a lab, as in kapacitor-lab copy --from prod-eu --lab eu-copy');
     if (lab !== null && !isLabName(lab)) return err(`${quoted(lab)} is not a valid lab name`);
+
     const cluster = namedCluster('--from', clusters);
     return cluster.ok ? ok({ cluster: cluster.value, lab }) : cluster;
   },
 });
 
-type CopyCommand = OrderOf<typeof syntax>;
+type CopyOrder = OrderOf<typeof syntax>;
 export const copyCommand = command({ ...syntax, run: runCopy });
 
 /** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
-async function runCopy({ cluster, lab, sharesScriptHandlers }: CopyCommand, surroundings: Context): Promise<number> {
-  const { home, output } = surroundings;
+async function runCopy({ cluster, lab, sharesScriptHandlers }: CopyOrder, context: Context): Promise<number> {
+  const { home, output } = context;
   const opened = await openConnection(cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
+
   const { book, settings } = opened.value;
-  const served = serveContract(
-    connectionCalls({
-      book,
-      isLab: () => false,
-      isRollingOut: () => false,
-      onChanged: () => undefined,
-      startLab: (name, added) =>
-        startLab(name === null ? newFolder(home, []) : { name, dir: join(home, name) }, added, surroundings),
-    }),
-    {},
-    { checksOutputs: false, onTrouble: (message) => output.trouble(message) },
-  );
-  const call = async <R extends RequestName>(name: R, input: RequestInput<R>) =>
-    // The cast is safe, because each call returns the output type declared in the contract.
-    (await served.answer(name, input)) as Result<RequestOutput<R>, { readonly message: string }>;
+  const call = serveConnectionCalls(book, context);
   const contents = await call('connections.contents', { name: settings.name });
   if (!contents.ok) return refuse(contents.error.message, output);
-  const { items: found, secrets, leftBehind } = contents.value;
-  const unreadable = found.flatMap(({ kind, id, topic, problem }) =>
+
+  const { items: sourceItems, secrets, leftBehind } = contents.value;
+  const unreadable = sourceItems.flatMap(({ kind, id, topic, problem }) =>
     problem === null ? [] : [{ kind, id, topic, outcome: 'failed' as const, reason: problem }],
   );
-  const items = found.filter(({ problem }) => problem === null).map(({ kind, id, topic }) => ({ kind, id, topic }));
+  const items = sourceItems
+    .filter(({ problem }) => problem === null)
+    .map(({ kind, id, topic }) => ({ kind, id, topic }));
+
   const copied = await call('connections.copy', { name: settings.name, into: lab, items, sharesScriptHandlers });
   if (!copied.ok) return refuse(copied.error.message, output);
-  const all = [...copied.value.result.items, ...unreadable];
-  const failed = all.filter(({ outcome }) => outcome === 'failed').length;
-  output.event({ event: 'copied', lab: copied.value.lab, items: all, failed, secretsRemoved: secrets, leftBehind });
-  tellSummary(all, secrets, output);
+
+  const results = [...copied.value.result.items, ...unreadable];
+  const failed = results.filter(({ outcome }) => outcome === 'failed').length;
+  output.event({ event: 'copied', lab: copied.value.lab, items: results, failed, secretsRemoved: secrets, leftBehind });
+  tellSummary(results, secrets, output);
   tellList('Configuration that was left behind', leftBehind, output);
-  const idle = copied.value.result.items.filter(({ caveat }) => caveat !== undefined);
-  if (idle.length > 0) output.text("\nCopied, but these tasks can't run in the lab:");
-  for (const { id, caveat } of idle) output.text(`  ${id}: ${caveat}`);
+
+  const unrunnable = copied.value.result.items.filter(({ caveat }) => caveat !== undefined);
+  if (unrunnable.length > 0) output.text("\nCopied, but these tasks can't run in the lab:");
+  for (const { id, caveat } of unrunnable) output.text(`  ${id}: ${caveat}`);
+
   output.text(`\nAll alerts from ${copied.value.lab} go to its inbox, whatever their handlers say.`);
   return failed === 0 ? 0 : 1;
 }
 
-async function startLab(
-  folder: LabFolder,
-  added: readonly MemberSetting[],
-  surroundings: Context,
-): Promise<StartedLab> {
+/** Serves the host's calls for connections within this process. Returns a function that makes such a call. */
+function serveConnectionCalls(book: Parameters<typeof connectionCalls>[0]['book'], context: Context) {
+  const { home, output } = context;
+  const calls = connectionCalls({
+    book,
+    isLab: () => false,
+    isRollingOut: () => false,
+    onChanged: () => undefined,
+    startLab(name, added) {
+      const folder = name === null ? newFolder(home, []) : { name, dir: join(home, name) };
+      return startLab(folder, added, context);
+    },
+  });
+  const served = serveContract(calls, {}, { checksOutputs: false, onTrouble: (message) => output.trouble(message) });
+
+  return async <R extends RequestName>(name: R, input: RequestInput<R>) => {
+    const answer = await served.answer(name, input);
+    // The cast is safe, because each call returns the output type declared in the contract.
+    return answer as Result<RequestOutput<R>, { readonly message: string }>;
+  };
+}
+
+/** Starts a lab in the background with the added settings, unless it is running already. */
+async function startLab(folder: LabFolder, added: readonly MemberSetting[], context: Context): Promise<StartedLab> {
   const isNew = !existsSync(folder.dir);
-  if ((await supervisorOf(folder.dir)) !== null) return { ...folder, isNew };
+  const supervisor = await supervisorOf(folder.dir);
+  if (supervisor !== null) return { ...folder, isNew };
+
   const saved = await readPlan(folder.dir);
   if (!saved.ok) throw new HostFailure('wrong-state', saved.error);
+
   // `--set` replaces the saved settings, so those are repeated.
   const settings = added.length === 0 ? [] : [...(saved.value?.settings ?? []), ...added];
-  const code = await startDetached(
-    folder,
-    ['up', ...settings.flatMap((one) => ['--set', settingText(one)])],
-    surroundings,
-  );
+  const flags = settings.flatMap((setting) => ['--set', settingText(setting)]);
+  const code = await startDetached(folder, ['up', ...flags], context);
   if (code !== 0) throw new HostFailure('wrong-state', `${folder.name} did not start, so nothing was copied`);
   return { ...folder, isNew };
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab delete`: deletes a stopped lab, after a question. */
 import { deleteLab, obstacleFor } from '../host/saved-labs.ts';
 import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
@@ -16,10 +17,17 @@ export const deleteCommand = command({
   run: async ({ name, isSure }, { home, output }) => {
     const obstacle = await obstacleFor(home, name);
     if (obstacle !== null) return refuse(obstacle, output);
-    const question = `Delete ${name}, with its tasks, handlers and history? A project's folder stays. [y/N] `;
-    if (!isSure && !/^y(es)?$/i.test((await ask(question)).trim())) return refuse('nothing was deleted', output);
-    const done = await deleteLab(home, name);
-    if (!done.ok) return refuse(done.error, output);
+
+    if (!isSure) {
+      const answer = await ask(
+        `Delete ${name}, with its tasks, handlers and history? A project's folder stays. [y/N] `,
+      );
+      if (!/^y(es)?$/i.test(answer.trim())) return refuse('nothing was deleted', output);
+    }
+
+    const deleted = await deleteLab(home, name);
+    if (!deleted.ok) return refuse(deleted.error, output);
+
     output.event({ event: 'deleted', name });
     output.text(`Deleted ${name}.`);
     return 0;

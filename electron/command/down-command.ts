@@ -1,3 +1,4 @@
+/** `kapacitor-lab down`: stops a lab. It also succeeds if the lab is stopped already. */
 import { ok } from '../../member/base/result.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { command } from './command.ts';
@@ -24,13 +25,15 @@ export const downCommand = command({
       context.output.trouble(`no lab is running in ${dir}`);
       return 0;
     };
-    return withLab(order, context, (client) => down(client, context.output), reportNotRunning);
+
+    return withLab(order, context, (client) => stopLab(client, context.output), reportNotRunning);
   },
 });
 
-async function down(client: ControlClient, output: Output): Promise<number> {
+async function stopLab(client: ControlClient, output: Output): Promise<number> {
   const asked = await client.control('quit', null);
   if (!asked.ok) return refuse(asked.error.message, output);
+
   await client.closed;
   output.event({ event: 'stopped' });
   output.text('stopped');

@@ -10,17 +10,24 @@ interface DurationRule {
   readonly bareUnit?: 'ms' | 's';
 }
 
-/** `name` begins the error message. */
+/** Parses a duration into milliseconds, and checks its range. `name` begins the error message. */
 export function durationMs(name: string, text: string, rule: DurationRule): Result<number, string> {
   const { example, least = '0s', most, bareUnit = '' } = rule;
-  const ms = msIn(/^\d+$/.test(text) ? text + bareUnit : text);
-  if (ms >= msIn(least) && (most === undefined || ms <= msIn(most))) return ok(ms);
-  const range = most !== undefined ? ` from ${least} to ${most},` : least === '0s' ? '' : ` of at least ${least},`;
-  return err(`${name} must be a duration${range} such as ${example}, not ${JSON.stringify(text)}`);
+  const withUnit = /^\d+$/.test(text) ? text + bareUnit : text;
+  const ms = parseMs(withUnit);
+  const mostMs = most === undefined ? Infinity : parseMs(most);
+
+  if (ms >= parseMs(least) && ms <= mostMs) return ok(ms);
+  return err(`${name} must be a duration${rangeText(least, most)} such as ${example}, not ${JSON.stringify(text)}`);
 }
 
-/** NaN if the text is no duration, or a negative one. */
-function msIn(text: string): number {
+function rangeText(least: string, most: string | undefined): string {
+  if (most !== undefined) return ` from ${least} to ${most},`;
+  return least === '0s' ? '' : ` of at least ${least},`;
+}
+
+/** A duration in whole milliseconds. NaN if the text is no duration, or a negative one. */
+function parseMs(text: string): number {
   const ns = parseLongDuration(text);
   return ns === undefined || ns < 0n ? Number.NaN : Number((ns + 500_000n) / 1_000_000n);
 }

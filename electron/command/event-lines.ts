@@ -3,8 +3,10 @@ import type { Change } from '../contract/notices.ts';
 import { clusterIdOf, type AlertRecord, type HostState, type LabMember } from '../contract/state.ts';
 import { writeExamples } from '../contract/write-examples.ts';
 
+/** One line of `--json`. `event` names its kind. */
 export type EventLine = { readonly event: string } & Readonly<Record<string, unknown>>;
 
+/** Turns changes of the lab's state into lines. It remembers what it has reported, and leaves out what is not new. */
 export class EventLines {
   private readonly members = new Map<string, string>();
   private readonly views = new Map<string, string>();
@@ -23,6 +25,7 @@ export class EventLines {
     // Every member starts out as `stopped`, so nothing is printed for a new member until its state changes.
     const before = this.members.get(name) ?? JSON.stringify({ ...line, state: 'stopped', pid: null, reason: null });
     const now = JSON.stringify(line);
+
     this.members.set(name, now);
     return before === now ? [] : [line];
   }
@@ -31,6 +34,7 @@ export class EventLines {
     return observer.views.flatMap(({ member, status }) => {
       const key = `${observer.name} ${member}`;
       if (member === observer.name || this.views.get(key) === status) return [];
+
       this.views.set(key, status);
       return [{ event: 'view', observer: observer.name, member, status }];
     });
@@ -40,6 +44,7 @@ export class EventLines {
   private alertLine(alert: AlertRecord): EventLine[] {
     const count = alert.deliveries.length;
     if (count <= (this.deliveries.get(alert.key) ?? 0)) return [];
+
     this.deliveries.set(alert.key, count);
     return [
       {

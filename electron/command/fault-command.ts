@@ -1,21 +1,15 @@
-import { seriesWarnings } from '../../member/base/series/read-series.ts';
-import { problemText } from '../../member/base/series/series-problem.ts';
+/** `kapacitor-lab fault`: breaks or heals a member, a link, the inbox or the data of a running lab. */
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { isObject } from '../../member/base/shape.ts';
-import { changeSentence } from '../contract/fault-changes.ts';
 import { inboxFaultOf, inboxModes, isInboxFault } from '../contract/inbox-faults.ts';
 import { healingOf, memberFaultsOf, type MemberChange } from '../contract/member-faults.ts';
-import type { RequestInput, RequestName } from '../contract/requests.ts';
 import { incident as incidents } from '../contract/sample-data.ts';
-import { isIncidentRule, ruleIncidents } from '../contract/shipped-rules.ts';
 import type { HostState } from '../contract/state.ts';
-import type { ControlClient } from '../host/control/control-client.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
+import { sendFaults, type FaultCall } from './lab-calls.ts';
 import { labCommand, snapshot } from './lab-client.ts';
 import { flag, orNull, valued, type Given } from './options.ts';
-import { refuse, type Output } from './output.ts';
 
 /** Syntax of `fault`: the arguments for each kind, how many are allowed, and what the fault does. */
 const faultForms: Readonly<
@@ -67,45 +61,47 @@ export const faultCommand = labCommand({
   words: 'KIND …',
   text: 'Crash a member, cut a link, or cause other faults.',
   choices: Object.keys(faultForms),
-  more: Object.entries(faultForms).map(([kind, { words, text }]) => `${`${kind} ${words}`.padEnd(40)}  ${text}`),
+  more: Object.entries(faultForms).map(([kind, { words, text }]) => {
+    const usage = `${kind} ${words}`;
+    return `${usage.padEnd(40)}  ${text}`;
+  }),
   options: { ...options, ...inLab },
-  read(words, given) {
+  read(words, values) {
     // Only the lab knows the members' names. The rest is checked before it is called.
-    const calls = faultCalls({ ...given, words }, { links: [], members: [], faults: [] });
+    const calls = faultCalls({ ...values, words }, { links: [], members: [], faults: [] });
     return calls.ok ? ok({ words }) : calls;
   },
   run: async (client, order, { output }) => {
-    const calls = faultCalls(order, await snapshot(client.bridge));
+    const state = await snapshot(client.bridge);
+    const calls = faultCalls(order, state);
     if (calls.ok && calls.value.length === 0) output.text(`${order.words[1] ?? ''} has no fault.`);
     return sendFaults(client, calls, output);
   },
 });
 
-export type FaultCall = {
-  readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };
-}[RequestName];
+type FaultState = Pick<HostState, 'links' | 'members' | 'faults'>;
 
-type Faulty = Pick<HostState, 'links' | 'members' | 'faults'>;
-
-/** If the arguments are invalid, the error shows the correct syntax. */
+/** Translates the arguments into calls to the lab. If they are invalid, the error shows the correct syntax. */
 export function faultCalls(
-  command: Given<typeof options> & { readonly words: readonly string[] },
-  state: Faulty,
+  order: Given<typeof options> & { readonly words: readonly string[] },
+  state: FaultState,
 ): Result<FaultCall[], string> {
-  const [kind = '', ...words] = command.words;
+  const [kind = '', ...words] = order.words;
   const [first = '', second = '', third = ''] = words;
   const form = Object.hasOwn(faultForms, kind) ? faultForms[kind] : undefined;
   if (form?.counts.includes(words.length) === false)
     return err(`usage: kapacitor-lab fault ${kind} ${form.words}`.trimEnd());
-  if (command.member !== null && kind !== 'inbox') return err('--for applies only to kapacitor-lab fault inbox');
+  if (order.member !== null && kind !== 'inbox') return err('--for applies only to kapacitor-lab fault inbox');
+
   const link = (fault: LinkSettings | null): Result<FaultCall[], string> =>
-    ok(linkCalls(first, second, fault, command.isOneWay));
+    ok(linkCalls(first, second, fault, order.isOneWay));
+
   switch (kind) {
     case 'cut':
       return link({ ...healthyLink, cut: true });
     case 'delay': {
       const delay = faultDelayMs('the delay', third);
-      return delay.ok ? link({ ...healthyLink, delayMs: delay.value, jitterMs: command.jitterMs }) : delay;
+      return delay.ok ? link({ ...healthyLink, delayMs: delay.value, jitterMs: order.jitterMs }) : delay;
     }
     case 'loss': {
       const percent = Number(/^(\d{1,3}(?:\.\d+)?)%?$/.exec(third)?.[1] ?? Number.NaN);
@@ -119,20 +115,14 @@ export function faultCalls(
         return err(`A member's data can be none or ok, not ${JSON.stringify(second)}.`);
       return ok([memberCall(first, { isDataCut: second === 'none' })]);
     case 'inbox':
-      return inboxCalls(words, command.member);
+      return inboxCalls(words, order.member);
     case 'heal':
       if (words.length === 0) return ok([{ name: 'faults.heal', input: null }]);
-      return words.length === 1 ? ok(healMember(first, state)) : link(null);
+      return words.length === 1 ? ok(healingCalls(first, state)) : link(null);
     case 'undo':
       return ok([{ name: 'faults.undo', input: null }]);
-    case 'incident': {
-      const incident = second === 'none' ? null : incidents.safeParse(second).data;
-      if (incident === undefined)
-        return err(
-          `An incident must be hot, gap, flapping, none, or a rule that kapacitor-lab rules lists, not ${JSON.stringify(second)}.`,
-        );
-      return ok([{ name: 'data.incident', input: { host: first, incident } }]);
-    }
+    case 'incident':
+      return incidentCalls(first, second);
     case 'alert':
       return ok([{ name: 'alerts.test', input: { topic: first, member: second } }]);
     case 'crash':
@@ -152,12 +142,26 @@ function faultDelayMs(name: string, text: string): Result<number, string> {
   return durationMs(name, text, { example: '200ms', most: '1m', bareUnit: 'ms' });
 }
 
+function incidentCalls(host: string, word: string): Result<FaultCall[], string> {
+  const incident = word === 'none' ? null : incidents.safeParse(word).data;
+  if (incident === undefined)
+    return err(
+      `An incident must be hot, gap, flapping, none, or a rule that kapacitor-lab rules lists, not ${JSON.stringify(word)}.`,
+    );
+
+  return ok([{ name: 'data.incident', input: { host, incident } }]);
+}
+
 function clockCalls([member = '', word, amount]: readonly string[]): Result<FaultCall[], string> {
   if (word === 'ok' && amount === undefined) return ok([memberCall(member, { clockAheadMs: 0 })]);
   if ((word !== 'ahead' && word !== 'behind') || amount === undefined)
     return err('A clock can be ahead or behind by a duration, as in "ahead 5m", or ok.');
+
   const ms = durationMs("the clock's error", amount, { example: '5m', least: '1s', most: '24h' });
-  return ms.ok ? ok([memberCall(member, { clockAheadMs: word === 'ahead' ? ms.value : -ms.value })]) : ms;
+  if (!ms.ok) return ms;
+
+  const clockAheadMs = word === 'ahead' ? ms.value : -ms.value;
+  return ok([memberCall(member, { clockAheadMs })]);
 }
 
 function memberCall(member: string, change: MemberChange): FaultCall {
@@ -170,101 +174,36 @@ function inboxCalls([word, amount]: readonly string[], member: string | null): R
     return err(`The inbox can be ${inboxModes.join(', ')} or ok, not ${JSON.stringify(word)}.`);
   if (amount !== undefined && mode !== 'slow')
     return err(`Only a slow inbox takes a delay. To choose a member, write --for ${amount}.`);
+
   const delay = amount === undefined ? ok(undefined) : faultDelayMs('the delay', amount);
   if (!delay.ok) return delay;
-  return ok([
-    { name: 'faults.inbox', input: { member, fault: mode === undefined ? null : inboxFaultOf(mode, delay.value) } },
-  ]);
+
+  const fault = mode === undefined ? null : inboxFaultOf(mode, delay.value);
+  return ok([{ name: 'faults.inbox', input: { member, fault } }]);
 }
 
 function linkCalls(from: string, to: string, fault: LinkSettings | null, isOneWay: boolean): FaultCall[] {
-  const links = [{ from, to }, ...(isOneWay ? [] : [{ from: to, to: from }])];
+  const links = [{ from, to }];
+  if (!isOneWay) links.push({ from: to, to: from });
   return [{ name: 'link.fault', input: { links, fault } }];
 }
 
-/** Ends the member's faults, its links' and the inbox's for it, and restarts or thaws its process if necessary. */
-function healMember(name: string, state: Faulty): FaultCall[] {
+/** The calls that end a member's faults, its links' and the inbox's for it, and that restart or thaw its process. */
+function healingCalls(name: string, state: FaultState): FaultCall[] {
   const links = state.links
     .filter(({ from, to }) => from === name || to === name)
     .map(({ from, to }) => ({ from, to }));
   const calls: FaultCall[] = links.length === 0 ? [] : [{ name: 'link.fault', input: { links, fault: null } }];
+
   if (state.faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
     calls.push({ name: 'faults.inbox', input: { member: name, fault: null } });
-  calls.push(...healingOf(memberFaultsOf(state.faults, name)).map((change) => memberCall(name, change)));
+
+  const memberFaults = memberFaultsOf(state.faults, name);
+  for (const change of healingOf(memberFaults)) calls.push(memberCall(name, change));
+
   const process = state.members.find((member) => member.name === name)?.process;
   if (process === 'frozen') calls.push({ name: 'member.thaw', input: { name } });
   else if (process !== 'running') calls.push({ name: 'member.start', input: { name } });
+
   return calls;
-}
-
-/** Says what a call has done. `value` is the host's answer. Null for calls that are not faults. */
-export function outcomeText(call: FaultCall, value: unknown): string | null {
-  const answer = isObject(value) ? value : {};
-  switch (call.name) {
-    case 'member.crash':
-    case 'member.freeze':
-    case 'member.thaw':
-    case 'member.stop':
-    case 'member.start':
-    case 'link.fault':
-    case 'faults.inbox':
-    case 'faults.member':
-      return changeSentence(call);
-    case 'faults.undo':
-      return typeof answer['undone'] === 'string' ? answer['undone'] : 'there is no fault to undo';
-    case 'faults.heal':
-      return `faults healed: ${String(answer['healed'])}`;
-    case 'data.incident': {
-      const { host, incident } = call.input;
-      if (isIncidentRule(incident)) return `${host} ${ruleIncidents[incident].does}.\n${String(answer['note'])}`;
-      return `${host} ${incidentWords[incident ?? 'none']}.`;
-    }
-    case 'data.series':
-      return call.input.text === null
-        ? `The lab has stopped writing ${call.input.name}.`
-        : [
-            ...seriesWarnings(call.input.text).map((one) => `Warning: ${problemText(one)}`),
-            `The lab writes ${call.input.name} until you run kapacitor-lab data stop ${call.input.name}`,
-          ].join('\n');
-    case 'alerts.test':
-      return `${call.input.member} has raised a test alert on ${call.input.topic}.`;
-    default:
-      return null;
-  }
-}
-
-const incidentWords = {
-  hot: 'runs hot',
-  gap: 'sends no data',
-  flapping: 'is flapping',
-  none: 'is back to normal',
-} as const;
-
-export async function sendFaults(
-  client: ControlClient,
-  calls: Result<FaultCall[], string>,
-  output: Output,
-): Promise<number> {
-  if (!calls.ok) return refuse(calls.error, output);
-  for (const call of calls.value) {
-    const { name, input } = call;
-    const answer = await client.ask(name, input);
-    if (!answer.ok) return refuse(answer.error.message, output);
-    output.event({ event: 'fault', call: name, input, value: answer.value });
-    const told = outcomeText(call, answer.value);
-    if (told !== null) output.text(told);
-  }
-  return 0;
-}
-
-export async function sendCall(
-  client: ControlClient,
-  event: 'mark' | 'inbox',
-  { name, input }: FaultCall,
-  output: Output,
-): Promise<number> {
-  const answer = await client.ask(name, input);
-  if (!answer.ok) return refuse(answer.error.message, output);
-  output.event({ event, call: name, input });
-  return 0;
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab fmt`: formats scripts, in a helper program. */
 import { runInTerminal } from '../lab/processes/run-program.ts';
 import { command } from './command.ts';
 import { helperWords } from './helper-command.ts';

@@ -1,3 +1,4 @@
+/** `kapacitor-lab follow`: feeds a lab from a production InfluxDB, or says how much that would read. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { costText, readTag } from '../contract/following.ts';
 import { givenInflux, withInfluxLogin } from '../deploy/server/influx-access.ts';
@@ -6,7 +7,7 @@ import { labCommand } from './lab-client.ts';
 import { repeated } from './options.ts';
 import { refuse } from './output.ts';
 
-type Order = { readonly action: 'cost' | 'start' | 'stop'; readonly address: string };
+type FollowOrder = { readonly action: 'cost' | 'start' | 'stop'; readonly address: string };
 
 export const followCommand = labCommand({
   name: 'follow',
@@ -19,11 +20,12 @@ export const followCommand = labCommand({
     skipVerify: skipVerifyFlag,
     ...inLab,
   },
-  read([action, ...surplus], given, variables): Result<Order, string> {
+  read([action, ...surplus], options, variables): Result<FollowOrder, string> {
     if ((action !== 'cost' && action !== 'start' && action !== 'stop') || surplus.length > 0)
       return err('follow needs cost, start or stop, as in kapacitor-lab follow cost --influx http://localhost:8086');
     if (action === 'stop') return ok({ action, address: '' });
-    const influx = givenInflux(given.influx, variables);
+
+    const influx = givenInflux(options.influx, variables);
     if (!influx.ok) return influx;
     return influx.value === undefined
       ? err('follow needs InfluxDB: give --influx, or set INFLUX_URL')
@@ -31,10 +33,13 @@ export const followCommand = labCommand({
   },
   async run({ bridge }, { action, address, tags, skipVerify }, { output }) {
     const source = { influx: address, tags: Object.fromEntries(tags), skipVerify };
-    const answer = await (action === 'cost'
-      ? bridge.request('data.followCost', source)
-      : bridge.request('data.follow', action === 'start' ? source : null));
+    const followed = action === 'start' ? source : null;
+    const answer =
+      action === 'cost'
+        ? await bridge.request('data.followCost', source)
+        : await bridge.request('data.follow', followed);
     if (!answer.ok) return refuse(answer.error.message, output);
+
     output.event({ event: 'follow', action, ...answer.value });
     if (action === 'start') output.text('The lab follows this InfluxDB for an hour, two minutes behind.');
     output.text(answer.value === null ? 'The lab follows no InfluxDB now.' : costText(answer.value));

@@ -6,6 +6,7 @@ import type { Syntax } from '../../member/base/text-checks.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
 import { print } from '../../member/base/terminal-text.ts';
 
+/** Returns the file's text, or why it can't be read. With a `syntax`, it also warns of that format's usual mistakes. */
 export function readGivenFile(file: string, syntax?: Syntax): Result<string, string> {
   try {
     const { text, warnings } = readTextFile(fs, file, { syntax });

@@ -3,10 +3,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
+import { longWork, type Context } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { sendCall, type FaultCall } from './fault-command.ts';
 import { table } from './human.ts';
+import { sendCall, type FaultCall } from './lab-calls.ts';
 import { labCommand } from './lab-client.ts';
 import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
@@ -26,13 +27,14 @@ export const inboxCommand = labCommand({
   ],
   options: { timeout: optional('timeout', 'DURATION', 'how long to wait (30s)'), ...inLab },
   read(words, { timeout }) {
-    const action = words[0] === 'list' || words[0] === 'wait' ? inboxSearch(words, timeout) : inboxCall(words);
+    const action = words[0] === 'list' || words[0] === 'wait' ? parseSearch(words, timeout) : inboxCall(words);
     return action.ok ? ok({ action: action.value }) : action;
   },
-  run: (client, { action }, context) =>
-    'isWanted' in action
-      ? readInbox(client.bridge, action, context)
-      : sendCall(client, 'inbox', action, context.output),
+  run(client, { action }, context) {
+    if (!('isWanted' in action)) return sendCall(client, 'inbox', action, context.output);
+    if (action.waitMs === null) return listDeliveries(client.bridge, action, context.output);
+    return awaitDelivery(client.bridge, action, action.waitMs, context);
+  },
 });
 
 const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
@@ -44,23 +46,23 @@ const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
 
 function inboxCall(words: readonly string[]): Result<FaultCall, string> {
   const call = calls.get(words[0] ?? '');
-  return call === undefined || words.length !== 1
-    ? err(`inbox needs one of ${[...calls.keys()].join(', ')}, list, wait; see kapacitor-lab help inbox`)
-    : ok(call);
+  if (call !== undefined && words.length === 1) return ok(call);
+  return err(`inbox needs one of ${[...calls.keys()].join(', ')}, list, wait; see kapacitor-lab help inbox`);
 }
 
 interface InboxSearch {
   readonly isWanted: (delivery: InboxDelivery) => boolean;
-  /** Null for `list`. */
+  /** How long to wait for a wanted delivery. Null for `list`. */
   readonly waitMs: number | null;
 }
 
 const filterKeys = ['id', 'level', 'topic', 'handler'] as const;
 
-/** `words` are `list` or `wait`, and then conditions such as `level=CRITICAL`. */
-function inboxSearch([word, ...conditions]: readonly string[], timeout = '30s'): Result<InboxSearch, string> {
+/** Parses `list` or `wait`, and the conditions after it, such as `level=CRITICAL`. */
+function parseSearch([word, ...conditions]: readonly string[], timeout = '30s'): Result<InboxSearch, string> {
   const timeoutMs = durationMs('--timeout', timeout, { example: '30s or 5m' });
   if (!timeoutMs.ok) return timeoutMs;
+
   const tests: InboxSearch['isWanted'][] = [];
   for (const condition of conditions) {
     const [, name, value = ''] = /^(\w+)=(.+)$/s.exec(condition) ?? [];
@@ -69,51 +71,72 @@ function inboxSearch([word, ...conditions]: readonly string[], timeout = '30s'):
       return err(`a condition must be ${filterKeys.join('=, ')}= and a value, not ${JSON.stringify(condition)}`);
     if (key === 'level' && !/^(OK|INFO|WARNING|CRITICAL)$/.test(value))
       return err(`level must be OK, INFO, WARNING or CRITICAL, not ${JSON.stringify(value)}`);
-    const fits = pattern(value);
-    tests.push((delivery) => fits((key === 'id' ? delivery.event : delivery[key]) ?? ''));
+
+    const fits = compilePattern(value);
+    const field = key === 'id' ? 'event' : key;
+    tests.push((delivery) => fits(delivery[field] ?? ''));
   }
+
   const waitMs = word === 'wait' ? timeoutMs.value : null;
   return ok({ isWanted: (delivery) => tests.every((test) => test(delivery)), waitMs });
 }
 
-/** Only `*` is special, and it also matches a slash. */
-function pattern(value: string): (text: string) => boolean {
+/** Compiles a wildcard pattern. Only `*` is special, and it also matches a slash. */
+function compilePattern(value: string): (text: string) => boolean {
   const parts = value.split('*').map((part) => part.replace(/[\\^$.+?()[\]{}|]/g, '\\$&'));
   const expression = new RegExp(`^${parts.join('.*')}$`, 's');
   return (text) => expression.test(text);
 }
 
-const lookEveryMs = 100;
+const pollIntervalMs = 100;
 
-/** Returns the exit code. `wait` also takes a delivery that came before it began, but none that the inbox has refused. */
-async function readInbox(
+/** Prints the wanted deliveries that the inbox has now. Returns the exit code. */
+async function listDeliveries(bridge: LabBridge, { isWanted }: InboxSearch, output: Output): Promise<number> {
+  const page = await bridge.request('inbox.read', { after: 0 });
+  if (!page.ok) return refuse(page.error.message, output);
+
+  printDeliveries(page.value.deliveries.filter(isWanted), output);
+  return 0;
+}
+
+/** Prints the first wanted delivery that the inbox has accepted, even an earlier one. Returns the exit code. */
+async function awaitDelivery(
   bridge: LabBridge,
-  { isWanted, waitMs }: InboxSearch,
-  { output, interrupted }: { readonly output: Output; readonly interrupted: Promise<void> },
+  { isWanted }: InboxSearch,
+  waitMs: number,
+  context: Context,
 ): Promise<number> {
-  const endMs = performance.now() + (waitMs ?? 0);
-  const stop = { isAsked: false };
-  void interrupted.then(() => (stop.isAsked = true));
-  for (let after = 0, others = 0; ; await pause(lookEveryMs)) {
+  const { output } = context;
+  const { signal } = longWork(context);
+  const endMs = performance.now() + waitMs;
+  let after = 0;
+  let otherCount = 0;
+
+  for (;;) {
     const page = await bridge.request('inbox.read', { after });
     if (!page.ok) return refuse(page.error.message, output);
+
     const { deliveries } = page.value;
-    const wanted = deliveries.filter(isWanted);
-    if (waitMs === null) return print(wanted, output);
-    const accepted = wanted.find(({ status }) => status === 200);
-    if (accepted !== undefined) return print([accepted], output);
-    others += deliveries.length;
+    const accepted = deliveries.find((delivery) => isWanted(delivery) && delivery.status === 200);
+    if (accepted !== undefined) {
+      printDeliveries([accepted], output);
+      return 0;
+    }
+
+    otherCount += deliveries.length;
     after = deliveries.at(-1)?.seq ?? after;
-    if (stop.isAsked) return refuse('cancelled', output);
+    if (signal.aborted) return refuse('cancelled', output);
     if (performance.now() >= endMs)
       return refuse(
-        `no such alert has arrived within ${waitMs / 1_000} s; kapacitor-lab inbox list shows the ${others} others`,
+        `no such alert has arrived within ${waitMs / 1_000} s; kapacitor-lab inbox list shows the ${otherCount} others`,
         output,
       );
+
+    await pause(pollIntervalMs);
   }
 }
 
-function print(deliveries: readonly InboxDelivery[], output: Output): 0 {
+function printDeliveries(deliveries: readonly InboxDelivery[], output: Output): void {
   for (const { event: id, at, eventAt, ...rest } of deliveries)
     output.event({
       event: 'delivery',
@@ -122,12 +145,11 @@ function print(deliveries: readonly InboxDelivery[], output: Output): 0 {
       at: new Date(at).toISOString(),
       eventAt: new Date(eventAt).toISOString(),
     });
-  const rows = deliveries.map(({ topic, handler, kind, level, event, message, status }) => [
-    `${topic}/${handler ?? kind}`,
-    level,
-    event,
-    `${message.replace(/\s+/g, ' ')}${status === 200 ? '' : ` (not accepted: status ${status})`}`,
-  ]);
-  output.text(rows.length === 0 ? 'The inbox has no such deliveries.' : table(rows));
-  return 0;
+
+  output.text(deliveries.length === 0 ? 'The inbox has no such deliveries.' : table(deliveries.map(deliveryRow)));
+}
+
+function deliveryRow({ topic, handler, kind, level, event, message, status }: InboxDelivery): readonly string[] {
+  const refusal = status === 200 ? '' : ` (not accepted: status ${status})`;
+  return [`${topic}/${handler ?? kind}`, level, event, message.replace(/\s+/g, ' ') + refusal];
 }

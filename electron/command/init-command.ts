@@ -23,11 +23,15 @@ export const initCommand = command({
   run: ({ folder }, { programs, output }) => runInit(folder, programs.resources, output),
 });
 
+/** Writes a new project into `dir`. `resources` is the app's folder with the ready-made rules. Returns the exit code. */
 export function runInit(dir: string, resources: string, output: Output): number {
-  const settings = { [settingsFile]: initSettings(`rules-${randomBytes(4).toString('hex')}`) };
+  const projectId = `rules-${randomBytes(4).toString('hex')}`;
+  const contents = { ...ruleFiles(resources, initRules), ...initFiles, [settingsFile]: initSettings(projectId) };
+
   // A new repository often has a README already.
-  const written = writeNewFiles(dir, { ...ruleFiles(resources, initRules), ...initFiles, ...settings }, ['README.md']);
+  const written = writeNewFiles(dir, contents, ['README.md']);
   if (!written.ok) return refuse(written.error, output);
+
   const files = written.value.toSorted();
   output.event({ event: 'initialized', dir, files });
   output.text(`Wrote these files to ${dir}:\n  ${files.join('\n  ')}`);

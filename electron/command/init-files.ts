@@ -1,21 +1,22 @@
+/** The contents of the project that `kapacitor-lab init` writes. */
 import { version } from '../../member/base/version.ts';
 import type { RuleId } from '../contract/shipped-rules.ts';
 import { usualSettings } from '../deploy/folder/export-project.ts';
 
 const packedFile = `kapacitor-lab-${version.product}.tgz`;
-/** A build from a clone doesn't know where its release is, so the user must set the variable. */
+/** The workflow's fallback for the package's URL. A build from a clone has none, so the user must set the variable. */
 const orThisRelease = version.downloads === '' ? '' : ` || '${version.downloads}/${packedFile}'`;
 
-const checkout = '      - uses: actions/checkout@v5';
+const checkoutStep = '      - uses: actions/checkout@v5';
 
-const install = `      - uses: actions/setup-node@v5
+const installSteps = `      - uses: actions/setup-node@v5
         with:
           node-version: 22
       # The packed file is already built, and these commands need no Electron.
       - name: Install
         run: npm install --global --legacy-peer-deps --allow-remote=root "\${KAPACITOR_LAB:?set this variable in the settings}"`;
 
-const login = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
+const kapacitorLogin = `          KAPACITOR_URL: \${{ vars.KAPACITOR_URL }}
           KAPACITOR_USERNAME: \${{ vars.KAPACITOR_USERNAME }}
           KAPACITOR_PASSWORD: \${{ secrets.KAPACITOR_PASSWORD }}`;
 
@@ -27,6 +28,7 @@ const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
 /** The shipped rules that a new project has. Telegraf reports their data without any setting. */
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
+/** The text of a new project's `kapacitor-lab.yaml`. */
 export const initSettings = (id: string): string => `version: 5
 # Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.
 id: ${id}
@@ -181,8 +183,8 @@ jobs:
   check:
     runs-on: ubuntu-latest
     steps:
-${checkout}
-${install}
+${checkoutStep}
+${installSteps}
       - name: Check
         run: kapacitor-lab check . --cluster
       - name: Test
@@ -199,16 +201,16 @@ ${install}
         environment: [staging-plan, prod-plan]
     environment: \${{ matrix.environment }}
     steps:
-${checkout}
+${checkoutStep}
         with:
           fetch-depth: 2
-${install}
+${installSteps}
       # The exit status 2 means that there are changes.
       - name: Plan
         run: kapacitor-lab plan . --env "\${ENVIRONMENT%-plan}" --strict --markdown >> "$GITHUB_STEP_SUMMARY" || [ $? -eq 2 ]
         env:
           ENVIRONMENT: \${{ matrix.environment }}
-${login}
+${kapacitorLogin}
 ${influxLogin}
       # GitHub checks out a merge whose first parent is the base branch. Lost pages may be meant, so they only warn.
       - name: Backtest
@@ -238,14 +240,14 @@ ${influxLogin}
         environment: [staging, prod]
     environment: \${{ matrix.environment }}
     steps:
-${checkout}
-${install}
+${checkoutStep}
+${installSteps}
       - name: Apply
         run: kapacitor-lab apply . --env "$ENVIRONMENT" --strict --clear-alerts="\${CLEAR_ALERTS:-false}" --yes
         env:
           ENVIRONMENT: \${{ matrix.environment }}
           CLEAR_ALERTS: \${{ inputs.clear-alerts }}
-${login}
+${kapacitorLogin}
 ${influxLogin}
           ALERT_URL: \${{ secrets.ALERT_URL }}
 `,

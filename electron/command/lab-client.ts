@@ -17,17 +17,19 @@ const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its
 const notRunning = (dir: string): string =>
   `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${shellWord(dir)}`;
 
+/** Connects to the chosen lab. The caller must close the client. */
 export async function connectLab(
-  command: { readonly dir: string | null },
-  surroundings: Context,
+  order: { readonly dir: string | null },
+  context: Context,
 ): Promise<Result<ControlClient, string>> {
-  const dir = await labDir(command, surroundings);
+  const dir = await labDir(order, context);
   if (dir === null) return err(noLab);
+
   const client = await connectControl(dir);
   return client === null ? err(notRunning(dir)) : ok(client);
 }
 
-/** Returns the exit code of `work`, or that of `ifStopped` if the lab is not running. */
+/** Runs `work` with a connection to the chosen lab, or `ifStopped` if that is not running. Returns the exit code. */
 export async function withLab(
   order: { readonly dir: string | null },
   context: Context,
@@ -35,25 +37,36 @@ export async function withLab(
   ifStopped?: (dir: string) => Promise<number>,
 ): Promise<number> {
   const dir = await labDir(order, context);
-  const client = dir === null ? null : await connectControl(dir);
-  if (client !== null) {
-    const stopWatching = watchSlowStarts(
-      () => snapshot(client.bridge),
-      (text) => context.output.trouble(text),
-    );
-    return work(client).finally(() => {
-      stopWatching();
-      client.close();
-    });
+  if (dir === null) {
+    context.output.trouble(noLab);
+    return 1;
   }
-  if (dir !== null && ifStopped !== undefined) return ifStopped(dir);
-  context.output.trouble(dir === null ? noLab : notRunning(dir));
-  return 1;
+
+  const client = await connectControl(dir);
+  if (client === null) {
+    if (ifStopped !== undefined) return ifStopped(dir);
+    context.output.trouble(notRunning(dir));
+    return 1;
+  }
+
+  const stopWatching = watchSlowStarts(
+    () => snapshot(client.bridge),
+    (text) => context.output.trouble(text),
+  );
+  try {
+    return await work(client);
+  } finally {
+    stopWatching();
+    client.close();
+  }
 }
 
-/** A lab sets `KAPACITOR_LAB_DIR` in its own terminals, so that commands typed there target that lab. */
+/** Finds the folder of the lab that a command is for. Null if none is named, and none has been used yet. */
 export async function labDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
-  return dir === null ? (context.variables['KAPACITOR_LAB_DIR'] ?? lastLab(context.home)) : resolve(dir);
+  if (dir !== null) return resolve(dir);
+
+  // A lab sets this variable in its own terminals, so that commands typed there target that lab.
+  return context.variables['KAPACITOR_LAB_DIR'] ?? lastLab(context.home);
 }
 
 /** Whether the home folder has a lab of this name, running or not. */
@@ -61,11 +74,12 @@ export function hasLab(home: string, name: string): boolean {
   return isLabName(name) && existsSync(labFiles.plan(join(home, name)));
 }
 
+/** Asks a running lab for its whole state, once. */
 export function snapshot(bridge: LabBridge): Promise<HostState> {
   return new Promise((resolve) => {
-    const undo = bridge.subscribe('state', null, (notice) => {
+    const unsubscribe = bridge.subscribe('state', null, (notice) => {
       if (notice.kind !== 'snapshot') return;
-      setImmediate(() => undo());
+      setImmediate(() => unsubscribe());
       resolve(notice.state);
     });
   });

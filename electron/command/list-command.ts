@@ -1,3 +1,4 @@
+/** `kapacitor-lab list`: lists the labs in the home folder. */
 import { listClusters } from '../host/cluster-list.ts';
 import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
@@ -12,11 +13,9 @@ export const listCommand = command({
   run: async (_order, { home, output }) => {
     const labs = await listClusters(home, []);
     for (const { name, dir, status, members } of labs) output.event({ event: 'lab', name, dir, status, members });
-    output.text(
-      labs.length === 0
-        ? 'There is no lab yet. Start one with kapacitor-lab up.'
-        : table(labs.map(({ name, dir, status, members }) => [name, status, `${members} members`, dir])),
-    );
+
+    const rows = labs.map(({ name, dir, status, members }) => [name, status, `${members} members`, dir]);
+    output.text(rows.length === 0 ? 'There is no lab yet. Start one with kapacitor-lab up.' : table(rows));
     return 0;
   },
 });

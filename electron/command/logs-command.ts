@@ -1,4 +1,6 @@
+/** `kapacitor-lab logs`: prints the members' logs, from the running lab or from a stopped lab's files. */
 import { readFile } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
 import { ok } from '../../member/base/result.ts';
 import type { LogLine } from '../contract/notices.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
@@ -20,26 +22,28 @@ const syntax = syntaxOf({
   read: ([member]) => ok({ member }),
 });
 
-type LogsCommand = OrderOf<typeof syntax>;
+type LogsOrder = OrderOf<typeof syntax>;
 export const logsCommand = command({
   ...syntax,
   run: (order, context) =>
     withLab(
       order,
       context,
-      (client) => logs(client, order, context),
+      (client) => printLiveLogs(client, order, context),
       (dir) => printLogFiles(dir, order, context.output),
     ),
 });
 
-async function logs(
+async function printLiveLogs(
   client: ControlClient,
-  { member, isFollowing }: LogsCommand,
+  { member, isFollowing }: LogsOrder,
   { output, interrupted }: Context,
 ): Promise<number> {
-  const names = [...(await snapshot(client.bridge)).members.map(({ name }) => name), 'influxd'];
+  const { members } = await snapshot(client.bridge);
+  const names = [...members.map(({ name }) => name), 'influxd'];
   if (member !== undefined && !names.includes(member)) return refuse(noMember(member, names), output);
-  const undo = client.bridge.subscribe('log', member ?? '*', (lines) =>
+
+  const unsubscribe = client.bridge.subscribe('log', member ?? '*', (lines) =>
     lines.forEach((line) => printLine(line, output)),
   );
   if (isFollowing) {
@@ -48,21 +52,26 @@ async function logs(
     // The snapshot itself is not needed, but once it arrives, the host has started sending the recent log lines. Wait a
     // little longer for the rest of them.
     await snapshot(client.bridge);
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await pause(200);
   }
-  undo();
+
+  unsubscribe();
   return 0;
 }
 
-async function printLogFiles(dir: string, { member }: LogsCommand, output: Output): Promise<number> {
+async function printLogFiles(dir: string, { member }: LogsOrder, output: Output): Promise<number> {
   const plan = await readPlan(dir);
-  if (!plan.ok || plan.value === null) return refuse(plan.ok ? `there is no lab in ${dir}` : plan.error, output);
-  const all = [...plan.value.members.map(({ name }) => name), 'influxd'];
-  if (member !== undefined && !all.includes(member)) return refuse(noMember(member, all), output);
-  for (const name of member === undefined ? all : [member]) {
+  if (!plan.ok) return refuse(plan.error, output);
+  if (plan.value === null) return refuse(`there is no lab in ${dir}`, output);
+
+  const names = [...plan.value.members.map(({ name }) => name), 'influxd'];
+  if (member !== undefined && !names.includes(member)) return refuse(noMember(member, names), output);
+
+  const chosenNames = member === undefined ? names : [member];
+  for (const name of chosenNames) {
     const text = await readFile(labFiles.memberLog(dir, name), 'utf8').catch(() => '');
-    for (const line of text.split('\n').filter((one) => one !== ''))
-      printLine({ member: name, text: line, level: logLevel(line) }, output);
+    const lines = text.split('\n').filter((line) => line !== '');
+    for (const line of lines) printLine({ member: name, text: line, level: logLevel(line) }, output);
   }
   return 0;
 }

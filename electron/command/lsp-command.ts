@@ -1,3 +1,4 @@
+/** `kapacitor-lab lsp`: runs the language server, in a helper program. */
 import { runInTerminal } from '../lab/processes/run-program.ts';
 import { command } from './command.ts';
 import { forOption } from './common-options.ts';

@@ -1,7 +1,8 @@
+/** `kapacitor-lab mark`: names a moment on a running lab's timeline. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { markNameLength } from '../contract/marks.ts';
 import { inLab } from './common-options.ts';
-import { sendCall, type FaultCall } from './fault-command.ts';
+import { sendCall, type FaultCall } from './lab-calls.ts';
 import { labCommand } from './lab-client.ts';
 
 export const markCommand = labCommand({
@@ -21,6 +22,7 @@ function markCall([name = '', time, surplus]: readonly string[], now: number): R
   if (name === '' || name.length > markNameLength || surplus !== undefined)
     return err(`mark needs one name with at most ${markNameLength} characters; see kapacitor-lab help mark`);
   if (time === undefined) return ok({ name: 'lab.mark', input: { name, at: now } });
+
   // Check the format first, because Date.parse would accept input such as "2".
   const at = /^\d{4}-\d\d-\d\dT/.test(time) ? Date.parse(time) : Number.NaN;
   if (Number.isNaN(at)) return err(`The time must look like 2026-11-25T14:36:04Z, not ${JSON.stringify(time)}.`);

@@ -1,3 +1,4 @@
+/** `kapacitor-lab measure`: times failovers in a running lab, with other settings. */
 import { ok } from '../../member/base/result.ts';
 import { readSetting } from '../contract/config-command.ts';
 import { inLab } from './common-options.ts';
@@ -18,6 +19,7 @@ export const measureCommand = labCommand({
   run: async (client, { settings, keep }, { output }) => {
     const answer = await client.bridge.request('measure.run', { settings, keep });
     if (!answer.ok) return refuse(answer.error.message, output);
+
     const { crashes, traffic } = answer.value;
     output.event({ event: 'measured', ...answer.value });
     for (const { deadAfterMs, deliveredAfterMs } of crashes) {

@@ -4,18 +4,21 @@ import { dirname, join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 
-/** `files` are by their paths in `dir`. Those in `optional` are left out if they exist. Returns the written paths. */
+/** Writes `files`, which are keyed by their paths in `dir`, and returns those paths. Existing `optional` ones are skipped. */
 export function writeNewFiles(
   dir: string,
   files: Readonly<Record<string, string>>,
   optional: readonly string[] = [],
 ): Result<readonly string[], string> {
   const written: string[] = [];
+
   try {
-    const taken = Object.keys(files).filter((path) => lstatSync(join(dir, path), { throwIfNoEntry: false }));
-    const clashes = taken.filter((path) => !optional.includes(path));
+    const existing = Object.keys(files).filter((path) => lstatSync(join(dir, path), { throwIfNoEntry: false }));
+    const clashes = existing.filter((path) => !optional.includes(path));
     if (clashes.length > 0) return err(`${dir} already has ${clashes.join(', ')}, so nothing was written`);
-    for (const [path, text] of Object.entries(files).filter(([one]) => !taken.includes(one))) {
+
+    for (const [path, text] of Object.entries(files)) {
+      if (existing.includes(path)) continue;
       mkdirSync(dirname(join(dir, path)), { recursive: true });
       writeFileSync(join(dir, path), text, { flag: 'wx' });
       written.push(path);

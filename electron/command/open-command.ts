@@ -1,3 +1,4 @@
+/** `kapacitor-lab open`: creates a lab from a profile that `save` has written. */
 import { connectionNames } from '../host/saved-labs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { command } from './command.ts';
@@ -15,9 +16,12 @@ export const openCommand = command({
   read: (words) => exactWords(words, ['file'], 'open needs one file, as in kapacitor-lab open workshop.kaplab'),
   run: async ({ file }, { home, output }) => {
     const text = readGivenFile(file, 'yaml');
-    const taken = await connectionNames(home);
-    const opened = text.ok ? await openProfile({ name: file, text: text.value }, home, taken) : text;
+    if (!text.ok) return refuse(`cannot open ${file}: ${text.error}`, output);
+
+    const takenNames = await connectionNames(home);
+    const opened = await openProfile({ name: file, text: text.value }, home, takenNames);
     if (!opened.ok) return refuse(`cannot open ${file}: ${opened.error}`, output);
+
     const { name, dir } = opened.value;
     output.event({ event: 'opened', lab: name, dir });
     output.text(`Created the lab ${name}. All its alerts go to its inbox. Start it with: kapacitor-lab up ${name}`);

@@ -2,56 +2,71 @@
 import type { OptionHelp } from '../../member/base/command-help.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 
+/** The environment variables. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
+/** An option whose parsed value has the type `T`. */
 export interface Option<T> extends OptionHelp {
   /** Set for an option of an earlier release. It still works, but the help and the completion leave it out. */
   readonly isFormer?: true;
-  /** `line` has the values of all options that were given, by name. */
+  /** Parses the option's value. `line` has the texts of all options on the command line, by name. */
   readonly read: (line: ReadonlyMap<string, readonly string[]>, variables: Variables) => Result<T, string>;
 }
 
+/** The parsed values for a record of options. */
 export type Given<O> = { readonly [K in keyof O]: O[K] extends Option<infer T> ? T : never };
 
-/** `name` has its dashes, and begins the error message. */
+/** Parses one value. `name` is the option with its dashes, and begins the error message. */
 type Parser<T> = (text: string, name: string) => Result<T, string>;
 
 export const quoted = (text: string): string => JSON.stringify(text);
 
+/** An option without a value, which is true if it is there. */
 export function flag(name: string, text: string): Option<boolean> {
   return { name, value: null, text, read: (line) => ok(line.has(name)) };
 }
 
-/** If it is given twice, the last value counts. */
+/** An option with a value, which the help calls `value` and explains with `text`. If it comes twice, the last one counts. */
 export function valued<T, const D>(
   name: string,
   value: string,
   text: string,
   parse: Parser<T>,
-  usual: D,
+  defaultValue: D,
 ): Option<T | D> {
   const read: Option<T | D>['read'] = (line) => {
     const last = line.get(name)?.at(-1);
-    return last === undefined ? ok(usual) : parse(last, `--${name}`);
+    return last === undefined ? ok(defaultValue) : parse(last, `--${name}`);
   };
   return { name, value, text, read };
 }
 
+/** An option with any text as its value. It is undefined if it is missing. */
 export const optional = (name: string, value: string, text: string) => valued(name, value, text, ok, undefined);
+/** Like `optional`, but it is null if it is missing. */
 export const orNull = (name: string, value: string, text: string) => valued(name, value, text, ok, null);
 
+/** An option that may come several times. Its value is the list of all. */
 export function repeated<T>(name: string, value: string, text: string, parse: Parser<T>): Option<T[]> {
   return { name, value, text, read: (line) => parseEach(line.get(name) ?? [], (one) => parse(one, `--${name}`)) };
 }
 
+/** Parses all texts, or returns the first error. */
 export function parseEach<T>(
   texts: readonly string[],
   parse: (text: string) => Result<T, string>,
 ): Result<T[], string> {
-  const all = texts.map((text) => parse(text));
-  return all.find((one) => !one.ok) ?? ok(all.flatMap((one) => (one.ok ? [one.value] : [])));
+  const values: T[] = [];
+
+  for (const text of texts) {
+    const parsed = parse(text);
+    if (!parsed.ok) return parsed;
+    values.push(parsed.value);
+  }
+  return ok(values);
 }
 
+/** A parser that accepts only these words. */
 export function oneOf<const T extends string>(...choices: T[]): Parser<T> {
   return (text, name) => {
     const choice = choices.find((one) => one === text);
@@ -59,6 +74,7 @@ export function oneOf<const T extends string>(...choices: T[]): Parser<T> {
   };
 }
 
+/** A parser for a whole number from `min` to `max`. */
 export function wholeNumber(min: number, max: number): Parser<number> {
   return (text, name) => {
     const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
@@ -67,8 +83,10 @@ export function wholeNumber(min: number, max: number): Parser<number> {
   };
 }
 
-/** The `read` of a command that needs exactly these words. */
-export function exactWords<const K extends string>(words: readonly string[], keys: readonly K[], otherwise: string) {
-  if (words.length !== keys.length) return err(otherwise);
-  return ok(Object.fromEntries(keys.map((key, at) => [key, words[at]])) as Record<K, string>);
+/** Names a command's words by `keys`. Fails with `usage` unless there is exactly one word for each key. */
+export function exactWords<const K extends string>(words: readonly string[], keys: readonly K[], usage: string) {
+  if (words.length !== keys.length) return err(usage);
+
+  const entries = keys.map((key, index) => [key, words[index]]);
+  return ok(Object.fromEntries(entries) as Record<K, string>);
 }

@@ -8,6 +8,7 @@ export interface Output {
   event(line: EventLine): void;
   /** Prints human-readable text. Prints nothing in JSON mode. */
   text(text: string): void;
+  /** Prints an error or a warning on standard error, in both modes. */
   trouble(text: string): void;
   /** Says what the command is doing, if that takes long. It ends with any other output, or with an empty text. */
   progress(text: string): void;
@@ -15,27 +16,31 @@ export interface Output {
 
 const redrawMs = 250;
 
+/** Creates the output for one run of a command, in JSON mode or in text mode. */
 export function outputTo(stdout: NodeJS.WritableStream, stderr: ProgressStream, isJson: boolean): Output {
   const line = new ProgressLine(stderr, isJson);
   let timer: NodeJS.Timeout | undefined;
+
   const progress = (text: string): void => {
     clearInterval(timer);
     if (text === '') return line.end();
     line.show(text, performance.now());
     timer = setInterval(() => line.show(text, performance.now()), redrawMs).unref();
   };
-  const say = (stream: ProgressStream, text: string): void => {
+
+  const printLine = (stream: ProgressStream, text: string): void => {
     progress('');
     print(stream, `${text}\n`);
   };
+
   return {
     event({ event, ...rest }) {
-      if (isJson) say(stdout, JSON.stringify({ event, time: new Date().toISOString(), ...rest }));
+      if (isJson) printLine(stdout, JSON.stringify({ event, time: new Date().toISOString(), ...rest }));
     },
     text(text) {
-      if (!isJson) say(stdout, text);
+      if (!isJson) printLine(stdout, text);
     },
-    trouble: (text) => say(stderr, `kapacitor-lab: ${text}`),
+    trouble: (text) => printLine(stderr, `kapacitor-lab: ${text}`),
     progress,
   };
 }

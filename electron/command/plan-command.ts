@@ -1,3 +1,4 @@
+/** `kapacitor-lab plan`: shows what `apply` would change. `deployment.ts` does the work. */
 import { err } from '../../member/base/result.ts';
 import { command } from './command.ts';
 import { clusterHelp, influxHelp, jsonFlag, loginHelp, markdownFlag, skipVerifyFlag } from './common-options.ts';
@@ -17,9 +18,9 @@ export const planCommand = command({
   options: { ...planOptions, isMarkdown: markdownFlag, skipVerify: skipVerifyFlag, isJson: jsonFlag },
   takesPaths: true,
   invalidCode: 1,
-  read: (words, given, variables) =>
-    given.isMarkdown && given.isJson
-      ? err('choose --markdown or --json, not both')
-      : readPlanOrder('plan', words, given, variables),
+  read(words, options, variables) {
+    if (options.isMarkdown && options.isJson) return err('choose --markdown or --json, not both');
+    return readPlanOrder('plan', words, options, variables);
+  },
   run: (order, context) => runPlan({ ...order, isConfirmed: false, watchMs: 60_000 }, context),
 });

@@ -10,16 +10,18 @@ import {
 } from '../contract/connections.ts';
 import { escaped, fenced, fitsSummary, withinSummary } from './markdown.ts';
 
+/** A plan as the user sees it, and as `--json` prints it. */
 export interface ShownPlan {
   readonly members: readonly string[];
   readonly remarks: readonly string[];
   /** How the cluster will still differ from the files afterwards. */
   readonly left: readonly string[];
+  /** The definitions whose secrets this login can't compare. */
   readonly uncompared: readonly string[];
   /** The files of which it is unknown whether they are in force, or that are rightly not. */
   readonly caveats: readonly string[];
   readonly changes: readonly (ShownName & Pick<RolloutChange, 'state' | 'risk' | 'diffs' | 'checks'>)[];
-  /** `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
+  /** What only the cluster has. `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
   readonly extras: readonly (ShownName & {
     readonly members: readonly string[];
     readonly spared: string | null;
@@ -49,47 +51,67 @@ const markdown: Style = {
   diff: (members, lines) => `\n${escaped(members)}\n\n${fenced('diff', lines.join('\n'))}`,
 };
 
+/** Formats a plan. Markdown that is too long for GitHub loses its diffs, and lists the worst changes first. */
 export function planText(plan: ShownPlan, isMarkdown: boolean): string {
-  const whole = textOf(plan, isMarkdown);
+  const whole = formatPlan(plan, isMarkdown);
   if (!isMarkdown || fitsSummary(whole)) return whole;
-  const weightOf = (change: ShownChange): number =>
-    canRollOut(change) ? Number(change.checks.some(({ isWarning }) => isWarning)) : 2;
-  const changes = plan.changes.map((change) => ({ ...change, diffs: [] })).sort((a, b) => weightOf(b) - weightOf(a));
+
+  const changes = plan.changes.map((change) => ({ ...change, diffs: [] }));
+  changes.sort((a, b) => severity(b) - severity(a));
   const remarks = ['The diffs are too long for GitHub. Plan without --markdown to see them.', ...plan.remarks];
-  return withinSummary(textOf({ ...plan, changes, remarks }, true));
+  return withinSummary(formatPlan({ ...plan, changes, remarks }, true));
 }
 
-function textOf(plan: ShownPlan, isMarkdown: boolean): string {
+function severity(change: ShownChange): number {
+  if (!canRollOut(change)) return 2;
+  return change.checks.some(({ isWarning }) => isWarning) ? 1 : 0;
+}
+
+function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
-  const { members, remarks, changes, extras, left, uncompared } = plan;
-  const where = (some: readonly string[]): string =>
-    some.length === members.length && some.length > 1 ? `all ${some.length} members` : some.join(', ');
-  const changeLines = (change: ShownChange): readonly string[] => [
-    style.heading(titleOf(change)),
-    ...change.checks.filter(({ result }) => result !== 'good').map((check) => style.item(checkText(check))),
-    ...change.diffs.map(({ members: some, before, after }) =>
-      style.diff(`${before === '' ? 'Missing on' : 'On'} ${where(some)}:`, diffLines(change, before, after)),
-    ),
+  const introduction = [`Members: ${plan.members.join(', ')}`, ...plan.remarks, ...plan.caveats];
+  const extras = plan.extras.map((extra) => extraText(extra, plan));
+  const body = [
+    ...introduction.map(style.line),
+    ...plan.changes.flatMap((change) => changeLines(change, plan, style)),
+    ...listLines('Only in the cluster, and left as it is:', extras, style),
+    ...listLines("This login can't compare secrets:", plan.uncompared, style),
+    ...listLines('Left to do:', plan.left, style),
   ];
-  const extraLines = extras.map((extra) => {
-    const fate = extra.spared === null ? '--prune would delete it' : `--prune spares it: ${extra.spared}`;
-    return style.item(`${changeName(extra)}, on ${where(extra.members)} (${fate})`);
-  });
-  const [summary, untried] = [summaryOf(plan), untriedLines(changes)];
-  return [
-    ...(isMarkdown ? [`## ${summary}\n`, ...untried.map(style.line)] : []),
-    ...[`Members: ${members.join(', ')}`, ...remarks, ...plan.caveats].map(style.line),
-    ...changes.flatMap(changeLines),
-    ...(extras.length === 0 ? [] : [style.heading('Only in the cluster, and left as it is:'), ...extraLines]),
-    ...(uncompared.length === 0
-      ? []
-      : [style.heading("This login can't compare secrets:"), ...uncompared.map(style.item)]),
-    ...(left.length === 0 ? [] : [style.heading('Left to do:'), ...left.map(style.item)]),
-    ...(isMarkdown ? [] : ['', ...untried, summary]),
-  ].join('\n');
+
+  // A pull request is read from the top, and a terminal from the bottom.
+  const summary = summaryLine(plan);
+  const untried = untriedLines(plan.changes);
+  if (isMarkdown) return [`## ${summary}\n`, ...untried.map(style.line), ...body].join('\n');
+  return [...body, '', ...untried, summary].join('\n');
 }
 
-/** One line for each cause. */
+function listLines(heading: string, items: readonly string[], style: Style): readonly string[] {
+  return items.length === 0 ? [] : [style.heading(heading), ...items.map(style.item)];
+}
+
+function changeLines(change: ShownChange, plan: ShownPlan, style: Style): readonly string[] {
+  const title = `${change.state} ${changeName(change)}${riskNote(change)}`;
+  const findings = change.checks.filter(({ result }) => result !== 'good').map(checkText);
+  const diffs = change.diffs.map(({ members, before, after }) => {
+    const preposition = before === '' ? 'Missing on' : 'On';
+    return style.diff(`${preposition} ${membersText(members, plan)}:`, diffLines(change, before, after));
+  });
+
+  return [style.heading(title), ...findings.map(style.item), ...diffs];
+}
+
+function extraText(extra: ShownPlan['extras'][number], plan: ShownPlan): string {
+  const fate = extra.spared === null ? '--prune would delete it' : `--prune spares it: ${extra.spared}`;
+  return `${changeName(extra)}, on ${membersText(extra.members, plan)} (${fate})`;
+}
+
+function membersText(members: readonly string[], plan: ShownPlan): string {
+  const isEveryMember = members.length === plan.members.length && members.length > 1;
+  return isEveryMember ? `all ${members.length} members` : members.join(', ');
+}
+
+/** Names the changes that were not tried on real data, in one line for each cause. */
 function untriedLines(changes: readonly ShownChange[]): readonly string[] {
   const byReason = new Map<string, ShownChange[]>();
   for (const change of changes)
@@ -97,34 +119,39 @@ function untriedLines(changes: readonly ShownChange[]): readonly string[] {
       const reason = `${cause}. ${remedy}`;
       byReason.set(reason, [...(byReason.get(reason) ?? []), change]);
     }
-  return Array.from(byReason, ([reason, own]) => `Not tried on real data: ${namesOf(own)}, because ${reason}`);
+
+  return Array.from(byReason, ([reason, untried]) => `Not tried on real data: ${namesOf(untried)}, because ${reason}`);
 }
 
-function titleOf(change: ShownChange): string {
-  const effect = !canRollOut(change) ? ' (blocked)' : change.risk === null ? '' : ` (${effectOf(change)})`;
-  return `${change.state} ${changeName(change)}${effect}`;
+/** What follows a change's name if it is blocked or risky, with a leading space. Otherwise empty. */
+export function riskNote(change: ShownChange): string {
+  if (!canRollOut(change)) return ' (blocked)';
+  return change.risk === null ? '' : ` (${effectOf(change)})`;
 }
 
 function checkText({ result, text, isWarning }: ShownChange['checks'][number]): string {
-  return `${result === 'error' ? 'Error' : isWarning === true ? 'Warning' : 'Note'}: ${text}`;
+  if (result === 'error') return `Error: ${text}`;
+  return isWarning === true ? `Warning: ${text}` : `Note: ${text}`;
 }
 
 function diffLines({ kind }: ShownChange, before: string, after: string): readonly string[] {
   if (before === after && kind === 'silence') return ["  It only gets the project's id."];
   if (before === after)
     return [kind === 'task' ? "  Only a secret, or a var's type or description, differs." : '  Only a secret differs.'];
-  const ended = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
-  const { hunks } = structuredPatch('', '', ended(before), ended(after), '', '', { context: 2 });
+
+  const withLineEnd = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
+  const { hunks } = structuredPatch('', '', withLineEnd(before), withLineEnd(after), '', '', { context: 2 });
   if (hunks.length === 0) return ['  Only the last line break differs.'];
   return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
 }
 
-function summaryOf({ changes, left, uncompared, caveats }: ShownPlan): string {
+function summaryLine({ changes, left, uncompared, caveats }: ShownPlan): string {
   if (changes.length === 0 && left.length > 0) return 'Plan: nothing to apply. The steps under "Left to do" remain.';
   if (changes.length === 0 && uncompared.length > 0) return 'No changes in what was compared.';
   if (changes.length === 0 && caveats.length > 0)
     return 'No changes. Some files were not compared, or are not in force.';
   if (changes.length === 0) return 'No changes. Every member has what the files define.';
+
   const count = (wanted: ShownChange['state']): number => changes.filter(({ state }) => state === wanted).length;
   const blocked = changes.filter((change) => !canRollOut(change)).length;
   const counts = `Plan: ${count('new')} to add, ${count('changed')} to change, ${count('removed')} to delete.`;

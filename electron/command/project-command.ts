@@ -1,8 +1,9 @@
+/** `kapacitor-lab project`: makes a running lab follow a project folder, or shows the state of its files. */
 import { resolve } from 'node:path';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok } from '../../member/base/result.ts';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { ProjectState } from '../contract/project.ts';
-import { command, syntaxOf, type OrderOf } from './command.ts';
+import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { envOption, inLab, trustFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { flag } from './options.ts';
@@ -32,43 +33,47 @@ const syntax = syntaxOf({
   },
 });
 
-type ProjectCommand = OrderOf<typeof syntax>;
-export const projectCommand = command({
-  ...syntax,
-  run: async (order, context) => {
-    const { output } = context;
-    const client = await connectLab(order, context);
-    if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
-    const state = await changed(order, client.value.bridge).finally(() => client.value.close());
-    if (!state.ok) return refuse(state.error, output);
-    output.event({
-      event: 'project',
-      project: state.value && { ...state.value, files: state.value.files.map(fileFacts) },
-    });
-    output.text(state.value === null ? 'The lab has no folder open.' : projectText(state.value));
-    return state.value?.files.some(({ error, refusal }) => (error ?? refusal) !== null) === true ? 1 : 0;
-  },
-});
+type ProjectOrder = OrderOf<typeof syntax>;
+export const projectCommand = command({ ...syntax, run: runProject });
 
-function plain<T>(answer: Answer<T>): Result<T, string> {
-  return answer.ok ? answer : err(answer.error.message);
+/** Returns the exit code: 1 if a file has an error, or a member has refused one. */
+async function runProject(order: ProjectOrder, context: Context): Promise<number> {
+  const { output } = context;
+  const client = await connectLab(order, context);
+  if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
+
+  const answer = await updateProject(order, client.value.bridge).finally(() => client.value.close());
+  if (!answer.ok) return refuse(answer.error.message, output);
+
+  const project = answer.value;
+  if (project === null) {
+    output.event({ event: 'project', project });
+    output.text('The lab has no folder open.');
+    return 0;
+  }
+
+  output.event({ event: 'project', project: { ...project, files: project.files.map(fileFacts) } });
+  output.text(projectText(project));
+  return project.files.some(({ error, refusal }) => (error ?? refusal) !== null) ? 1 : 0;
 }
 
-async function changed(
-  { folder, isTrusted, closes, environment }: ProjectCommand,
+/** Opens, closes or refreshes the lab's project. Returns its new state, or null if no folder is open. */
+async function updateProject(
+  { folder, isTrusted, closes, environment }: ProjectOrder,
   bridge: LabBridge,
-): Promise<Result<ProjectState | null, string>> {
-  if (closes) return plain(await bridge.request('project.close', null));
-  const now = folder === null ? plain(await bridge.request('project.refresh', { isAll: false })) : ok(null);
-  const dir = folder ?? (now.ok && (isTrusted || environment !== undefined) ? now.value?.dir : undefined);
-  return dir === undefined ? now : plain(await bridge.request('project.open', { dir, isTrusted, environment }));
+): Promise<Answer<ProjectState | null>> {
+  if (closes) return bridge.request('project.close', null);
+  if (folder !== null) return bridge.request('project.open', { dir: folder, isTrusted, environment });
+
+  const current = await bridge.request('project.refresh', { isAll: false });
+  const changesSettings = isTrusted || environment !== undefined;
+  if (!current.ok || current.value === null || !changesSettings) return current;
+
+  return bridge.request('project.open', { dir: current.value.dir, isTrusted, environment });
 }
 
-function fileFacts({
-  text: _text,
-  definition: _definition,
-  uses: _uses,
-  ...facts
-}: ProjectState['files'][number]): typeof facts {
+/** A file's state without its contents. */
+function fileFacts(file: ProjectState['files'][number]): object {
+  const { text: _text, definition: _definition, uses: _uses, ...facts } = file;
   return facts;
 }

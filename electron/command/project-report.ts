@@ -15,43 +15,62 @@ interface Comparison {
   readonly outcomes: readonly Outcome[];
 }
 
+interface OutcomeList {
+  readonly title: string;
+  readonly outcomes: readonly Outcome[];
+}
+
 type Rows = readonly (readonly string[])[];
 
+/** Counts what one handler would have sent, and finds the alert ID that paged most. */
 export function handlerSummary({ handler, messages, paged }: HandlerFigures) {
   const counts = new Map<string, number>();
   for (const { id } of paged) counts.set(id, (counts.get(id) ?? 0) + 1);
-  const [noisiest = null] = Array.from(counts, ([id, pages]) => ({ id, pages })).sort((a, b) => b.pages - a.pages);
+  const ids = Array.from(counts, ([id, pages]) => ({ id, pages }));
+  const [noisiest = null] = ids.sort((a, b) => b.pages - a.pages);
+
   const hours = paged.map(({ at }) => new Date(at).getHours());
   const nightPages = hours.filter((hour) => hour >= night.from || hour < night.to).length;
   return { handler, pages: paged.length, nightPages, messages, noisiest };
 }
 
+/** The outcomes of one kind that concern a page, which is a CRITICAL message. */
 export function pagesThatAre(wanted: Outcome['kind'], outcomes: readonly Outcome[]): readonly Outcome[] {
   return outcomes.filter(({ kind, level }) => kind === wanted && level === 'CRITICAL');
 }
 
+/** The whole report: a table of the handlers and, with a comparison, the messages that differ and a verdict. */
 export function projectReport(
   report: BacktestReport,
   handlers: readonly HandlerSummary[],
   comparison: Comparison | null,
   isMarkdown: boolean,
 ): string {
-  const [line, tableOf] = isMarkdown ? [escaped, markdownTable] : [String, table];
+  const formatLine = isMarkdown ? escaped : (text: string) => text;
+  const formatTable = isMarkdown ? markdownTable : table;
   const rows = comparison === null ? figureRows(handlers) : comparedRows(handlers, comparison);
-  const verdict = comparison === null ? null : verdictOf(report, handlers, comparison);
-  const lists = listsOf(comparison?.outcomes ?? []).map(([title, own]) => {
-    const heading = own.length > listed ? `${title}: the first ${listed} of ${own.length}` : title;
-    const shown = tableOf([['Time', 'Handler', 'ID', 'Level', 'What'], ...own.slice(0, listed).map(rowOf)]);
-    return isMarkdown ? `### ${heading}\n\n${shown}` : `${heading}\n${shown.replace(/^/gm, '  ')}`;
-  });
-  return [
-    ...(isMarkdown ? [`## ${verdict ?? 'Backtest'}`] : []),
-    line(headline(report)),
-    rows.length === 1 ? 'The project has no handler that sends.' : tableOf(rows),
-    ...lists,
-    ...remarks(report).map((text) => line(text)),
-    ...(isMarkdown || verdict === null ? [] : [verdict]),
-  ].join('\n\n');
+  const lists = groupOutcomes(comparison?.outcomes ?? []);
+
+  const sections = [
+    formatLine(headline(report)),
+    rows.length === 1 ? 'The project has no handler that sends.' : formatTable(rows),
+    ...lists.map((list) => formatList(list, isMarkdown)),
+    ...remarks(report).map(formatLine),
+  ];
+
+  const verdict = comparison === null ? null : verdictLine(report, handlers, comparison);
+  if (isMarkdown) sections.unshift(`## ${verdict ?? 'Backtest'}`);
+  else if (verdict !== null) sections.push(verdict);
+
+  return sections.join('\n\n');
+}
+
+function formatList({ title, outcomes }: OutcomeList, isMarkdown: boolean): string {
+  const heading = outcomes.length > listed ? `${title}: the first ${listed} of ${outcomes.length}` : title;
+  const rows = [['Time', 'Handler', 'ID', 'Level', 'What'], ...outcomes.slice(0, listed).map(outcomeRow)];
+
+  if (isMarkdown) return `### ${heading}\n\n${markdownTable(rows)}`;
+  return `${heading}\n${table(rows).replace(/^/gm, '  ')}`;
 }
 
 function figureRows(handlers: readonly HandlerSummary[]): Rows {
@@ -64,59 +83,96 @@ function figureRows(handlers: readonly HandlerSummary[]): Rows {
 }
 
 function comparedRows(after: readonly HandlerSummary[], { before, outcomes }: Comparison): Rows {
-  const rows = [...new Set([...after, ...before].map(({ handler }) => handler))].map((name) => {
-    const [old, fresh] = [before, after].map((all) => all.find(({ handler }) => handler === name));
-    const both = (figure: 'pages' | 'nightPages' | 'messages'): string =>
-      old?.[figure] === fresh?.[figure] ? String(old?.[figure]) : `${old?.[figure] ?? 0} → ${fresh?.[figure] ?? 0}`;
-    const own = outcomes.filter(({ handler }) => handler === name);
-    const [lost, gained] = [pagesThatAre('lost', own).length, pagesThatAre('gained', own).length];
-    const state = old === undefined ? ' (new)' : fresh === undefined ? ' (gone)' : '';
-    return [name + state, both('pages'), String(lost), String(gained), both('nightPages'), both('messages')];
-  });
-  return [['Handler', 'pages', 'lost', 'gained', 'at night', 'all messages'], ...rows];
+  const names = new Set([...after, ...before].map(({ handler }) => handler));
+  const rows = [['Handler', 'pages', 'lost', 'gained', 'at night', 'all messages']];
+
+  for (const name of names) {
+    const old = before.find(({ handler }) => handler === name);
+    const current = after.find(({ handler }) => handler === name);
+    const handlerOutcomes = outcomes.filter(({ handler }) => handler === name);
+
+    let label = name;
+    if (old === undefined) label += ' (new)';
+    else if (current === undefined) label += ' (gone)';
+
+    rows.push([
+      label,
+      figureChange(old?.pages, current?.pages),
+      String(pagesThatAre('lost', handlerOutcomes).length),
+      String(pagesThatAre('gained', handlerOutcomes).length),
+      figureChange(old?.nightPages, current?.nightPages),
+      figureChange(old?.messages, current?.messages),
+    ]);
+  }
+  return rows;
 }
 
-function verdictOf(report: BacktestReport, after: readonly HandlerSummary[], { before, outcomes }: Comparison): string {
+function figureChange(before: number | undefined, after: number | undefined): string {
+  return before === after ? String(before) : `${before ?? 0} → ${after ?? 0}`;
+}
+
+function verdictLine(
+  report: BacktestReport,
+  after: readonly HandlerSummary[],
+  { before, outcomes }: Comparison,
+): string {
   if (report.points === 0) return 'Nothing was compared, because InfluxDB has no points for these tasks.';
-  const count = (kind: Outcome['kind']): number => pagesThatAre(kind, outcomes).length;
-  const messages = (all: readonly HandlerSummary[]): number => all.reduce((sum, one) => sum + one.messages, 0);
-  const others = outcomes.length - count('lost') - count('gained') - count('later') - count('redirected');
-  const parts = [
-    `${count('lost')} ${count('lost') === 1 ? 'page' : 'pages'} lost`,
-    `${count('gained')} gained`,
-    ...(count('later') > 0 ? [`${count('later')} later`] : []),
-    ...(count('redirected') > 0 ? [`${count('redirected')} sent elsewhere`] : []),
+
+  const lost = pagesThatAre('lost', outcomes).length;
+  const gained = pagesThatAre('gained', outcomes).length;
+  const later = pagesThatAre('later', outcomes).length;
+  const redirected = pagesThatAre('redirected', outcomes).length;
+  const others = outcomes.length - lost - gained - later - redirected;
+
+  const counts = [lost === 1 ? '1 page lost' : `${lost} pages lost`, `${gained} gained`];
+  if (later > 0) counts.push(`${later} later`);
+  if (redirected > 0) counts.push(`${redirected} sent elsewhere`);
+
+  const title = report.status === 'done' ? 'Backtest' : 'Incomplete backtest';
+  const sentences = [`${title}: ${counts.join(', ')}.`];
+  if (report.isPartial === true) sentences.push('A part was not tried.');
+  if (others > 0) sentences.push(others === 1 ? '1 other message differs.' : `${others} other messages differ.`);
+
+  const totalBefore = totalMessages(before);
+  const totalAfter = totalMessages(after);
+  if (totalBefore !== totalAfter) sentences.push(`Messages in all: ${totalBefore} → ${totalAfter}.`);
+
+  return sentences.join(' ');
+}
+
+function totalMessages(handlers: readonly HandlerSummary[]): number {
+  return handlers.reduce((sum, { messages }) => sum + messages, 0);
+}
+
+/** Sorts the outcomes into lists, with the worst news first. Empty lists are left out. */
+function groupOutcomes(outcomes: readonly Outcome[]): readonly OutcomeList[] {
+  const otherMessages = outcomes.filter(({ level }) => level !== 'CRITICAL');
+  const lists: OutcomeList[] = [
+    { title: 'Lost pages', outcomes: pagesThatAre('lost', outcomes) },
+    { title: 'Pages to another address', outcomes: pagesThatAre('redirected', outcomes) },
+    { title: 'Later pages', outcomes: pagesThatAre('later', outcomes) },
+    { title: 'Gained pages', outcomes: pagesThatAre('gained', outcomes) },
+    { title: 'Other lost messages', outcomes: otherMessages.filter(({ kind }) => kind === 'lost') },
+    { title: 'Other gained messages', outcomes: otherMessages.filter(({ kind }) => kind === 'gained') },
   ];
+
+  const sorted = new Set(lists.flatMap((list) => list.outcomes));
+  lists.push({ title: 'Changed messages', outcomes: outcomes.filter((outcome) => !sorted.has(outcome)) });
+
+  return lists.filter((list) => list.outcomes.length > 0);
+}
+
+function outcomeRow(outcome: Outcome): readonly string[] {
   return [
-    `${report.status === 'done' ? 'Backtest' : 'Incomplete backtest'}: ${parts.join(', ')}.`,
-    ...(report.isPartial === true ? ['A part was not tried.'] : []),
-    ...(others > 0 ? [`${others} other ${others === 1 ? 'message differs' : 'messages differ'}.`] : []),
-    ...(messages(before) === messages(after) ? [] : [`Messages in all: ${messages(before)} → ${messages(after)}.`]),
-  ].join(' ');
-}
-
-/** The worst news comes first. */
-function listsOf(outcomes: readonly Outcome[]): readonly (readonly [title: string, own: readonly Outcome[]])[] {
-  const others = (wanted: Outcome['kind']) =>
-    outcomes.filter(({ kind, level }) => kind === wanted && level !== 'CRITICAL');
-  const lists: readonly (readonly [string, readonly Outcome[]])[] = [
-    ['Lost pages', pagesThatAre('lost', outcomes)],
-    ['Pages to another address', pagesThatAre('redirected', outcomes)],
-    ['Later pages', pagesThatAre('later', outcomes)],
-    ['Gained pages', pagesThatAre('gained', outcomes)],
-    ['Other lost messages', others('lost')],
-    ['Other gained messages', others('gained')],
+    timeText(outcome.at),
+    outcome.handler,
+    outcome.id,
+    outcome.level,
+    describeOutcome(outcome).replace(/\s+/g, ' '),
   ];
-  const told = new Set(lists.flatMap(([, own]) => own));
-  const rest = ['Changed messages', outcomes.filter((one) => !told.has(one))] as const;
-  return [...lists, rest].filter(([, own]) => own.length > 0);
 }
 
-function rowOf(outcome: Outcome): readonly string[] {
-  return [timeText(outcome.at), outcome.handler, outcome.id, outcome.level, whatOf(outcome).replace(/\s+/g, ' ')];
-}
-
-function whatOf(outcome: Outcome): string {
+function describeOutcome(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'lost':
     case 'gained':

@@ -3,23 +3,25 @@ import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import type { ProjectState } from '../contract/project.ts';
 import { table } from './human.ts';
 
+/** A file's state in a few words: its error, or on how many members it is defined. */
 export function fileText({ kind, error, refusal, definedOn, keepsEarlier }: ProjectState['files'][number]): string {
   const problem = error ?? refusal;
-  if (problem !== null) return `error: ${problem}${keepsEarlier ? ' (the last good version keeps running)' : ''}`;
+  if (problem !== null && keepsEarlier) return `error: ${problem} (the last good version keeps running)`;
+  if (problem !== null) return `error: ${problem}`;
+
   if (kind === 'silence') return 'silence, for tests and apply';
-  return kind === 'test' || kind === 'settings'
-    ? kind
-    : `on ${definedOn.length} ${definedOn.length === 1 ? 'member' : 'members'}`;
+  if (kind === 'test' || kind === 'settings') return kind;
+  return definedOn.length === 1 ? 'on 1 member' : `on ${definedOn.length} members`;
 }
 
+/** Says which folder the lab follows, and lists its files with their states. */
 export function projectText({ dir, files, problem, isTrusted, environment, ignored = [] }: ProjectState): string {
-  const trust = isTrusted
-    ? ''
-    : '\nIts alerts go to the inbox, and it runs no programs, until you run kapacitor-lab project --trust.';
-  const list = problem ?? table(files.map((file) => [`  ${file.path}`, fileText(file)]));
-  return [
-    `The lab follows ${dir}${environment === undefined ? '' : `, with the environment ${environment}`}.${trust}`,
-    list,
-    ...ignoredLines(ignored),
-  ].join('\n');
+  const environmentNote = environment === undefined ? '' : `, with the environment ${environment}`;
+  const lines = [`The lab follows ${dir}${environmentNote}.`];
+  if (!isTrusted)
+    lines.push('Its alerts go to the inbox, and it runs no programs, until you run kapacitor-lab project --trust.');
+
+  const rows = files.map((file) => [`  ${file.path}`, fileText(file)]);
+  lines.push(problem ?? table(rows), ...ignoredLines(ignored));
+  return lines.join('\n');
 }

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { print } from '../../member/base/terminal-text.ts';
 
+/** Shows what the user types, unless it is a secret. */
 const echo = new Writable({
   write(chunk: Buffer, _encoding, done) {
     if (!isHidden) process.stderr.write(chunk);
@@ -10,24 +11,27 @@ const echo = new Writable({
   },
 });
 let isHidden = false;
-/** Not created until the first question is asked, because reading standard input keeps the program from exiting. */
+/** The lines of standard input. Null until the first question, because reading them keeps the program from exiting. */
 let lines: AsyncIterator<string> | null = null;
 
-/** Returns the answer, or an empty string at the end of the input. If `hidden`, the typed text is not shown. */
+/** Asks a question, and returns the answer, which is empty at the end of the input. If `hidden`, typing is not shown. */
 export async function ask(question: string, hidden = false): Promise<string> {
-  const { stdin, stderr } = process;
-  if (lines === null) {
-    const reader = createInterface({ input: stdin, output: echo, terminal: stdin.isTTY });
-    // From now on, Ctrl C arrives as a key and not as a signal, also after the last question.
-    reader.on('SIGINT', () => {
-      reader.close();
-      process.emit('SIGINT');
-    });
-    lines = reader[Symbol.asyncIterator]();
-  }
-  print(stderr, question);
+  lines ??= openInput();
+  print(process.stderr, question);
   isHidden = hidden;
+
   const { value, done } = await lines.next();
-  if (hidden) print(stderr, '\n');
+  if (hidden) print(process.stderr, '\n');
   return done === true ? '' : value;
+}
+
+function openInput(): AsyncIterator<string> {
+  const reader = createInterface({ input: process.stdin, output: echo, terminal: process.stdin.isTTY });
+
+  // From now on, Ctrl C arrives as a key and not as a signal, also after the last question.
+  reader.on('SIGINT', () => {
+    reader.close();
+    process.emit('SIGINT');
+  });
+  return reader[Symbol.asyncIterator]();
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab rename`: gives a stopped lab, and its folder, another name. */
 import { join } from 'node:path';
 import { connectionNames, renameLab } from '../host/saved-labs.ts';
 import { command } from './command.ts';
@@ -14,8 +15,10 @@ export const renameCommand = command({
   read: (words) =>
     exactWords(words, ['name', 'to'], 'write it as kapacitor-lab rename LAB NAME; kapacitor-lab list shows the labs'),
   run: async ({ name, to }, { home, output }) => {
-    const done = await renameLab(home, name, to, await connectionNames(home));
-    if (!done.ok) return refuse(done.error, output);
+    const takenNames = await connectionNames(home);
+    const renamed = await renameLab(home, name, to, takenNames);
+    if (!renamed.ok) return refuse(renamed.error, output);
+
     output.event({ event: 'renamed', name, to, dir: join(home, to) });
     output.text(`Renamed ${name} to ${to}.`);
     return 0;

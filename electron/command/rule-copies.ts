@@ -10,6 +10,7 @@ import { ruleFacts, ruleId, ruleVersion, type RuleId } from '../contract/shipped
 import { shippedScript } from '../lab/data/rule-files.ts';
 import { compiler } from '../watch/outlines.ts';
 
+/** A project's script that was made from a shipped rule. It is outdated if the shipped rule has a newer version. */
 export interface RuleCopy {
   readonly rule: RuleId;
   readonly path: string;
@@ -17,29 +18,34 @@ export interface RuleCopy {
   readonly isOutdated: boolean;
 }
 
-/** A copy has the rule's first line, or else its name and its alert ID. Only `tasks/` is searched, because the folder may be no project. */
+/** Finds the copies in `tasks/`, and nowhere else, because the folder may be no project. */
 export async function ruleCopies(folder: string, resources: string): Promise<Result<readonly RuleCopy[], string>> {
   const { outlineOfTask } = await compiler();
-  const firstId = (id: string, script: string): string =>
+  const firstAlertId = (id: string, script: string): string =>
     JSON.stringify(alertsIn(outlineOfTask({ id, script, isTemplate: true }))[0]?.id);
-  const tasks = join(folder, 'tasks');
+  const tasksDir = join(folder, 'tasks');
   const shipped = ruleId.options.map((rule) => ({ rule, text: shippedScript(resources, rule) }));
-  const copiesAt = (path: string): readonly RuleCopy[] => {
-    const script = readTextFile(fs, join(tasks, path)).text;
-    const found =
-      shipped.find(({ text }) => ruleFacts(text).summary === ruleFacts(script).summary) ??
-      shipped.find(
-        ({ rule, text }) => rule === posix.parse(path).name && firstId(rule, text) === firstId(rule, script),
-      );
-    if (found === undefined) return [];
-    return [
-      { rule: found.rule, path: `tasks/${path}`, script, isOutdated: ruleVersion(script) < ruleVersion(found.text) },
-    ];
+
+  const readCopy = (path: string): readonly RuleCopy[] => {
+    const script = readTextFile(fs, join(tasksDir, path)).text;
+    const { summary } = ruleFacts(script);
+    const { name } = posix.parse(path);
+
+    // A copy has the rule's first line, or else its name and its alert ID.
+    const original =
+      shipped.find(({ text }) => ruleFacts(text).summary === summary) ??
+      shipped.find(({ rule, text }) => rule === name && firstAlertId(rule, text) === firstAlertId(rule, script));
+    if (original === undefined) return [];
+
+    const isOutdated = ruleVersion(script) < ruleVersion(original.text);
+    return [{ rule: original.rule, path: `tasks/${path}`, script, isOutdated }];
   };
+
   try {
-    const paths = fs.existsSync(tasks) ? pathsBelow(fs, tasks) : [];
-    return ok(paths.filter((path) => /(^|\/)[^./][^/]*\.tick$/.test(path)).flatMap(copiesAt));
+    const paths = fs.existsSync(tasksDir) ? pathsBelow(fs, tasksDir) : [];
+    const scripts = paths.filter((path) => /(^|\/)[^./][^/]*\.tick$/.test(path));
+    return ok(scripts.flatMap(readCopy));
   } catch (error) {
-    return err(`${tasks} can't be searched for ready-made rules: ${errorText(error)}`);
+    return err(`${tasksDir} can't be searched for ready-made rules: ${errorText(error)}`);
   }
 }

@@ -16,16 +16,18 @@ import type { RuleCopy } from './rule-copies.ts';
 import { scriptFingerprint, testFingerprint, varsOf, withVars, type ReleasedRule } from './rule-fingerprints.ts';
 
 export type RulePrograms = Pick<Programs, 'resources' | 'scriptTests'>;
+/** The texts of files, by their paths in the project. */
 type Files = Readonly<Record<string, string>>;
 
-const releaseOf = ({ rule, script }: RuleCopy): ReleasedRule | undefined =>
+const releasedVersion = ({ rule, script }: RuleCopy): ReleasedRule | undefined =>
   released.find((one) => one.rule === rule && one.version === ruleVersion(script));
-const testsOf = ({ path }: RuleCopy): readonly string[] => ruleTestPaths(posix.parse(path).name);
+const testPaths = ({ path }: RuleCopy): readonly string[] => ruleTestPaths(posix.parse(path).name);
 
-/** A var that still has its old default takes the new one. */
-function tunedVars(copy: RuleCopy): Files {
-  const defaults = releaseOf(copy)?.defaults;
-  return Object.fromEntries(Object.entries(varsOf(copy.script)).filter(([name, value]) => value !== defaults?.[name]));
+/** The vars that the user has changed. Any other var takes the new version's default. */
+function tunedVars(copy: RuleCopy): Readonly<Record<string, string>> {
+  const defaults = releasedVersion(copy)?.defaults;
+  const vars = Object.entries(varsOf(copy.script));
+  return Object.fromEntries(vars.filter(([name, value]) => value !== defaults?.[name]));
 }
 
 /** The shipped script with the copy's database. If the copy is outdated, also with its tuned vars. */
@@ -34,6 +36,7 @@ export function newestScript(copy: RuleCopy, resources: string): string {
   return copy.isOutdated ? withVars(script, tunedVars(copy)) : script;
 }
 
+/** Updates all of these copies or none, and then adapts their tests to the user's vars. Returns the exit code. */
 export async function updateRules(
   folder: string,
   copies: readonly RuleCopy[],
@@ -41,45 +44,66 @@ export async function updateRules(
   output: Output,
 ): Promise<number> {
   try {
-    const updates = copies.map((copy) => newFilesOf(copy, folder, programs.resources));
-    const obstacles = updates.flatMap((update) => (update.ok ? [] : update.error));
-    if (obstacles.length > 0)
-      return refuse(
-        `nothing was written, because your changes would be lost:\n  ${obstacles.join('\n  ')}\n` +
-          'Name only the other rules, and edit these by hand. kapacitor-lab rules diff shows what is new.',
-        output,
-      );
-    await replaceAll(
-      folder,
-      Object.fromEntries(updates.flatMap((update) => (update.ok ? Object.entries(update.value) : []))),
-    );
+    const files = prepareUpdates(copies, folder, programs.resources);
+    if (!files.ok) return refuse(files.error, output);
+    await replaceAll(folder, files.value);
   } catch (error) {
     return refuse(`the rules in ${folder} can't be updated: ${errorText(error)}`, output);
   }
+
   for (const copy of copies) {
     const kept = Object.keys(tunedVars(copy));
+    const keptNote = kept.length === 0 ? '' : `, and kept your ${kept.join(', ')}`;
     output.event({ event: 'rule-updated', rule: copy.rule, path: copy.path, kept });
-    output.text(`Updated ${copy.path} and its tests${kept.length === 0 ? '' : `, and kept your ${kept.join(', ')}`}.`);
+    output.text(`Updated ${copy.path} and its tests${keptNote}.`);
   }
-  return adaptTests(folder, copies.flatMap(testsOf), programs, output);
+
+  return adaptTests(folder, copies.flatMap(testPaths), programs, output);
 }
 
-function newFilesOf(copy: RuleCopy, folder: string, resources: string): Result<Files, string> {
+/** Returns the files to write. Fails if that would overwrite anything that the user has changed. */
+function prepareUpdates(copies: readonly RuleCopy[], folder: string, resources: string): Result<Files, string> {
+  const files: Record<string, string> = {};
+  const obstacles: string[] = [];
+
+  for (const copy of copies) {
+    const update = prepareUpdate(copy, folder, resources);
+    if (update.ok) Object.assign(files, update.value);
+    else obstacles.push(update.error);
+  }
+
+  if (obstacles.length === 0) return ok(files);
+  return err(
+    `nothing was written, because your changes would be lost:\n  ${obstacles.join('\n  ')}\n` +
+      'Name only the other rules, and edit these by hand. kapacitor-lab rules diff shows what is new.',
+  );
+}
+
+function prepareUpdate(copy: RuleCopy, folder: string, resources: string): Result<Files, string> {
   const { rule, path, script } = copy;
-  if (releaseOf(copy)?.script !== scriptFingerprint(script))
+  if (releasedVersion(copy)?.script !== scriptFingerprint(script))
     return err(`${path}: more than the values of its vars has changed`);
+
   const shipped = ruleFiles(resources, [rule]);
   const files = { [path]: newestScript(copy, resources) };
-  for (const [index, test] of testsOf(copy).entries()) {
-    const newest = shipped[ruleTestPaths(rule)[index] ?? ''] ?? '';
-    const own = fs.existsSync(join(folder, test)) ? testFingerprint(readTextFile(fs, join(folder, test)).text) : null;
-    // A test that the new version has not changed stays the user's.
-    if (own !== null && [own, releaseOf(copy)?.tests[index]].includes(testFingerprint(newest))) continue;
-    if (own !== null && !released.some(({ tests }) => tests.includes(own)))
-      return err(`${test}: more than its expected alerts has changed`);
-    files[test] = newest.replace(`../tasks/${rule}.tick`, () =>
-      /^[\w/.-]+$/.test(path) ? `../${path}` : JSON.stringify(`../${path}`),
-    );
+  const scriptReference = /^[\w/.-]+$/.test(path) ? `../${path}` : JSON.stringify(`../${path}`);
+
+  for (const [index, test] of testPaths(copy).entries()) {
+    const shippedPath = ruleTestPaths(rule)[index] ?? '';
+    const newest = shipped[shippedPath] ?? '';
+    const file = join(folder, test);
+
+    if (fs.existsSync(file)) {
+      const usersFingerprint = testFingerprint(readTextFile(fs, file).text);
+      const oldFingerprint = releasedVersion(copy)?.tests[index];
+      // A test that the new version has not changed stays the user's.
+      if ([usersFingerprint, oldFingerprint].includes(testFingerprint(newest))) continue;
+
+      const isUnedited = released.some(({ tests }) => tests.includes(usersFingerprint));
+      if (!isUnedited) return err(`${test}: more than its expected alerts has changed`);
+    }
+
+    files[test] = newest.replace(`../tasks/${rule}.tick`, () => scriptReference);
   }
   return ok(files);
 }
@@ -87,18 +111,19 @@ function newFilesOf(copy: RuleCopy, folder: string, resources: string): Result<F
 /** Writes all files or none, and keeps each one's mode and line ends. */
 async function replaceAll(folder: string, files: Files): Promise<void> {
   const undo: (() => void)[] = [];
+
   try {
     for (const [path, text] of Object.entries(files)) {
       const file = join(folder, path);
-      const found = fs.lstatSync(file, { throwIfNoEntry: false });
-      if (found?.isSymbolicLink() === true) throw new Error(`${path} is a link, which may lead out of the project`);
-      const old = found && fs.readFileSync(file);
+      const stats = fs.lstatSync(file, { throwIfNoEntry: false });
+      if (stats?.isSymbolicLink() === true) throw new Error(`${path} is a link, which may lead out of the project`);
+
+      const old = stats && fs.readFileSync(file);
+      const content = old?.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
+      const mode = (stats?.mode ?? 0o644) & 0o777;
+
       fs.mkdirSync(dirname(file), { recursive: true });
-      await writeWhole(
-        file,
-        old?.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text,
-        (found?.mode ?? 0o644) & 0o777,
-      );
+      await writeWhole(file, content, mode);
       undo.push(() => (old === undefined ? fs.rmSync(file) : fs.writeFileSync(file, old)));
     }
   } catch (error) {
@@ -107,25 +132,23 @@ async function replaceAll(folder: string, files: Files): Promise<void> {
   }
 }
 
-/** The shipped tests expect the default vars, so this runs `test --update` on them, in each environment too. */
+/** Runs `test --update` on these tests, in each environment too, because the shipped tests expect the default vars. */
 async function adaptTests(
   folder: string,
   only: readonly string[],
   { scriptTests }: RulePrograms,
   output: Output,
 ): Promise<number> {
-  const dir = join(folder, 'environments');
-  const names = (fs.existsSync(dir) ? fs.readdirSync(dir) : []).flatMap(
-    (file) => /^([^.].*)\.ya?ml$/.exec(file)?.[1] ?? [],
-  );
   let code = 0;
-  for (const name of [null, ...names]) {
-    const ran = await outputOf(
-      [scriptTests, folder, '--current', '--update', '--json', ...(name === null ? [] : [`--env=${name}`])],
-      { only },
-    );
+
+  for (const name of [null, ...listEnvironments(folder)]) {
+    const words = [scriptTests, folder, '--current', '--update', '--json'];
+    if (name !== null) words.push(`--env=${name}`);
+
+    const ran = await outputOf(words, { only });
     const where = name === null ? '' : ` in ${name}`;
     if (!ran.ok) return refuse(`the tests could not run${where}: ${ran.error}`, output);
+
     for (const line of ran.value.split('\n').filter(Boolean)) {
       const test: { event: string; name: string; passed: boolean; error: string | null } = JSON.parse(line);
       if (test.event === 'updated')
@@ -134,4 +157,10 @@ async function adaptTests(
     }
   }
   return code;
+}
+
+function listEnvironments(folder: string): readonly string[] {
+  const dir = join(folder, 'environments');
+  const files = fs.existsSync(dir) ? fs.readdirSync(dir) : [];
+  return files.flatMap((file) => /^([^.].*)\.ya?ml$/.exec(file)?.[1] ?? []);
 }

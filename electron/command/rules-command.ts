@@ -41,27 +41,30 @@ const syntax = syntaxOf({
     isJson: jsonFlag,
   },
   takesPaths: true,
-  read([word, ...given], { folder, place }) {
-    const action =
-      word === undefined
-        ? 'list'
-        : word === 'diff' || word === 'update' || (word === 'add' && given.length > 0)
-          ? word
-          : null;
+  read([word, ...names], { folder, place }) {
+    const action = parseAction(word, names);
     if (action === null)
       return err('write it as kapacitor-lab rules, as kapacitor-lab rules add disk_full, or with diff or update');
     if (place !== undefined && action !== 'add') return err('--dbrp applies only to kapacitor-lab rules add');
-    const unknown = given.find((word) => !isRuleId(word));
+
+    const unknown = names.find((word) => !isRuleId(word));
     if (unknown !== undefined) {
       const near = nearest(unknown, ruleId.options);
       const help = near === null ? 'kapacitor-lab rules lists them' : `did you mean ${near}?`;
       return err(`there is no rule ${JSON.stringify(unknown)}; ${help}`);
     }
-    return ok({ action, rules: [...new Set(given.filter(isRuleId))], folder: folder || '.' } as const);
+
+    return ok({ action, rules: [...new Set(names.filter(isRuleId))], folder: folder || '.' } as const);
   },
 });
 
-type RulesCommand = OrderOf<typeof syntax>;
+function parseAction(word: string | undefined, names: readonly string[]): 'list' | 'add' | 'diff' | 'update' | null {
+  if (word === undefined) return 'list';
+  if (word === 'diff' || word === 'update') return word;
+  return word === 'add' && names.length > 0 ? word : null;
+}
+
+type RulesOrder = OrderOf<typeof syntax>;
 export const rulesCommand = command({
   ...syntax,
   run: (order, { programs, output }) => runRules(order, programs, output),
@@ -69,46 +72,54 @@ export const rulesCommand = command({
 
 const needsOurMembers = 'It is not for the original Kapacitor.';
 
-export async function runRules(command: RulesCommand, programs: RulePrograms, output: Output): Promise<number> {
+/** Finds the project's copies of shipped rules, and then carries out the action. Returns the exit code. */
+export async function runRules(command: RulesOrder, programs: RulePrograms, output: Output): Promise<number> {
   const { action, folder } = command;
   if (!fs.existsSync(folder))
     return refuse(`there is no folder ${folder}; kapacitor-lab init makes a new project`, output);
+
   const copies = await ruleCopies(folder, programs.resources);
   if (!copies.ok && (action === 'diff' || action === 'update')) return refuse(copies.error, output);
   if (!copies.ok) output.trouble(copies.error);
+
   const order = { ...command, ...programs, copies: copies.ok ? copies.value : [] };
   const missing = order.rules.find((id) => !order.copies.some(({ rule }) => rule === id));
   if (missing !== undefined && action !== 'add')
     return refuse(`${folder} has no copy of ${missing} in its folder tasks`, output);
-  return { list: listRules, add: addRules, diff: showDifferences, update: updateOutdated }[action](order, output);
+
+  const actions = { list: listRules, add: addRules, diff: showDifferences, update: updateOutdated };
+  return actions[action](order, output);
 }
 
-type Order = RulesCommand & RulePrograms & { readonly copies: readonly RuleCopy[] };
+type RulesJob = RulesOrder & RulePrograms & { readonly copies: readonly RuleCopy[] };
 
-function addRules({ rules, folder, place: given, resources, copies }: Order, output: Output): number {
+function addRules(order: RulesJob, output: Output): number {
+  const { rules, folder, resources, copies } = order;
+  const free = checkIdsAreFree(folder, rules);
+  if (!free.ok) return refuse(free.error, output);
+
   // A new project's rules have the default, so any other place was chosen by the user.
-  const place =
-    given ??
-    copies
-      .flatMap(({ script }) => declaredPlace(script) ?? [])
-      .find(({ db, rp }) => db !== 'telegraf' || rp !== 'autogen');
-  const files = Object.entries(ruleFiles(resources, rules)).map(
-    ([path, text]) => [path, withPlace(text, place)] as const,
-  );
-  const free = areFree(folder, rules);
-  const written = free.ok ? writeNewFiles(folder, Object.fromEntries(files)) : free;
+  const usedPlaces = copies.flatMap(({ script }) => declaredPlace(script) ?? []);
+  const place = order.place ?? usedPlaces.find(({ db, rp }) => db !== 'telegraf' || rp !== 'autogen');
+
+  const shipped = Object.entries(ruleFiles(resources, rules));
+  const files = shipped.map(([path, text]) => [path, withPlace(text, place)] as const);
+  const written = writeNewFiles(folder, Object.fromEntries(files));
   if (!written.ok) return refuse(written.error, output);
+
   output.event({ event: 'rules-added', dir: folder, rules, files: written.value });
   output.text(`Wrote these files to ${folder}:\n  ${written.value.join('\n  ')}`);
   output.text(`\nThe alerts go to the topic ${rulesTopic}. If it has no handler, add one, or change the var topic.`);
   if (place !== undefined) output.text(`These rules read ${place.db}.${place.rp}.`);
-  if (rules.includes('host_silent') && ![...rules, ...copies.map(({ rule }) => rule)].includes('data_silent'))
+
+  const hasDataSilent = rules.includes('data_silent') || copies.some(({ rule }) => rule === 'data_silent');
+  if (rules.includes('host_silent') && !hasDataSilent)
     output.text(`Add data_silent too, so that an outage pages once, and not for each host. ${needsOurMembers}`);
   output.text(`Run the tests with ${commandLine('kapacitor-lab', 'test', folder)}`);
   return 0;
 }
 
-function listRules({ resources, copies, folder }: Order, output: Output): number {
+function listRules({ resources, copies, folder }: RulesJob, output: Output): number {
   const outdated = copies.filter(({ isOutdated }) => isOutdated);
   const rules = ruleId.options.map((id) => {
     const script = shippedScript(resources, id);
@@ -116,6 +127,7 @@ function listRules({ resources, copies, folder }: Order, output: Output): number
     return { id, ...ruleFacts(script), version: ruleVersion(script), outdated: paths };
   });
   for (const rule of rules) output.event({ event: 'rule', ...rule });
+
   const rows = rules.map(({ id, measurement, summary }) => [
     id,
     measurement,
@@ -125,38 +137,43 @@ function listRules({ resources, copies, folder }: Order, output: Output): number
   output.text('\nAdd one to your project with kapacitor-lab rules add disk_full');
   output.text('See it fire in a running lab with kapacitor-lab fault incident web-03 disk_full');
   if (outdated.length === 0) return 0;
+
+  const projectFlag = folder === '.' ? [] : ['--project', folder];
+  const diffCommand = commandLine('kapacitor-lab', 'rules', 'diff', ...projectFlag);
+  const updateCommand = commandLine('kapacitor-lab', 'rules', 'update', ...projectFlag);
   output.text(`\nThese rules of yours have a newer version:\n  ${outdated.map(({ path }) => path).join('\n  ')}`);
-  const line = (action: string): string =>
-    commandLine('kapacitor-lab', 'rules', action, ...(folder === '.' ? [] : ['--project', folder]));
-  output.text(`See the difference with ${line('diff')}\nTake them, with their tests, with ${line('update')}`);
+  output.text(`See the difference with ${diffCommand}\nTake them, with their tests, with ${updateCommand}`);
   return 0;
 }
 
 /** Prints a patch from each copy to the shipped rule. Without names, it takes the copies that have a newer version. */
-function showDifferences({ rules, resources, copies }: Order, output: Output): number {
+function showDifferences({ rules, resources, copies }: RulesJob, output: Output): number {
   const differing = copies
     .filter(({ rule, isOutdated }) => (rules.length === 0 ? isOutdated : rules.includes(rule)))
     .map((copy) => ({ ...copy, shipped: newestScript(copy, resources) }))
     .filter(({ script, shipped }) => script !== shipped);
+
   for (const { rule, path, script, shipped } of differing) {
     const patch = createTwoFilesPatch(`a/${path}`, `b/${path}`, script, shipped).replace(/^=+\n|\n$/g, '');
     output.event({ event: 'rule-difference', rule, path, patch });
     output.text(patch);
   }
+
   if (differing.length === 0) output.text('No rule of this project has a newer version.');
   return 0;
 }
 
-function updateOutdated(order: Order, output: Output): number | Promise<number> {
+function updateOutdated(order: RulesJob, output: Output): number | Promise<number> {
   const { rules, copies, folder } = order;
   const outdated = copies.filter(({ rule, isOutdated }) => isOutdated && (rules.length === 0 || rules.includes(rule)));
   if (outdated.length > 0) return updateRules(folder, outdated, order, output);
+
   output.text(`${rules.length === 0 ? 'No rule of this project' : 'None of these rules'} has a newer version.`);
   return 0;
 }
 
-/** A file's name is its task's ID in any subfolder, so a second file of that name would break the project. */
-function areFree(folder: string, rules: readonly RuleId[]): Result<void, string> {
+/** Fails if the project has a task with one of these IDs. A file's name is its task's ID in any subfolder. */
+function checkIdsAreFree(folder: string, rules: readonly RuleId[]): Result<void, string> {
   try {
     const clashes = pathsBelow(fs, folder).filter((path) => rules.some((id) => definesTask(path, id)));
     return clashes.length === 0
@@ -169,6 +186,10 @@ function areFree(folder: string, rules: readonly RuleId[]): Result<void, string>
 
 function definesTask(path: string, id: string): boolean {
   const { name, ext } = posix.parse(path);
-  const isTask = (loadFolderOf(path) ?? (ext === '.tick' ? 'tasks' : null)) === 'tasks';
-  return name === id && isTask && isProjectPath(path) && (unloadedFolderOf(path) ?? 'disabled') === 'disabled';
+  if (name !== id || !isProjectPath(path)) return false;
+
+  const loadFolder = loadFolderOf(path);
+  const isTask = loadFolder === undefined ? ext === '.tick' : loadFolder === 'tasks';
+  const unloadedFolder = unloadedFolderOf(path);
+  return isTask && (unloadedFolder === undefined || unloadedFolder === 'disabled');
 }

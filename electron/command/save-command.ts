@@ -1,3 +1,4 @@
+/** `kapacitor-lab save`: writes a running lab's profile to a file. */
 import { errorText } from '../../member/base/error-text.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { inLab } from './common-options.ts';
@@ -15,9 +16,14 @@ export const saveCommand = labCommand({
   run: async (client, { file }, { output }) => {
     const profile = await client.bridge.request('lab.profile', null);
     if (!profile.ok) return refuse(profile.error.message, output);
+
     const { text, notes } = profile.value;
-    const problem = await writeWhole(file, text).then(() => null, errorText);
-    if (problem !== null) return refuse(`cannot write ${file}: ${problem}`, output);
+    try {
+      await writeWhole(file, text);
+    } catch (error) {
+      return refuse(`cannot write ${file}: ${errorText(error)}`, output);
+    }
+
     output.event({ event: 'saved', file, notes });
     output.text([`Saved ${file}.`, ...notes].join('\n'));
     return 0;

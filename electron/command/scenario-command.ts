@@ -1,12 +1,14 @@
+/** `kapacitor-lab scenario`: plays a scenario in a running lab, and prints each step. */
 import { basename } from 'node:path';
 import { existsSync } from 'node:fs';
+import type { LabBridge } from '../contract/bridge.ts';
 import type { StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
 import { labCommand, snapshot } from './lab-client.ts';
 import { exactWords } from './options.ts';
-import { refuse } from './output.ts';
+import { refuse, type Output } from './output.ts';
 
 export const scenarioCommand = labCommand({
   name: 'scenario',
@@ -18,25 +20,18 @@ export const scenarioCommand = labCommand({
   run: async (client, { word }, { output }) => {
     const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
     const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;
-    const known = (await snapshot(client.bridge)).scenarios.map((one) => one.name);
-    if (!isFile && !known.includes(word))
-      return refuse(`there is no scenario or file ${JSON.stringify(word)}; choose from ${known.join(', ')}`, output);
+    const { scenarios } = await snapshot(client.bridge);
+    const names = scenarios.map((one) => one.name);
+    if (!isFile && !names.includes(word))
+      return refuse(`there is no scenario or file ${JSON.stringify(word)}; choose from ${names.join(', ')}`, output);
+
     const file = isFile ? readGivenFile(word, 'yaml') : null;
     if (file?.ok === false) return refuse(`cannot read ${word}: ${file.error}`, output);
-    let told = -1;
-    const undo = client.bridge.subscribe('state', null, (notice) => {
-      const run = scenarioIn(notice);
-      if (run === null) return;
-      // The scenario may have advanced by several steps since the last state update, so print every step not yet printed.
-      for (const [i, step] of run.steps.entries()) {
-        if (i <= told || i > run.current) continue;
-        told = i;
-        output.event({ event: 'step', scenario: run.name, step: i + 1, title: step.title, text: step.text });
-        output.text(`${i + 1}/${run.steps.length}  ${step.title}`);
-      }
-    });
+
+    const stopPrinting = printSteps(client.bridge, output);
     const played = await client.control('scenario', { name, text: file?.value ?? null });
-    undo();
+    stopPrinting();
+
     output.event({ event: 'scenario', name, held: played.ok, error: played.ok ? null : played.error.message });
     if (!played.ok) return refuse(played.error.message, output);
     output.text('every expectation was met');
@@ -44,8 +39,27 @@ export const scenarioCommand = labCommand({
   },
 });
 
+/** Prints each step as the running scenario reaches it. Returns a function that ends this. */
+function printSteps(bridge: LabBridge, output: Output): () => void {
+  let lastPrinted = -1;
+
+  return bridge.subscribe('state', null, (notice) => {
+    const run = scenarioIn(notice);
+    if (run === null) return;
+
+    // The scenario may have advanced by several steps since the last notice.
+    for (const [index, { title, text }] of run.steps.entries()) {
+      if (index <= lastPrinted || index > run.current) continue;
+      lastPrinted = index;
+      output.event({ event: 'step', scenario: run.name, step: index + 1, title, text });
+      output.text(`${index + 1}/${run.steps.length}  ${title}`);
+    }
+  });
+}
+
 function scenarioIn(notice: StateNotice): HostState['scenario'] {
   if (notice.kind === 'snapshot') return notice.state.scenario;
+
   const change = notice.changes.findLast(({ part }) => part === 'scenario');
   return change?.part === 'scenario' ? change.value : null;
 }

@@ -3,6 +3,7 @@ import type { SentDifference } from '../../member/api/backtest.ts';
 import { grouped } from '../../member/base/grouped.ts';
 import { quietMs } from '../contract/backtest-summary.ts';
 
+/** What a change to the project does to one message. */
 export type Outcome = Omit<SentDifference, 'kind'> &
   (
     | { readonly kind: SentDifference['kind'] }
@@ -14,39 +15,50 @@ export type Outcome = Omit<SentDifference, 'kind'> &
 const sameTimeMs = 1_000;
 
 /**
+ * Turns the raw differences between two runs into outcomes.
+ *
  * A lost and a gained message of one handler and level are the same message if they have the same ID and belong to
  * one incident, or if only their IDs differ. The result is sorted by time.
  */
 export function outcomesOf(differences: readonly SentDifference[]): readonly Outcome[] {
-  const left = new Set(differences.toSorted((a, b) => a.at - b.at));
-  const renamed = takePairs(left, ({ series }) => series, sameTimeMs).flatMap(([old, fresh]): Outcome[] =>
-    old.id === fresh.id ? [] : [{ ...fresh, kind: 'renamed', oldId: old.id }],
-  );
-  const moved = takePairs(left, ({ id }) => id, quietMs).flatMap(([old, fresh]): Outcome[] => {
-    const byMs = Math.abs(fresh.at - old.at);
-    return byMs <= sameTimeMs ? [] : [{ ...fresh, kind: fresh.at > old.at ? 'later' : 'earlier', byMs }];
-  });
-  return [...left, ...renamed, ...moved].sort((a, b) => a.at - b.at);
+  const unpaired = new Set(differences.toSorted((a, b) => a.at - b.at));
+  const paired: Outcome[] = [];
+
+  for (const [lost, gained] of takePairs(unpaired, ({ series }) => series, sameTimeMs)) {
+    if (lost.id !== gained.id) paired.push({ ...gained, kind: 'renamed', oldId: lost.id });
+  }
+
+  for (const [lost, gained] of takePairs(unpaired, ({ id }) => id, quietMs)) {
+    const byMs = Math.abs(gained.at - lost.at);
+    const kind = gained.at > lost.at ? 'later' : 'earlier';
+    if (byMs > sameTimeMs) paired.push({ ...gained, kind, byMs });
+  }
+
+  return [...unpaired, ...paired].sort((a, b) => a.at - b.at);
 }
 
 /** Removes the pairs of a lost and a gained message that have the same key, and lie at most `withinMs` apart. */
 function takePairs(
-  left: Set<SentDifference>,
-  keyOf: (one: SentDifference) => string,
+  unpaired: Set<SentDifference>,
+  keyOf: (message: SentDifference) => string,
   withinMs: number,
 ): readonly (readonly [lost: SentDifference, gained: SentDifference])[] {
   const pairs: (readonly [SentDifference, SentDifference])[] = [];
-  for (const alike of grouped([...left], (one) => [one.handler, one.level, keyOf(one)].join('\n')).values()) {
+  const groups = grouped([...unpaired], (message) => [message.handler, message.level, keyOf(message)].join('\n'));
+
+  for (const alike of groups.values()) {
     const gained = alike.filter(({ kind }) => kind === 'gained');
     let next = 0;
-    for (const old of alike.filter(({ kind }) => kind === 'lost')) {
-      while ((gained[next]?.at ?? Infinity) < old.at - withinMs) next++;
-      const fresh = gained[next];
-      if (fresh === undefined || fresh.at > old.at + withinMs) continue;
+
+    for (const lost of alike.filter(({ kind }) => kind === 'lost')) {
+      while ((gained[next]?.at ?? Infinity) < lost.at - withinMs) next++;
+      const partner = gained[next];
+      if (partner === undefined || partner.at > lost.at + withinMs) continue;
       next++;
-      pairs.push([old, fresh]);
+      pairs.push([lost, partner]);
     }
   }
-  for (const one of pairs.flat()) left.delete(one);
+
+  for (const message of pairs.flat()) unpaired.delete(message);
   return pairs;
 }

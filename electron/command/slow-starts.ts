@@ -2,21 +2,26 @@
 import { slowToStart } from '../contract/member-names.ts';
 import type { HostState } from '../contract/state.ts';
 
-const everyMs = 5_000;
+const pollIntervalMs = 5_000;
 
-/** Tells of each start once. Returns a function that ends the watching. */
+/** Polls the lab's state, and reports each slow start once. Returns a function that ends the watching. */
 export function watchSlowStarts(
-  read: () => Promise<Pick<HostState, 'members'>>,
-  tell: (text: string) => void,
+  readState: () => Promise<Pick<HostState, 'members'>>,
+  report: (text: string) => void,
 ): () => void {
-  const told = new Set<string>();
-  const look = async (): Promise<void> => {
-    for (const { name, processSince } of slowToStart((await read()).members, Date.now())) {
-      if (told.has(`${name} ${processSince}`)) continue;
-      told.add(`${name} ${processSince}`);
-      tell(`${name} is slow to start; the lab waits for up to five minutes, and kapacitor-lab down stops it`);
+  const reported = new Set<string>();
+
+  const poll = async (): Promise<void> => {
+    const { members } = await readState();
+
+    for (const { name, processSince } of slowToStart(members, Date.now())) {
+      const start = `${name} ${processSince}`;
+      if (reported.has(start)) continue;
+      reported.add(start);
+      report(`${name} is slow to start; the lab waits for up to five minutes, and kapacitor-lab down stops it`);
     }
   };
-  const timer = setInterval(() => void look(), everyMs).unref();
+
+  const timer = setInterval(() => void poll(), pollIntervalMs).unref();
   return () => clearInterval(timer);
 }

@@ -6,7 +6,7 @@ import type { Context } from './command.ts';
 import { inLab } from './common-options.ts';
 import { labCommand } from './lab-client.ts';
 import { valued, wholeNumber } from './options.ts';
-import { refuse } from './output.ts';
+import { refuse, type Output } from './output.ts';
 
 export const stirCommand = labCommand({
   name: 'stir',
@@ -32,36 +32,48 @@ export const stirCommand = labCommand({
 /** Returns the exit code, which is 0 only for a good verdict. */
 async function runStir(
   client: ControlClient,
-  { seed: wanted }: { readonly seed: number | null; readonly dir: string | null },
+  { seed: chosenSeed }: { readonly seed: number | null; readonly dir: string | null },
   { output, interrupted }: Context,
 ): Promise<number> {
-  const seed = wanted ?? randomInt(1, 100_000);
-  let told = 0;
-  let isOurs = false;
-  const tell = ({ steps }: StirRun): void => {
-    if (!isOurs) output.text(`Stirring for a minute with seed ${seed}. Ctrl C stops and heals the lab.`);
-    isOurs = true;
-    for (const step of steps.slice(told)) {
+  const seed = chosenSeed ?? randomInt(1, 100_000);
+  let printedCount = 0;
+  let hasBegun = false;
+
+  const printNewSteps = ({ steps }: StirRun): void => {
+    if (!hasBegun) output.text(`Stirring for a minute with seed ${seed}. Ctrl C stops and heals the lab.`);
+    hasBegun = true;
+
+    for (const step of steps.slice(printedCount)) {
       output.event({ event: 'stirred', ...step });
-      output.text(`${(step.afterMs / 1_000).toFixed(1).padStart(5)} s  ${step.text}`);
+      const seconds = (step.afterMs / 1_000).toFixed(1);
+      output.text(`${seconds.padStart(5)} s  ${step.text}`);
     }
-    told = steps.length;
+    printedCount = steps.length;
   };
-  const undo = client.bridge.subscribe('state', null, (notice) => {
-    for (const change of notice.kind === 'changes' ? notice.changes : [])
-      if (change.part === 'stir' && change.value?.seed === seed) tell(change.value);
+
+  const unsubscribe = client.bridge.subscribe('state', null, (notice) => {
+    if (notice.kind !== 'changes') return;
+    for (const change of notice.changes)
+      if (change.part === 'stir' && change.value?.seed === seed) printNewSteps(change.value);
   });
   void interrupted.then(() => client.bridge.request('stir.stop', null));
+
   const answer = await client.bridge.request('stir.run', { seed });
-  undo();
+  unsubscribe();
   if (!answer.ok) return refuse(answer.error.message, output);
-  tell(answer.value);
-  const { verdict, error } = answer.value;
+
+  printNewSteps(answer.value);
+  return printVerdict(answer.value, output);
+}
+
+function printVerdict({ seed, verdict, error }: StirRun, output: Output): number {
   if (verdict === null) return refuse(`the stir has no verdict: ${error ?? ''}`, output);
+
   const isGood = verdict.violations.length === 0;
   output.event({ event: 'verdict', seed, isGood, ...verdict });
   output.text(`${isGood ? 'Good' : 'Bad'}: ${verdictText(verdict)}`);
   for (const { invariant, text } of verdict.violations) output.text(`  invariant ${invariant}: ${text}`);
+
   if (error !== null) return refuse(error, output);
   return isGood ? 0 : 1;
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab test`: runs the tests of scripts and projects, in a helper program. */
 import { err } from '../../member/base/result.ts';
 import { runInTerminal } from '../lab/processes/run-program.ts';
 import { command } from './command.ts';
@@ -24,9 +25,10 @@ export const testCommand = command({
   },
   takesPaths: true,
   handsOver: true,
-  read(words, given) {
+  read(words, options) {
     if (words[1] !== undefined) return err(`test takes only one folder; remove ${quoted(words[1])}`);
-    return given.update && given.watch ? err('test takes either --update or --watch') : helperWords(words, given);
+    if (options.update && options.watch) return err('test takes either --update or --watch');
+    return helperWords(words, options);
   },
   run: ({ words }, { programs }) => runInTerminal([programs.scriptTests, ...words]),
 });

@@ -2,18 +2,22 @@
 import { present } from '../../member/base/assert.ts';
 import { commandHelpText, type ProgramHelp } from '../../member/base/command-help.ts';
 import { completionCommand } from '../../member/base/completion.ts';
+import type { Command } from './command.ts';
 import { commands } from './commands.ts';
 import { clusterHelp } from './common-options.ts';
 import { table } from './human.ts';
 
+function withoutFormerOptions(command: Command): Command {
+  return { ...command, options: command.options.filter(({ isFormer }) => !isFormer) };
+}
+
+/** All commands and their options, for the help, the completion and the reference. */
 export const labHelp: ProgramHelp = {
   name: 'kapacitor-lab',
   dashes: '--',
   options: [],
   commands: {
-    ...Object.fromEntries(
-      commands.map((one) => [one.name, { ...one, options: one.options.filter(({ isFormer }) => !isFormer) }]),
-    ),
+    ...Object.fromEntries(commands.map((command) => [command.name, withoutFormerOptions(command)])),
     completion: {
       ...completionCommand('kapacitor-lab'),
       text: 'Print a script that makes Tab complete commands and options.',
@@ -35,14 +39,16 @@ const purposes: Readonly<Record<string, readonly string[]>> = {
 };
 
 function commandList(): string {
-  const rows = Object.entries(purposes).flatMap(([purpose, names]) => [
-    ['', ''],
-    [`${purpose}:`, ''],
-    ...names.map((name) => {
+  const rows: string[][] = [];
+
+  for (const [purpose, names] of Object.entries(purposes)) {
+    rows.push(['', ''], [`${purpose}:`, '']);
+    for (const name of names) {
       const { words, text } = present(labHelp.commands[name], `the help for ${name}`);
-      return [`  ${name} ${words}`, text];
-    }),
-  ]);
+      rows.push([`  ${name} ${words}`, text]);
+    }
+  }
+
   return table([...rows, ['  --version', 'Print the version.']]);
 }
 
@@ -52,6 +58,7 @@ export function helpText(name: string | null): string {
     const command = present(labHelp.commands[name], `the help for ${name}`);
     return commandHelpText(labHelp, name, { ...command, words: `${command.words} [options]`.trimStart() });
   }
+
   return [
     'Runs a cluster of Kapacitor members on this computer, and breaks it on purpose.',
     '',

@@ -1,3 +1,4 @@
+/** `kapacitor-lab window`: opens the app, on the desktop or in a browser. */
 import { err, ok } from '../../member/base/result.ts';
 import { openWindow } from '../start/open-window.ts';
 import { command } from './command.ts';
@@ -14,10 +15,14 @@ export const windowCommand = command({
     'no-open': flag('no-open', 'in the browser, only print the link'),
   },
   handsOver: true,
-  read(words, given) {
+  read(words, options) {
     const surplus = words.find((word, index) => index > 0 || !/\.kapfilm$/i.test(word));
     if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quoted(surplus)}`);
-    return ok({ words: [...words, ...Object.entries(given).flatMap(([name, isOn]) => (isOn ? `--${name}` : []))] });
+
+    const flags = Object.entries(options)
+      .filter(([, isOn]) => isOn)
+      .map(([name]) => `--${name}`);
+    return ok({ words: [...words, ...flags] });
   },
   run: ({ words }, { programs }) => openWindow(programs.lab, words),
 });
