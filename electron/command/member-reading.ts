@@ -1,7 +1,7 @@
 /** What a command reads from the members beside their state: the names of rules, and what was taken away. */
 import { z } from 'zod';
 import { memberEvents } from '../../member/api/member-events.ts';
-import { eventsPath } from '../../member/api/paths.ts';
+import { listMemberEvents } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { mentionsRule, ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
@@ -57,7 +57,7 @@ export async function readTakenAway(members: readonly LabMember[], read: ReadMem
   const keepers = members.filter(({ process, report }) => process === 'running' && report?.tasks);
   const lists = await Promise.all(
     keepers.map(async ({ name }) => {
-      const answer = await read(name, eventsPath + losses.query);
+      const answer = await read(name, listMemberEvents(losses.query).path);
       return { name, changes: memberEvents.safeParse(answer.ok && answer.value).data?.changes };
     }),
   );

@@ -102,7 +102,7 @@ function deedOf({ user = 'Somebody', kind, act, subject, topic, fields = [] }: M
 /** A deleted pager or a disabled rule may be a decision, but the next person on call must see it. */
 export const losses = {
   title: 'Taken away in the last day',
-  query: '?since=1d',
+  query: { since: '1d' },
   in: (lists: Parameters<typeof changeLines>[0]): readonly ChangeLine[] =>
     changeLines(lists).filter(({ isLoss }) => isLoss),
 };

@@ -6,12 +6,13 @@ import { isRead, readFiring } from './firing.ts';
 function original(counts: Record<string, number>, broken = '', levels = {}) {
   const asked: string[] = [];
   const state = { level: 'WARNING', message: 'hot', time: '2026-01-01T10:00:00Z', duration: '1h0m0s' };
-  const get = async (path: string, schema) => {
+  const get = async (request) => {
+    const { path } = request;
     asked.push(path);
     const topics = Object.entries(counts).map(([id, collected]) => ({ id, level: levels[id] ?? 'OK', collected }));
     const body = path.includes('/events') ? { events: [{ id: 'web-1', state }] } : { topics };
     const status = path === '/alerts/firing' ? 404 : path.includes(`/${broken}/`) ? 500 : 200;
-    return checkedAnswer({ status, body: JSON.stringify(body) }, path, schema);
+    return checkedAnswer({ status, body: JSON.stringify(body) }, request);
   };
   return { asked, reading: { get, now: 5, onProgress: () => undefined } };
 }

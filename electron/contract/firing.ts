@@ -2,15 +2,14 @@
  * Reads what is firing from a member's state, never from the events that the app happened to see. Our members list it in
  * one response. Others are asked topic by topic, and again only for the topics that have changed.
  */
-import { z } from 'zod';
-import { firingList, type FiringAlert, type RefusedRecoveries } from '../../member/api/firing.ts';
-import { firingPath, topicPath } from '../../member/api/paths.ts';
+import { type FiringAlert, type RefusedRecoveries } from '../../member/api/firing.ts';
+import { listFiring } from '../../member/api/routes/alerts.ts';
+import { listEvents, listTopics } from '../../member/api/routes/topics.ts';
 import { parseGoDuration } from '../../member/base/duration.ts';
 import { ok, type Result } from '../../member/base/result.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
 import type { Get } from './api-answers.ts';
 import type { HostError } from './requests.ts';
-import { level } from './state.ts';
 
 export interface MemberFiring {
   readonly alerts: readonly FiringAlert[];
@@ -34,22 +33,6 @@ interface TopicRead {
 
 /** False while the topic's alerts are unknown, or known to be out of date. */
 export const isRead = ({ alerts, newLevel }: TopicRead): boolean => alerts !== null && newLevel === undefined;
-
-// Kapacitor 1.5.4 sorts a topic's events wrongly. So `min-level` can leave out open alerts, and a topic that has some
-// can be listed as OK. Alerts from before a restart don't count as collected. Every topic is therefore read whole.
-const topicList = z.object({
-  topics: z.array(z.object({ id: z.string(), level: z.string().default('OK'), collected: z.number() })),
-});
-const eventList = z.object({
-  events: z
-    .array(
-      z.object({
-        id: z.string(),
-        state: z.object({ level, message: z.string().default(''), time: z.string(), duration: z.string() }),
-      }),
-    )
-    .nullable(),
-});
 
 /** One round reads at most this many topics of each kind, so that the list of topics is never far behind. */
 const topicsPerRound = 8;
@@ -75,7 +58,7 @@ export async function readFiring(
   shown: Shown = new Set(),
 ): Promise<Result<MemberFiring, HostError>> {
   if (before === null || before.topics === null) {
-    const own = await reading.get(firingPath, firingList);
+    const own = await reading.get(listFiring);
     if (own.ok) {
       const { alerts, 'refused-recoveries': recoveries } = own.value;
       const isSame = alerts === before?.alerts && recoveries === before.recoveries;
@@ -86,13 +69,15 @@ export async function readFiring(
   return readTopics(reading, before, portion, shown);
 }
 
+// Kapacitor 1.5.4 sorts a topic's events wrongly. So `min-level` can leave out open alerts, and a topic that has some
+// can be listed as OK. Alerts from before a restart don't count as collected. Every topic is therefore read whole.
 async function readTopics(
   { get, getAtOnce = get, now, onProgress }: Reading,
   before: MemberFiring | null,
   portion: number,
   shown: Shown,
 ) {
-  const list = await get('/alerts/topics', topicList);
+  const list = await get(listTopics);
   if (!list.ok) return list;
   const topics = new Map<string, TopicRead>();
   const urgent: typeof list.value.topics = [];
@@ -154,7 +139,7 @@ export interface OpenEvent extends Pick<FiringAlert, 'topic' | 'id' | 'message'>
 export async function readOpenEvents(
   get: Get,
 ): Promise<Result<{ topics: readonly string[]; open: readonly OpenEvent[] }, HostError>> {
-  const list = await get('/alerts/topics', topicList);
+  const list = await get(listTopics);
   if (!list.ok) return list;
   const topics = list.value.topics.map(({ id }) => id);
   const each: (readonly OpenEvent[])[] = [];
@@ -168,10 +153,10 @@ export async function readOpenEvents(
 }
 
 async function openEventsOf(get: Get, topic: string): Promise<Result<readonly OpenEvent[], HostError>> {
-  const read = await get(`${topicPath(topic)}/events`, eventList);
+  const read = await get(listEvents(topic));
   if (!read.ok) return read;
   return ok(
-    (read.value.events ?? []).flatMap(({ id, state: { level, ...rest } }) =>
+    read.value.events.flatMap(({ id, state: { level, ...rest } }) =>
       level === 'OK' ? [] : { topic, id, level, ...rest },
     ),
   );

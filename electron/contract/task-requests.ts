@@ -3,6 +3,8 @@
  * A task is never deleted while it runs, because that would end its open alerts, and they would page again.
  */
 import { wholeTasksPath } from '../../member/api/paths.ts';
+import type { ChangeRequest } from '../../member/api/routes/route.ts';
+import { createTask, deleteTask, replaceTask, updateTask } from '../../member/api/routes/tasks.ts';
 
 type Status = 'enabled' | 'disabled';
 
@@ -23,11 +25,8 @@ export interface TaskUpdate {
   readonly canReplace: boolean;
 }
 
-export interface TaskRequest {
+export interface TaskRequest extends ChangeRequest {
   readonly does: 'define' | 'replace' | 'enable' | 'disable' | 'delete';
-  readonly method: 'POST' | 'PATCH' | 'PUT' | 'DELETE';
-  readonly path: string;
-  readonly json?: Readonly<Record<string, unknown>>;
 }
 
 export const wholeTaskPath = (id: string): string => `${wholeTasksPath}/${encodeURIComponent(id)}`;
@@ -40,21 +39,19 @@ export function isBeyondPatch(had: TaskOutline, wanted: TaskOutline): boolean {
 
 export function switchRequest(id: string, status: Status): TaskRequest {
   const does = status === 'enabled' ? 'enable' : 'disable';
-  return { does, method: 'PATCH', path: `/tasks/${encodeURIComponent(id)}`, json: { status } };
+  return { does, ...updateTask(id, { status }) };
 }
 
 export function taskRequests({ id, had, wanted, content, canReplace }: TaskUpdate): readonly TaskRequest[] {
-  const path = `/tasks/${encodeURIComponent(id)}`;
   const stop = had?.status === 'enabled' ? [switchRequest(id, 'disabled')] : [];
   const start = wanted.status === 'enabled' ? [switchRequest(id, 'enabled')] : [];
   const json = { id, ...content, status: 'disabled' };
-  const create: TaskRequest = { does: 'define', method: 'POST', path: '/tasks', json };
+  const create: TaskRequest = { does: 'define', ...createTask(json) };
   if (had === null) return [create, ...start];
   if (content === null) return [...stop, ...start];
   // A running task keeps its old script until it is restarted. It stops only once the member has taken the new one.
-  if (!isBeyondPatch(had, wanted)) return [{ does: 'define', method: 'PATCH', path, json: content }, ...stop, ...start];
-  if (canReplace)
-    return [{ does: 'replace', method: 'PUT', path: wholeTaskPath(id), json: { ...content, status: wanted.status } }];
+  if (!isBeyondPatch(had, wanted)) return [{ does: 'define', ...updateTask(id, content) }, ...stop, ...start];
+  if (canReplace) return [{ does: 'replace', ...replaceTask(id, { ...content, status: wanted.status }) }];
   // Kapacitor keeps the alert levels of a task that is disabled before it is deleted.
-  return [...stop, { does: 'delete', method: 'DELETE', path }, create, ...start];
+  return [...stop, { does: 'delete', ...deleteTask(id) }, create, ...start];
 }

@@ -20,11 +20,15 @@ function follow(links: Links, cluster: string, onNews: (alerts: readonly FiringA
   let isOver = false;
   const read = async (member: string): Promise<void> => {
     const before = lists.get(member) ?? null;
-    const get: Get = async (path, schema) => {
+    const get: Get = async (request) => {
       // A request would open the connection again.
       if (isOver) return { ok: false, error: { code: 'wrong-state', message: 'notifications are off', details: null } };
-      const answer = await links.request(cluster, 'api.read', { member, path, isRoutine: before !== null });
-      return answer.ok ? checkedAnswer(answer.value, path, schema) : answer;
+      const answer = await links.request(cluster, 'api.read', {
+        member,
+        path: request.path,
+        isRoutine: before !== null,
+      });
+      return answer.ok ? checkedAnswer(answer.value, request) : answer;
     };
     const list = await readFiring({ get, now: Date.now(), onProgress: () => undefined }, before);
     if (isOver || !list.ok) return;

@@ -4,6 +4,7 @@ import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
 import { isTrouble } from '../../electron/contract/verdict/problem.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
+import { listTaskIds } from '../shared/api/tasks.ts';
 import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
@@ -20,7 +21,6 @@ import { useOverlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
 import { openWords, useFiring } from '../shared/alerts/use-firing.ts';
-import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
@@ -74,7 +74,7 @@ export function Sidebar(): ReactElement {
  */
 function useTaskCount(isShown: boolean): number {
   const members = useAnswering();
-  const lists = useEachLive(isShown ? members : [], taskNamesPath, taskNames, { everyMs: 5_000 });
+  const lists = useEachLive(isShown ? members : [], listTaskIds, { everyMs: 5_000 });
   return new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
 }
 

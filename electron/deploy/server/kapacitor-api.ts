@@ -74,7 +74,7 @@ export class KapacitorApi extends ApiClient {
   }
 
   /** Like `read`, but an error says why it has failed. */
-  readonly get: Get = async (path, schema) => {
+  readonly get: Get = async ({ path, response: schema }) => {
     const answer = await this.call('GET', path);
     if (!answer.ok) return err({ code: 'unreachable', message: answer.error, details: null });
     const { status, body } = answer.value;

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { CarriedAlert } from '../../../member/api/carried-alerts.ts';
 import { carriedAlertsPath, firingPath } from '../../../member/api/paths.ts';
+import { read } from '../../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { readOpenEvents } from '../../contract/firing.ts';
@@ -30,7 +31,7 @@ const topicList = z.object({ topics: z.array(z.object({ id: z.string() })) });
 
 /** The running tasks that have handlers in their scripts, or get them from a service with `global = true`. */
 export async function fetchInlineTasks(from: KapacitorApi): Promise<Result<readonly string[], string>> {
-  const listed = await from.get('/alerts/topics', topicList);
+  const listed = await from.get(read('/alerts/topics', topicList));
   if (!listed.ok) return err(listed.error.message);
   return ok([...new Set(listed.value.topics.flatMap(({ id }) => taskOfTopic(id) ?? []))]);
 }
@@ -65,7 +66,7 @@ export async function carryAlerts(
 
 /** Our members also show alerts that nobody may have been told of. Those must still page. An original has no such list. */
 async function untoldAlerts(from: KapacitorApi): Promise<ReadonlySet<string>> {
-  const firing = await from.get(firingPath, firingList);
+  const firing = await from.get(read(firingPath, firingList));
   const untold = (firing.ok ? firing.value.alerts : []).filter(
     ({ delivery, silence }) => silence !== undefined || delivery === 'waiting' || delivery === 'failing',
   );

@@ -32,3 +32,6 @@ const varsTable = new FieldTable(debugVars);
 export function getDebugVars<Field extends keyof DebugVars>(fields: readonly Field[]) {
   return read(debugVarsPath, varsTable.pick(fields));
 }
+
+/** The whole response, for a reader that paces itself by its size. */
+export const getRawDebugVars = read(debugVarsPath, z.unknown());

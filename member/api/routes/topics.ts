@@ -47,6 +47,11 @@ export const replaceHandler = (topic: string, id: string, handler: object) =>
   change('PUT', handlerPath(topic, id), handler);
 export const deleteHandler = (topic: string, id: string) => change('DELETE', handlerPath(topic, id));
 
+/** Replaces the handler that has the ID `formerId`, or creates one if that is undefined. */
+export function saveHandler(topic: string, formerId: string | undefined, handler: object) {
+  return formerId === undefined ? createHandler(topic, handler) : replaceHandler(topic, formerId, handler);
+}
+
 export const handlerCheck = z.object({
   /** Continues the sentence "It can't send, because". Null if it can. */
   problem: z.string().nullable(),

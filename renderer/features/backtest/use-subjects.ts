@@ -1,6 +1,6 @@
 /** What can be backtested, and where its data is. */
-import { z } from 'zod';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { getConfigSection } from '../../../member/api/routes/config.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
@@ -61,19 +61,17 @@ export function useSubjects(): readonly Subject[] | null {
   return tasks === undefined && subjects.size === 0 ? null : [...subjects.values()];
 }
 
-const influxSection = z.object({
-  elements: z.array(z.object({ options: z.object({ enabled: z.boolean(), urls: z.array(z.string()).nullish() }) })),
-});
-
 /** The InfluxDB that the cluster uses. Empty if it has none, or doesn't say. */
 export function useClusterInflux(): string {
   const isLab = useIsLab();
   const own = useHost((host) => host.data.url);
   const first = useHost((host) => host.members.find(({ process }) => process === 'running'));
-  const section = useLive(isLab ? null : (first?.name ?? null), '/config/influxdb', influxSection, {
+  const section = useLive(isLab ? null : (first?.name ?? null), getConfigSection('influxdb'), {
     everyMs: 60_000,
   }).value;
-  const found = own ?? section?.elements.find(({ options }) => options.enabled)?.options.urls?.[0] ?? '';
+  const urls = section?.elements.find(({ options }) => options['enabled'] === true)?.options['urls'];
+  const configured = Array.isArray(urls) && typeof urls[0] === 'string' ? urls[0] : '';
+  const found = own ?? configured;
   if (isLab || !URL.canParse(found) || !URL.canParse(first?.api ?? '')) return found;
   // In a member's configuration, `localhost` is the member's machine.
   return found.replace(/(?<=\/\/)(localhost|127\.[\d.]+|\[::1\])/, new URL(first?.api ?? '').hostname);

@@ -1,8 +1,7 @@
 /** A connection's configuration: a form for each service, and what only kapacitor.conf sets. */
 import { SlidersHorizontal } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { effectiveConfig } from '../../../member/api/effective-config.ts';
-import { effectiveConfigPath } from '../../../member/api/paths.ts';
+import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
@@ -16,7 +15,7 @@ import { SearchField } from '../../ui/search-field.tsx';
 import { MemberChoice } from './member-choice.tsx';
 import { ChangeDialog } from '../../shared/services/change-dialog.tsx';
 import { configPages, type ConfigPage } from './services/config-pages.ts';
-import { entryList, titleOf } from '../../shared/services/entries.ts';
+import { listEntries, titleOf } from '../../shared/services/entries.ts';
 import { EntryForm } from './services/entry-form.tsx';
 import { MarkChips } from './services/option-field.tsx';
 import { marksOf, type Marks, type ReadConfig } from './services/option-marks.ts';
@@ -33,8 +32,8 @@ export default function OptionsView(): ReactElement {
   const [change, setChange] = useState<ServiceChange | null>(null);
   const name = members.find((one) => one === wanted) ?? answering ?? members[0] ?? '';
   const member = useHost((host) => host.members.find((one) => one.name === name));
-  const { value: entries, error } = useLive(name, '/config', entryList, slowly);
-  const effective = useLive(name, effectiveConfigPath, effectiveConfig, slowly).value;
+  const { value: entries, error } = useLive(name, listEntries, slowly);
+  const effective = useLive(name, getEffectiveConfig, slowly).value;
   const others = useOtherConfigs(name);
   const marksOn = (one: ConfigPage) => marksOf(one, effective, others);
   const hasService = useHasService(name);
@@ -91,8 +90,8 @@ export default function OptionsView(): ReactElement {
 
 function useOtherConfigs(own: string): readonly ReadConfig[] {
   const names = useAnswering().filter((name) => name !== own);
-  const entries = useEachLive(names, '/config', entryList, slowly);
-  const effective = useEachLive(names, effectiveConfigPath, effectiveConfig, slowly);
+  const entries = useEachLive(names, listEntries, slowly);
+  const effective = useEachLive(names, getEffectiveConfig, slowly);
   return names.map((name) => ({
     name,
     entries: entries.get(name)?.value ?? null,

@@ -1,8 +1,10 @@
 /** Changes that were made through the members' API, and how to undo them. */
 import { CircleX, Undo2 } from 'lucide-react';
 import type { ConfigValue } from '../../../electron/contract/configuration.ts';
+import { updateConfigElement, updateConfigSection } from '../../../member/api/routes/config.ts';
+import type { ChangeRequest } from '../../../member/api/routes/route.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
-import { useMemberApi, type ApiChange } from '../../shared/api/member-api.ts';
+import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAddress } from '../../shared/app/lab-context.tsx';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
@@ -12,9 +14,8 @@ export interface ShownOverride {
   /** The override's label, such as `smtp.host`, or `slack "ops"` if a whole entry was added to a repeatable section. */
   readonly title: string;
   readonly value: string | null;
-  /** The API path under `/config`. Sending `json` to this path undoes the override. */
-  readonly path: string;
-  readonly json: ApiChange['json'];
+  /** The request that undoes the override. */
+  readonly undo: ChangeRequest;
 }
 
 type Values = Readonly<Record<string, ConfigValue>>;
@@ -27,16 +28,15 @@ export function overridesIn(values: Values): readonly ShownOverride[] {
     const { elementKey, repeats } = sections[section];
     const named = values[`${section}.${index}.${elementKey ?? ''}`];
     const element = repeats && named !== undefined ? String(JSON.parse(named.text)) : '';
-    const place = `/config/${section}`;
     // An element is one entry of a repeatable section, such as one `[[slack]]`. If its name was set through the API,
     // the whole element was added that way.
     if (named?.source === 'override') {
       const title = `${section} "${element}"`;
-      shown.set(title, { title, value: null, path: place, json: { remove: [element] } });
+      shown.set(title, { title, value: null, undo: updateConfigSection(section, { remove: [element] }) });
     } else {
       const key = optionAt(path)?.key ?? '';
-      const json = { delete: [key] };
-      shown.set(path, { title: path, value: shownValue(path, value), path: `${place}/${element}`, json });
+      const undo = updateConfigElement(section, element, { delete: [key] });
+      shown.set(path, { title: path, value: shownValue(path, value), undo });
     }
   }
   return [...shown.values()];
@@ -45,9 +45,9 @@ export function overridesIn(values: Values): readonly ShownOverride[] {
 export function useTakeBack(member: string): (override: ShownOverride) => Promise<void> {
   const api = useMemberApi();
   const address = useAddress(member);
-  return async ({ title, path, json }) => {
-    const command = postCommand(address, path, json);
-    const answer = await api.change(member, { method: 'POST', path, json, command });
+  return async ({ title, undo }) => {
+    const command = postCommand(address, undo);
+    const answer = await api.change(member, { ...undo, command });
     if (answer.ok) {
       showNote({ title: `${title} has been reset to the value in the file.`, icon: Undo2, durationMs: 4_000 });
       return;

@@ -3,6 +3,7 @@ import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { withQuery } from '../../../member/api/routes/route.ts';
 import { isSeries } from '../../../member/base/series/read-series.ts';
 import { ratesOf } from '../../shared/api/rates.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
@@ -14,7 +15,7 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { withoutSecret } from '../../state/selectors/commands.ts';
+import { apiUrl } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { FileButton } from '../../ui/file-button.tsx';
@@ -296,8 +297,8 @@ function Command({
 }
 
 function writeCommand({ api }: LabMember, { db, rp }: Dbrp): string {
-  const query = new URLSearchParams({ db, rp }).toString();
-  return commandLine(curl, '--data-binary', '@lines.txt', `${withoutSecret(api)}/kapacitor/v1/write?${query}`);
+  const url = apiUrl({ api }, { path: withQuery('/write', { db, rp }) });
+  return commandLine(curl, '--data-binary', '@lines.txt', url);
 }
 
 function OpenFile({

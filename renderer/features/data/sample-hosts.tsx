@@ -1,7 +1,6 @@
 /** The sample hosts. Each has one menu for the pattern of its data, and a chart for planning the next minute. */
 import { ChevronDown, Flame, Pause, Play, Wind } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { z } from 'zod';
 import {
   cpuFields,
   idleAt,
@@ -11,6 +10,7 @@ import {
   type Shape,
 } from '../../../electron/contract/sample-data.ts';
 import { incidentRule, isIncidentRule, ruleIncidents } from '../../../electron/contract/shipped-rules.ts';
+import { getTask } from '../../../member/api/routes/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useCanChange, useHost, useIsLost } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
@@ -266,15 +266,13 @@ function HostDetails({ host, second, onChoose }: HostProps): ReactElement {
   );
 }
 
-const script = z.object({ script: z.string() });
-
 /**
  * The CPU usage above which the sample task warns, read from its script. Null if the user has changed that part of the
  * script.
  */
 function useWarnLimit(): number | null {
   const [member = null] = useAnswering();
-  const { value } = useLive(member, '/tasks/cpu_high?fields=script', script, { everyMs: 10_000 });
+  const { value } = useLive(member, getTask('cpu_high', ['script']), { everyMs: 10_000 });
   const idle = /^\s*var warn = (\d+(?:\.\d+)?)$/m.exec(value?.script ?? '')?.[1];
   return idle === undefined ? null : 100 - Number(idle);
 }

@@ -1,16 +1,12 @@
 /** What an empty comparison means. Only the members themselves can compare secrets, users and sideload files. */
 import { Equal, EqualNot } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { z } from 'zod';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
+import { getCluster } from '../../../member/api/routes/cluster.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { capital, listed } from '../../state/selectors/words.ts';
 import { EmptyPanel } from '../../ui/panels.tsx';
-
-const ownComparison = z.object({
-  comparison: z.object({ result: z.string(), differences: z.array(z.string()) }).optional(),
-});
 
 export function NoDifferences({
   comparison,
@@ -20,7 +16,7 @@ export function NoDifferences({
   readonly compared: string;
 }): ReactElement {
   const [isLab, [member = null]] = [useIsLab(), useAnswering()];
-  const { value, error } = useLive(member, '/cluster', ownComparison, { everyMs: 3_000 });
+  const { value, error } = useLive(member, getCluster(['comparison']), { everyMs: 3_000 });
   const { result, differences = [] } = (error === null ? value?.comparison : undefined) ?? {};
   const { unread, withoutOptions = [] } = comparison;
   if (differences.length > 0)

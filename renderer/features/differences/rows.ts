@@ -3,7 +3,9 @@ import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/ali
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { getConfigSection } from '../../../member/api/routes/config.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { apiUrl } from '../../state/selectors/commands.ts';
 import { defineCommand } from './define-command.ts';
 import { optionSecrets } from '../../shared/text/secrets.ts';
 import { listed } from '../../state/selectors/words.ts';
@@ -91,7 +93,7 @@ export interface Step {
 /** The command line that updates one item on a member of a remote cluster. */
 export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
   if (kind === 'option') {
-    const url = `${member?.api ?? 'URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}`;
+    const url = apiUrl(member ?? { api: 'URL' }, getConfigSection(id.split('.')[0] ?? ''));
     return `${commandLine(curl, '-X', 'POST', url)} # ${shellWord(id.replaceAll(/\s/g, ' '))}`;
   }
   const slash = kind === 'handler' ? id.lastIndexOf('/') : -1;

@@ -3,15 +3,16 @@ import { Inbox, Send } from 'lucide-react';
 import { useCallback, useEffect, useState, type ReactElement } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { chosenEntry } from '../../../member/handlers/assumed-services.ts';
 import { readCatalog } from '../../shared/api/catalog.ts';
 import { useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
-import { readHandlers, topicList, topicsPath } from '../../shared/api/topics.ts';
+import { readHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { entryList } from '../../shared/services/entries.ts';
+import { listEntries } from '../../shared/services/entries.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { wallNow } from '../../ui/clock.ts';
@@ -170,9 +171,9 @@ async function readReceivers(
 ): Promise<Result<readonly Receiver[], string>> {
   const failed = ({ message }: { readonly message: string }) => err(`${member}: ${message}`);
   const [catalog, entries, topics] = await Promise.all([
-    readCatalog({ get: (path, schema) => api.read(member, path, schema), now: wallNow(), onProgress: () => {} }, null),
-    api.read(member, '/config', entryList),
-    api.read(member, topicsPath, topicList),
+    readCatalog({ get: (request) => api.read(member, request), now: wallNow(), onProgress: () => {} }, null),
+    api.read(member, listEntries),
+    api.read(member, listTopics),
   ]);
   if (!catalog.ok) return failed(catalog.error);
   if (!entries.ok) return failed(entries.error);

@@ -1,7 +1,7 @@
 /** The header for a new task, with the button that defines it. */
 import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
-import { taskNames, taskNamesPath } from '../../shared/api/tasks.ts';
+import { listTaskIds } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { changeDraft } from '../../shared/app/drafts.ts';
@@ -23,7 +23,7 @@ import { everywhere } from '../../shared/tasks/task-sharing.ts';
 /** Validates the task name. Returns an error message, or null if the name can be used. */
 export function useNameProblem({ changes, isTemplate }: NewTask, name: string): string | null {
   const [member = null] = useAnswering();
-  const tasks = useLive(isTemplate ? null : member, taskNamesPath, taskNames).value?.tasks;
+  const tasks = useLive(isTemplate ? null : member, listTaskIds).value?.tasks;
   const templates = useCatalog(isTemplate ? member : null)?.templates;
   const isTaken = useMemo(() => (tasks ?? templates)?.some(({ id }) => id === name) === true, [tasks, templates, name]);
   if (!/^[\w.-]+$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';

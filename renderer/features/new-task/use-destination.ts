@@ -1,10 +1,11 @@
 /** A rule's destination: what the members have, what the user has entered, and how that is saved. */
 import { useMemo } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { textOf } from '../../../member/handlers/json-parts.ts';
 import { isCancelled, useMemberApi, type ApiChange, type MemberApi } from '../../shared/api/member-api.ts';
-import { handlersPath, readHandlers, useHandlers } from '../../shared/api/topics.ts';
+import { readHandlers, useHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import type { Destination, NewTask } from '../../shared/rules/new-task.ts';
@@ -101,14 +102,11 @@ async function putHandler(
     const change: ApiChange =
       handler === null
         ? {
-            method: 'DELETE',
-            path: handlersPath(topic, id),
+            ...deleteHandler(topic, id),
             command: kapacitorCommand(member, 'delete', 'topic-handlers', topic, id),
           }
         : {
-            method: had === undefined ? 'POST' : 'PUT',
-            path: handlersPath(topic, had?.id),
-            json: { id, kind: handler.kind, options: handler.options, match: handler.match },
+            ...saveHandler(topic, had?.id, { id, kind: handler.kind, options: handler.options, match: handler.match }),
             command: kapacitorCommand(member, 'define-topic-handler', `${id}.yaml`),
           };
     const done = await api.change(member.name, change);

@@ -1,6 +1,7 @@
 /** Offers to delete old recordings once the total size of all recordings gets large. */
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { deleteRecording } from '../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
@@ -107,7 +108,7 @@ function useRemoveAll(): (recordings: readonly Recorded[]) => Promise<void> {
       recordings.map(async ({ member, id }) => {
         const target = members.find(({ name }) => name === member);
         const command = kapacitorCommand(target, 'delete', 'recordings', id);
-        return api.change(member, { method: 'DELETE', path: `/recordings/${encodeURIComponent(id)}`, command });
+        return api.change(member, { ...deleteRecording(id), command });
       }),
     );
     const failed = removed.filter((answer) => !answer.ok);

@@ -1,13 +1,14 @@
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
+import { createRecording, deleteRecording, getRecordedData } from '../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { kapacitorCommand, withoutSecret } from '../../state/selectors/commands.ts';
+import { apiUrl, kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { DeleteDialog } from './delete-old.tsx';
-import { recordedData, titleOf, type Recorded } from './recorded.ts';
+import { titleOf, type Recorded } from './recorded.ts';
 
 /** A deleted stream recording can be restored for ten seconds, if it has at most this many points. */
 const restorable = 50_000;
@@ -20,27 +21,17 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   const [isAsking, setAsking] = useState(false);
   const title = titleOf(id);
   const restore = async (writes: unknown): Promise<void> => {
-    const command = commandLine(
-      curl,
-      '--data-binary',
-      `@${id}.json`,
-      `${withoutSecret(target?.api ?? '')}/kapacitor/v1/recordings/points`,
-    );
-    const restored = await api.change(member, {
-      method: 'POST',
-      path: '/recordings/points',
-      json: { id, writes },
-      command,
-    });
+    const request = createRecording('points', { id, writes });
+    const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(target, request));
+    const restored = await api.change(member, { ...request, command });
     if (!restored.ok) showNote({ title: `Could not restore ${title}.`, original: restored.error.message, tone: 'bad' });
   };
   const remove = async (): Promise<void> => {
     if (type !== 'stream' || status !== 'finished') return setAsking(true);
-    const path = `/recordings/${encodeURIComponent(id)}`;
-    const data = await api.read(member, `${path}/data?limit=${restorable}`, recordedData);
+    const data = await api.read(member, getRecordedData(id, restorable));
     if (!data.ok || data.value.points > restorable) return setAsking(true);
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
-    const removed = await api.change(member, { method: 'DELETE', path, command });
+    const removed = await api.change(member, { ...deleteRecording(id), command });
     if (!removed.ok)
       return showNote({ title: `Could not delete ${title}.`, original: removed.error.message, tone: 'bad' });
     const undo = { label: 'Undo', run: () => void restore(data.value.writes) };

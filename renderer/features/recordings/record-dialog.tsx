@@ -1,4 +1,5 @@
 import { useState, type ReactElement } from 'react';
+import { createRecording } from '../../../member/api/routes/recordings.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
@@ -95,7 +96,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
     record: async () => {
       const stop = new Date(wallNow() + lengths[length] * 1_000).toISOString();
       const json = kind === 'stream' ? { id, task, stop } : { id, query, type };
-      const answer = await api.change(member, { method: 'POST', path: `/recordings/${kind}`, json, command });
+      const answer = await api.change(member, { ...createRecording(kind, json), command });
       if (!answer.ok) return setError(answer.error.message);
       onRecord(member, id);
       onClose();

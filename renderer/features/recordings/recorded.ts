@@ -1,22 +1,15 @@
 /** The recordings of all members. */
 import { useMemo } from 'react';
-import { z } from 'zod';
-import { useAnswering, useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
+import { getRecordedData, listRecordings } from '../../../member/api/routes/recordings.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
+import { useAnswering, useEachLive, useLive } from '../../shared/api/use-live.ts';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { duration } from '../../state/selectors/words.ts';
 import { isUnread } from '../../shared/api/poll.ts';
 
-const recording = z.object({
-  id: z.string(),
-  type: z.enum(['stream', 'batch']),
-  size: z.number(),
-  date: z.string(),
-  error: z.string(),
-  status: z.enum(['running', 'finished', 'failed']),
-});
-const recordingList = z.object({ recordings: z.array(recording) });
+type Recording = ResponseTo<typeof listRecordings>['recordings'][number];
 
-export interface Recorded extends z.infer<typeof recording> {
+export interface Recorded extends Recording {
   /** The member that stores the recording. */
   readonly member: string;
   /** When the recording ended or, while it is still running, when it began. */
@@ -33,7 +26,7 @@ export interface AllRecorded {
 export function useRecorded(): AllRecorded {
   const members = useMemberNames();
   const answering = useAnswering();
-  const lives = useEachLive(members, '/recordings?limit=-1', recordingList);
+  const lives = useEachLive(members, listRecordings);
   return useMemo(() => {
     const all = [...lives];
     const isRead = all.some(([, { value }]) => value !== null);
@@ -49,17 +42,6 @@ export function useRecorded(): AllRecorded {
   }, [lives, answering]);
 }
 
-/** The response from `/recordings/ID/data`. */
-export const recordedData = z.object({
-  points: z.number(),
-  from: z.string().nullable(),
-  to: z.string().nullable(),
-  /** Members running an older version don't report this field. */
-  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })).default([]),
-  writes: z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() })),
-  queries: z.array(z.string()),
-});
-
 export interface RecordedFacts {
   readonly points: number;
   /** The timestamps of the earliest and latest points. */
@@ -72,8 +54,9 @@ export interface RecordedFacts {
 /** How much data a recording contains. The amount is final once the recording has ended. */
 export function useRecordedFacts({ member, id, status }: Recorded): RecordedFacts | null {
   const everyMs = status === 'running' ? 1_000 : 3_600_000;
-  const path = `/recordings/${encodeURIComponent(id)}/data?limit=0&${status}`;
-  const { value }: Live<z.infer<typeof recordedData>> = useLive(member, path, recordedData, { everyMs });
+  const request = getRecordedData(id, 0);
+  // With the status in its path, the recording is read again as soon as it has ended.
+  const { value } = useLive(member, { ...request, path: `${request.path}&${status}` }, { everyMs });
   return useMemo(() => {
     if (value === null) return null;
     const { points, from, to, dbrps } = value;

@@ -1,9 +1,11 @@
 import { Activity, Database } from 'lucide-react';
 import type { KeyboardEvent, ReactElement } from 'react';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
+import { stopRecording } from '../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
+import { apiUrl } from '../../state/selectors/commands.ts';
 import { bytes, counted, dayName, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';
@@ -127,8 +129,9 @@ function Stop({ recorded: { member, id } }: { readonly recorded: Recorded }): Re
       className="mt-1"
       aria-label={`Stop recording ${titleOf(id)}`}
       onClick={async () => {
-        const command = commandLine(curl, '-d', JSON.stringify({ id }), `${url}/kapacitor/v1/recordings/stop`);
-        await api.change(member, { method: 'POST', path: '/recordings/stop', json: { id }, command });
+        const request = stopRecording(id);
+        const command = commandLine(curl, '-d', JSON.stringify(request.json), apiUrl({ api: url }, request));
+        await api.change(member, { ...request, command });
       }}
     >
       Stop

@@ -1,5 +1,6 @@
 import { ChevronDown, FileCode2, Play, Send } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { createReplay } from '../../../member/api/routes/recordings.ts';
 import { hasMod } from '../../shared/app/keys.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
@@ -211,7 +212,7 @@ function SendToo({
   const command = kapacitorCommand(target, 'replay', '-recording', id, '-task', task, '-rec-time', ...flags);
   const run = async (): Promise<void> => {
     const json = { recording: id, task, 'recording-time': true, clock: isReal ? 'real' : 'fast' };
-    const begun = await api.change(member, { method: 'POST', path: '/replays', json, command });
+    const begun = await api.change(member, { ...createReplay(json), command });
     if (begun.ok)
       showNote({ title: `${member} is replaying ${titleOf(id)} and sending any alerts it raises.`, icon: Send });
     else showNote({ title: 'Could not start the replay.', original: begun.error.message, tone: 'bad' });

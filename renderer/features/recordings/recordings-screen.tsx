@@ -2,13 +2,14 @@
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
+import { createRecording } from '../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { TryHeader } from '../../shared/try/try-choice.tsx';
 import { useCanChange, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
-import { withoutSecret } from '../../state/selectors/commands.ts';
+import { apiUrl } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
@@ -132,17 +133,9 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
     if (problem !== null || !recent.ok || member === undefined)
       return showNote({ title: 'Could not create the recording.', original: problem ?? undefined, tone: 'bad' });
     const id = 'last_5_minutes';
-    const made = await api.change(member.name, {
-      method: 'POST',
-      path: '/recordings/points',
-      json: { id, writes: joined(recent.value.writes) },
-      command: commandLine(
-        curl,
-        '--data-binary',
-        `@${id}.json`,
-        `${withoutSecret(member.api)}/kapacitor/v1/recordings/points`,
-      ),
-    });
+    const request = createRecording('points', { id, writes: joined(recent.value.writes) });
+    const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(member, request));
+    const made = await api.change(member.name, { ...request, command });
     if (made.ok) onRecord(member.name, id);
     else showNote({ title: 'Could not create the recording.', original: made.error.message, tone: 'bad' });
   };

@@ -2,6 +2,7 @@
 import { FlaskConical, PanelRightClose } from 'lucide-react';
 import { useState, type ComponentProps, type ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
+import { getRecordedData } from '../../../member/api/routes/recordings.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
@@ -20,7 +21,7 @@ import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { TextDiffView } from '../../ui/text-diff.tsx';
-import { recordedData, type Recorded } from './recorded.ts';
+import { type Recorded } from './recorded.ts';
 import { countChanges, type Compared } from './replay-words.ts';
 
 interface VersionsPaneProps {
@@ -124,11 +125,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
   const api = useMemberApi();
   const [isSaving, setSaving] = useState(false);
   const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
-    const data = await api.read(
-      recorded.member,
-      `/recordings/${encodeURIComponent(recorded.id)}/data?limit=${mostPoints}`,
-      recordedData,
-    );
+    const data = await api.read(recorded.member, getRecordedData(recorded.id, mostPoints));
     return data.ok
       ? ok({ ...data.value, notice: data.value.points > mostPoints ? cutNotice : '' })
       : err(data.error.message);

@@ -1,6 +1,6 @@
 /** The definitions that each member's `[load]` folder owns. Members that don't say count as having none. */
-import { loadedList, type LoadedDefinition } from '../../../member/api/loaded.ts';
-import { loadedPath } from '../../../member/api/paths.ts';
+import { type LoadedDefinition } from '../../../member/api/loaded.ts';
+import { listLoaded } from '../../../member/api/routes/cluster.ts';
 import { ok } from '../../../member/base/result.ts';
 import { SharedSource } from '../../shared/api/use-source.ts';
 
@@ -9,7 +9,7 @@ export const notReported: readonly LoadedDefinition[] = [];
 
 export const loadedDefinitions = new SharedSource<readonly LoadedDefinition[]>({
   async read({ get }) {
-    const list = await get(loadedPath, loadedList);
+    const list = await get(listLoaded);
     if (list.ok) return ok(list.value.loaded);
     return list.error.code === 'not-found' ? ok(notReported) : list;
   },

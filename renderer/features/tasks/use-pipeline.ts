@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { taskDetail, taskPath, type TaskDetail } from '../../shared/api/tasks.ts';
+import { getTaskDetail, type TaskDetail } from '../../shared/api/tasks.ts';
 import { useEachLive, type Live } from '../../shared/api/use-live.ts';
 import { growthOf, withReading, type SeriesReading } from './task-costs.ts';
 import { pipelineOf, rateOf, withSample, type Pipeline, type Sample } from './pipeline-figures.ts';
@@ -21,7 +21,7 @@ const everyMs = 1_000;
 
 /** A task's pipeline on these members, updated every second. Null until one of them has responded. */
 export function usePipeline(id: string, members: readonly string[]): LivePipeline | null {
-  const details = useEachLive(members, taskPath(id), taskDetail, { everyMs });
+  const details = useEachLive(members, getTaskDetail(id), { everyMs });
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
   const known = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);

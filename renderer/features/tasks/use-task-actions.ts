@@ -6,7 +6,7 @@ import { CircleX, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
-import { taskDetail, taskPath } from '../../shared/api/tasks.ts';
+import { getTaskDetail } from '../../shared/api/tasks.ts';
 import { contentOf, useTaskChanges, type TaskChanges } from '../../shared/tasks/task-changes.ts';
 import { inWords } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
@@ -77,9 +77,7 @@ export function useTaskActions(): TaskActions {
 /** Deletes the task. Members may have different versions of it, so Undo restores each member's own version. */
 async function remove(id: string, from: Targets, api: MemberApi, changes: TaskChanges): Promise<void> {
   const kept = new Map(
-    await Promise.all(
-      from.members.map(async (member) => [member, await api.read(member, taskPath(id), taskDetail)] as const),
-    ),
+    await Promise.all(from.members.map(async (member) => [member, await api.read(member, getTaskDetail(id))] as const)),
   );
   const done = await onEach(from, `delete ${id}`, 'from', async (member) => {
     const known = kept.get(member);

@@ -33,7 +33,7 @@ export function EventList(): ReactElement {
   const names = useWorldParts(({ host }) =>
     Object.fromEntries(host?.members.map(({ id, name }) => [id ?? name, name]) ?? []),
   );
-  const pages = useMemberEvents(until === null ? '' : `?until=${new Date(until).toISOString()}`, 5_000);
+  const pages = useMemberEvents(until === null ? {} : { until: new Date(until).toISOString() }, 5_000);
   const now = useNow(5000);
   const { lines, read, from } = useMemo(() => {
     // Before this time, some member's page has ended.

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { backlogReport, backlogRows, type BacklogRow } from './backlogs.ts';
+import { backlogRows, getBacklogs, type BacklogRow } from './backlogs.ts';
 import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { useLacks } from '../../shared/app/lab-context.tsx';
 import { age, counted, listed } from '../../state/selectors/words.ts';
@@ -11,7 +11,7 @@ import { positionIn, VisibleRows, type RowPlace } from '../../ui/visible-rows.ts
 export function BacklogList(): ReactElement | null {
   const answering = useAnswering();
   const areOriginals = useLacks('members');
-  const lives = [...useEachLive(areOriginals ? [] : answering, '/cluster/topics', backlogReport)];
+  const lives = [...useEachLive(areOriginals ? [] : answering, getBacklogs)];
   const rows = backlogRows(new Map(lives.flatMap(([member, { value }]) => (value === null ? [] : [[member, value]]))));
   const stale = lives.filter(([, { error }]) => error !== null).map(([member]) => member);
   if (rows.length === 0) return null;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { backlogReport, backlogRows } from './backlogs.ts';
+import { backlogRows, getBacklogs } from './backlogs.ts';
 
 const view = (part = {}) => ({
   topic: 'cpu',
@@ -20,7 +20,10 @@ const rowsOf = (...members: unknown[]) =>
     new Map(
       members.map((backlogs, index) => [
         `kapacitor-${index + 1}`,
-        backlogReport.parse({ topics: [{ topic: 'cpu' }], backlogs }),
+        getBacklogs.response.parse({
+          topics: [{ topic: 'cpu', level: 'OK', owners: [], pending: 0, handlers: 1 }],
+          backlogs,
+        }),
       ]),
     ),
   );

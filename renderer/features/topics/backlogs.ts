@@ -1,27 +1,11 @@
 /** The handlers' backlogs. Each member reports its own in `/cluster/topics`, and they are combined here. */
-import { z } from 'zod';
 import type { HandlerBacklogView } from '../../../member/api/cluster-routes.ts';
+import { getClusterTopics } from '../../../member/api/routes/cluster.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
 
-const backlog: z.ZodType<HandlerBacklogView> = z.object({
-  topic: z.string(),
-  handler: z.string(),
-  kind: z.string(),
-  waiting: z.number(),
-  'oldest-event': z.string().nullable(),
-  'oldest-ms': z.number(),
-  failing: z.boolean(),
-  'last-error': z.string().nullable(),
-  'last-error-time': z.string().nullable(),
-  'given-up': z.number(),
-});
-
-export const backlogReport = z.object({
-  /** The shared topics. An inline handler's topic is not among them. */
-  topics: z.array(z.object({ topic: z.string() })),
-  backlogs: z.array(backlog).default([]),
-});
-
-export type BacklogReport = z.infer<typeof backlogReport>;
+/** `topics` are the shared topics. An inline handler's topic is not among them. */
+export const getBacklogs = getClusterTopics(['topics', 'backlogs']);
+export type BacklogReport = ResponseTo<typeof getBacklogs>;
 
 export interface BacklogRow {
   readonly topic: string;

@@ -3,10 +3,10 @@ import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
 import { topicsFrom, wiringOf } from '../../../member/handlers/routes/routes.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
-import { handlersPath } from '../../shared/api/topics.ts';
 import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
 import { useAddress } from '../../shared/app/lab-context.tsx';
 import { openTask, useSession } from '../../shared/app/session.ts';
@@ -225,9 +225,7 @@ function define({ api, member, address }: Target, saved: HandlerSpec | null, han
   const cleanUp =
     saved === null || saved.id === id ? [] : [kapacitorCommand(address, 'delete', 'topic-handlers', topic, saved.id)];
   return api.change(member, {
-    method: saved === null ? 'POST' : 'PUT',
-    path: handlersPath(topic, saved?.id),
-    json: { id, kind, options, match },
+    ...saveHandler(topic, saved?.id, { id, kind, options, match }),
     command: inSequence([defineCommand(handler, address), ...cleanUp]),
   });
 }
@@ -237,7 +235,7 @@ async function remove(target: Target, handler: HandlerSpec): Promise<string | nu
   const { topic, id } = handler;
   const { api, member, address } = target;
   const command = kapacitorCommand(address, 'delete', 'topic-handlers', topic, id);
-  const done = await api.change(member, { method: 'DELETE', path: handlersPath(topic, id), command });
+  const done = await api.change(member, { ...deleteHandler(topic, id), command });
   if (!done.ok) return isCancelled(done) ? null : done.error.message;
   const undo = async (): Promise<void> => {
     const back = await define(target, null, handler);

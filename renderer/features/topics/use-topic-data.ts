@@ -2,11 +2,12 @@
 import { useMemo } from 'react';
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { listTopics } from '../../../member/api/routes/topics.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { isUnchecked, useFiring, useTopics } from '../../shared/alerts/use-firing.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
-import { topicList, topicsPath, useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
+import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
@@ -52,7 +53,7 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
   const alerts = useHost((host) => host.alerts);
   const answering = useAnswering();
   const [member = null] = answering;
-  const lists = useEachLive(answering, topicsPath, topicList);
+  const lists = useEachLive(answering, listTopics);
   const tasks = useCatalog(member)?.tasks;
   const publishers = useMemo(
     () =>

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { isRead, readFiring, type MemberFiring } from '../../../electron/contract/firing.ts';
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
-import { silencesPath } from '../../../member/api/paths.ts';
+import { listSilences } from '../../../member/api/routes/alerts.ts';
 import { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/result.ts';
 import type { z } from 'zod';
@@ -40,7 +40,7 @@ export const firingLists = new SharedSource<SeenFiring>({
 });
 
 export const silenceLists = new SharedSource<z.infer<typeof silenceList>>({
-  read: ({ get }) => get(silencesPath, silenceList),
+  read: ({ get }) => get(listSilences),
   everyMs: () => 3_000,
 });
 

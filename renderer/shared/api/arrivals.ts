@@ -1,7 +1,7 @@
 /** What a lab's members have received since they started, by whatever way. */
 import { useMemo } from 'react';
-import { z } from 'zod';
 import { countsIn, type Arrival } from '../../../electron/contract/member-counts.ts';
+import { getRawDebugVars } from '../../../member/api/routes/server.ts';
 import { ok } from '../../../member/base/result.ts';
 import { useIsLab } from '../app/lab-context.tsx';
 import { pauseAfter } from './rates.ts';
@@ -26,7 +26,7 @@ interface Counted extends Count {
 
 export const memberCounts = new SharedSource<Counted>({
   async read({ get, now }, before) {
-    const answer = await get('/debug/vars', z.unknown());
+    const answer = await get(getRawDebugVars);
     if (!answer.ok) return answer;
     const earlier = before === null ? [] : [...before.earlier, { at: before.at, arrivals: before.arrivals }];
     const counts = countsIn(answer.value);

@@ -12,19 +12,20 @@ function original() {
     templates: [{ id: 'limit', type: 'stream', script: '// 249', error: '', vars: {}, modified: '1' }],
   };
   const pages: string[] = [];
-  const get = async (path: string, schema) => {
+  const get = async (request) => {
+    const { path } = request;
     const { pathname, searchParams } = new URL(path, 'http://member');
     const [name, fields, offset] = [
       pathname.slice(1),
       searchParams.getAll('fields'),
       Number(searchParams.get('offset')),
     ];
-    if (fields.includes('template-id')) return checkedAnswer({ status: 400, body: '' }, path, schema);
+    if (fields.includes('template-id')) return checkedAnswer({ status: 400, body: '' }, request);
     if (fields.includes('script')) pages.push(`${name} ${offset}`);
     const items = lists[name]
       .slice(offset, offset + Number(searchParams.get('limit')))
       .map((item) => Object.fromEntries(['id', ...fields].map((field) => [field, item[field]])));
-    return checkedAnswer({ status: 200, body: JSON.stringify({ [name]: items }) }, path, schema);
+    return checkedAnswer({ status: 200, body: JSON.stringify({ [name]: items }) }, request);
   };
   const read = async (before) => {
     pages.length = 0;

@@ -3,12 +3,14 @@
  * in pages, and only the pages in which something has changed.
  */
 import { useMemo } from 'react';
-import { z } from 'zod';
 import type { Reading } from '../../../electron/contract/firing.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import type { ReadRequest } from '../../../member/api/routes/route.ts';
+import { listTasks, listTemplates } from '../../../member/api/routes/tasks.ts';
+import { present } from '../../../member/base/assert.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { learnFacts } from '../tasks/task-facts.ts';
-import { listedTask, listedTemplate, noLimit, type ListedTask, type ListedTemplate } from './tasks.ts';
+import { stateFields, taskFields, templateFields, type ListedTask, type ListedTemplate } from './tasks.ts';
 import { SharedSource, useUnread, useValues } from './use-source.ts';
 import { useAnswering } from './use-live.ts';
 
@@ -19,32 +21,30 @@ export interface Catalog {
   readonly marks: Readonly<Record<'tasks' | 'templates', ReadonlyMap<string, string>>>;
 }
 
+type ListRequest<T> = ReadRequest<Partial<Record<'tasks' | 'templates', T[]>>>;
+
 interface List<T> {
   readonly name: 'tasks' | 'templates';
-  readonly short: readonly string[];
-  /** The fields of a page. If a member refuses one choice, the next is tried. */
-  readonly choices: readonly (readonly string[])[];
-  readonly page: z.ZodType<Partial<Record<'tasks' | 'templates', T[]>>>;
+  readonly short: ListRequest<{ readonly id: string }>;
+  /** The requests for one page, with ever fewer fields. If a member refuses one, the next is tried. */
+  readonly choices: (range: { offset: number; limit: number }) => readonly ListRequest<T>[];
 }
 
-const shortTask = ['modified', 'last-enabled', 'status', 'executing', 'error'];
-const wholeTask = [...shortTask, 'type', 'dbrps', 'script', 'vars'];
 const taskList: List<ListedTask> = {
   name: 'tasks',
-  short: shortTask,
-  choices: [[...wholeTask, 'template-id', 'members'], [...wholeTask, 'template-id'], wholeTask],
-  page: z.object({ tasks: z.array(listedTask) }),
+  short: listTasks({ fields: stateFields }),
+  choices: (range) => [
+    listTasks({ ...range, fields: [...taskFields, 'template-id', 'members'] }),
+    listTasks({ ...range, fields: [...taskFields, 'template-id'] }),
+    listTasks({ ...range, fields: taskFields }),
+  ],
 };
 const templateList: List<ListedTemplate> = {
   name: 'templates',
-  short: ['modified'],
-  choices: [['type', 'script', 'error', 'vars']],
-  page: z.object({ templates: z.array(listedTemplate) }),
+  short: listTemplates({ fields: ['modified'] }),
+  choices: (range) => [listTemplates({ ...range, fields: templateFields })],
 };
-const shortList = z.record(z.string(), z.array(z.looseObject({ id: z.string() })));
 const pageSize = 100;
-
-const query = (fields: readonly string[]): string => fields.map((field) => `&fields=${field}`).join('');
 
 interface Read<T> {
   readonly items: readonly T[];
@@ -53,24 +53,24 @@ interface Read<T> {
 
 async function readList<T extends { readonly id: string }>(
   { get, onProgress }: Reading,
-  { name, short, choices, page }: List<T>,
+  { name, short, choices }: List<T>,
   before: Read<T>,
 ): Promise<Result<Read<T>, HostError>> {
-  const list = await get(`/${name}?${noLimit}${query(short)}`, shortList);
+  const list = await get(short);
   if (!list.ok) return list;
   const entries = (list.value[name] ?? []).map((entry) => [entry.id, JSON.stringify(entry)] as const);
   const items = new Map(before.items.map((item) => [item.id, item]));
   const changed = new Set(entries.filter(([id, mark]) => before.marks.get(id) !== mark).map(([id]) => id));
   if (changed.size === 0 && entries.length === items.size) return ok(before);
-  let usable = choices;
+  let choice = 0;
   for (let offset = 0; offset < entries.length; offset += pageSize) {
     if (!entries.slice(offset, offset + pageSize).some(([id]) => changed.has(id))) continue;
     if (offset > 0) onProgress(`Read ${offset} of ${entries.length} ${name}`);
-    const readPage = () =>
-      get(`/${name}?offset=${offset}&limit=${pageSize}&script-format=raw${query(usable[0] ?? [])}`, page);
+    const requests = choices({ offset, limit: pageSize });
+    const readPage = () => get(present(requests[choice], 'a request for the page'));
     let read = await readPage();
-    while (!read.ok && read.error.code === 'refused' && usable.length > 1) {
-      usable = usable.slice(1);
+    while (!read.ok && read.error.code === 'refused' && choice < requests.length - 1) {
+      choice++;
       read = await readPage();
     }
     if (!read.ok) return read;

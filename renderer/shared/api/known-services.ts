@@ -1,8 +1,6 @@
-import { z } from 'zod';
+import { listServiceTests } from '../../../member/api/routes/config.ts';
 import { useAreOriginals } from '../app/lab-context.tsx';
 import { useAnswering, useLive } from './use-live.ts';
-
-const testList = z.object({ services: z.array(z.object({ name: z.string() })) });
 
 /**
  * Returns whether the server has a service, by the name of its section. An original lists a test for each one that its
@@ -10,6 +8,6 @@ const testList = z.object({ services: z.array(z.object({ name: z.string() })) })
  */
 export function useHasService(member?: string): (section: string) => boolean {
   const [areOriginals, [first = null]] = [useAreOriginals(), useAnswering()];
-  const { value } = useLive(areOriginals ? (member ?? first) : null, '/service-tests', testList, { everyMs: 60_000 });
+  const { value } = useLive(areOriginals ? (member ?? first) : null, listServiceTests, { everyMs: 60_000 });
   return (section) => value?.services.some(({ name }) => name === section) !== false;
 }

@@ -3,12 +3,12 @@
  * automatically. Responses are validated, because a member may be running a different implementation.
  */
 import { useMemo } from 'react';
-import type { z } from 'zod';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import { checkedAnswer, jsonOf } from '../../../electron/contract/api-answers.ts';
+import { checkedAnswer } from '../../../electron/contract/api-answers.ts';
 import { needsConfirmation } from '../../../electron/contract/connections.ts';
-import type { HostError, RequestInput } from '../../../electron/contract/requests.ts';
+import type { HostError } from '../../../electron/contract/requests.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
+import type { ChangeRequest, ReadRequest } from '../../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { useLab } from '../app/lab-context.tsx';
@@ -16,15 +16,16 @@ import { session } from '../app/session.ts';
 import { confirmation } from './confirm-change.ts';
 import { readAgain } from './read-again.ts';
 
-export type ApiChange = Omit<RequestInput<'api.change'>, 'member' | 'body'> & { readonly json?: unknown };
+/** A request, with the command line that does the same. */
+export type ApiChange<T = unknown> = ChangeRequest<T> & { readonly command: string };
 
 export interface MemberApi {
-  read<T>(member: string, path: string, schema: z.ZodType<T>): Promise<Result<T, HostError>>;
+  read<T>(member: string, request: ReadRequest<T>): Promise<Result<T, HostError>>;
   /**
    * Sends the changes in order, stopping at the first failure. For a production cluster, the user confirms all of them
-   * before the first is sent. Returns the JSON from the last response, or null if that response has no body.
+   * before the first is sent. Returns the last response, or null if there are no changes.
    */
-  change(member: string, ...changes: readonly ApiChange[]): Promise<Result<unknown, HostError>>;
+  change<T>(member: string, ...changes: readonly ApiChange<T>[]): Promise<Result<T | null, HostError>>;
 }
 
 const notConfirmed: HostError = { code: 'refused', message: 'You did not confirm the change.', details: null };
@@ -41,19 +42,20 @@ export function useMemberApi(): MemberApi {
 
 export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => HostState | null = () => null): MemberApi {
   return {
-    async read(member, path, schema) {
-      const answer = await bridge.request('api.read', { member, path });
-      return answer.ok ? checkedAnswer(answer.value, path, schema) : err(answer.error);
+    async read(member, request) {
+      const answer = await bridge.request('api.read', { member, path: request.path });
+      return answer.ok ? checkedAnswer(answer.value, request) : err(answer.error);
     },
-    async change(member, ...changes) {
+    async change<T>(member: string, ...changes: readonly ApiChange<T>[]) {
       const asked = changes.filter(needsConfirmation).map(({ command }) => ({ member, command }));
       const confirmed = await confirmation(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
       if (confirmed === null) return err(notConfirmed);
-      let last: Result<unknown, HostError> = ok(null);
-      for (const { json, ...change } of changes) {
+      let last: Result<T | null, HostError> = ok(null);
+      for (const change of changes) {
+        const { method, path, json, command } = change;
         const body = json === undefined ? null : JSON.stringify(json);
-        const answer = await bridge.request('api.change', { member, body, ...change, ...confirmed });
-        last = answer.ok ? jsonOf(answer.value) : err(answer.error);
+        const answer = await bridge.request('api.change', { member, method, path, body, command, ...confirmed });
+        last = answer.ok ? checkedAnswer(answer.value, change) : err(answer.error);
         if (!last.ok) break;
       }
       readAgain();

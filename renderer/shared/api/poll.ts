@@ -77,14 +77,15 @@ export function poll<T>({ bridge, member, part, source, first, show, needs }: Po
     current = own;
     const getter =
       (isQueued: boolean): Get =>
-      async (path, schema) => {
+      async (request) => {
+        const { path } = request;
         if (current !== own) return cancelled;
         const answer = await bridge.request('api.read', { member, path, ...(isQueued ? { isRoutine: true } : {}) });
         if (!answer.ok) return answer;
         const known = bodies.get(path);
         // The cast is safe, because a source always reads a path with the same schema.
         if (known?.body === answer.value.body) return ok(known.value as never);
-        const checked = checkedAnswer(answer.value, path, schema);
+        const checked = checkedAnswer(answer.value, request);
         if (checked.ok) bodies.set(path, { body: answer.value.body, value: checked.value });
         return checked;
       };

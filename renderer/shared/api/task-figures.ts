@@ -1,9 +1,8 @@
 /** What each task of a member has counted, and how that has changed between readings. */
-import { z } from 'zod';
-import { taskCounts, taskStats, type TaskCounts } from '../../../electron/contract/task-counts.ts';
+import { taskCounts, type TaskCounts } from '../../../electron/contract/task-counts.ts';
+import { listTasks } from '../../../member/api/routes/tasks.ts';
 import { ok } from '../../../member/base/result.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { noLimit } from './tasks.ts';
 import { SharedSource } from './use-source.ts';
 
 export interface TaskFigures extends TaskCounts {
@@ -15,8 +14,6 @@ export interface TaskFigures extends TaskCounts {
 /** Only running tasks have figures. */
 export type Figures = ReadonlyMap<string, TaskFigures>;
 
-const statsList = z.object({ tasks: z.array(z.object({ id: z.string(), stats: taskStats })) });
-
 function nextFigures(counts: TaskCounts, at: number, before: TaskFigures | undefined): TaskFigures {
   if (before === undefined || counts.input < before.input || counts.errors < before.errors)
     return { ...counts, at, recent: null };
@@ -27,7 +24,7 @@ function nextFigures(counts: TaskCounts, at: number, before: TaskFigures | undef
 
 export const taskFigures = new SharedSource<Figures>({
   async read({ get }, before) {
-    const list = await get(`/tasks?${noLimit}&fields=stats`, statsList);
+    const list = await get(listTasks({ fields: ['stats'] }));
     if (!list.ok) return list;
     const [now, figures] = [wallNow(), new Map<string, TaskFigures>()];
     for (const { id, stats } of list.value.tasks) {

@@ -1,27 +1,12 @@
 /** Topics and their handlers, as returned by the members' API under `/alerts/topics`. */
 import { useMemo } from 'react';
-import { z } from 'zod';
-import { segmentOf, topicPath } from '../../../member/api/paths.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import type { JsonValue } from '../../../member/base/store.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
+import { listHandlers } from '../../../member/api/routes/topics.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { MemberApi } from './member-api.ts';
 import { useLivePaths, type Live } from './use-live.ts';
-
-const json: z.ZodType<JsonValue> = z.lazy(() =>
-  z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(json), z.record(z.string(), json)]),
-);
-
-export const topicList = z.object({ topics: z.array(z.object({ id: z.string(), collected: z.number() })) });
-export const topicsPath = '/alerts/topics?min-level=OK';
-
-const handlerList = z.object({
-  topic: z.string(),
-  handlers: z.array(
-    z.object({ id: z.string(), kind: z.string(), options: z.record(z.string(), json).nullable(), match: z.string() }),
-  ),
-});
 
 export interface TopicHandlers {
   /** Sorted by ID. This is not an execution order: each handler has its own queue. Null until the first response. */
@@ -30,18 +15,13 @@ export interface TopicHandlers {
   readonly error: string | null;
 }
 
-export function handlersPath(topic: string, handler?: string): string {
-  const path = `${topicPath(topic)}/handlers`;
-  return handler === undefined ? path : `${path}/${segmentOf(handler)}`;
-}
-
 /** Reads a topic's handlers once. A topic that doesn't exist yet has none. */
 export async function readHandlers(
   api: MemberApi,
   member: string,
   topic: string,
 ): Promise<Result<readonly HandlerSpec[], HostError>> {
-  const read = await api.read(member, handlersPath(topic), handlerList);
+  const read = await api.read(member, listHandlers(topic));
   if (read.ok) return ok(read.value.handlers.map((handler) => ({ ...handler, topic })));
   return read.error.code === 'not-found' ? ok([]) : read;
 }
@@ -54,18 +34,17 @@ export function useHandlers(
 ): ReadonlyMap<string, TopicHandlers> {
   const lives = useLivePaths(
     member,
-    topics.map((topic) => handlersPath(topic)),
-    handlerList,
+    topics.map((topic) => listHandlers(topic)),
     // Limits the rate to about 30 requests per second, however many topics there are.
-    { everyMs: Math.max(everyMs, topics.length * 30), urgent: urgent?.map((topic) => handlersPath(topic)) },
+    { everyMs: Math.max(everyMs, topics.length * 30), urgent: urgent?.map((topic) => listHandlers(topic)) },
   );
   return useMemo(
-    () => new Map(topics.map((topic) => [topic, handlersOf(topic, lives.get(handlersPath(topic)))])),
+    () => new Map(topics.map((topic) => [topic, handlersOf(topic, lives.get(listHandlers(topic).path))])),
     [lives, topics],
   );
 }
 
-function handlersOf(topic: string, live: Live<z.infer<typeof handlerList>> | undefined): TopicHandlers {
+function handlersOf(topic: string, live: Live<ResponseTo<typeof listHandlers>> | undefined): TopicHandlers {
   const handlers = live?.value?.handlers.map((handler) => ({ ...handler, topic })) ?? null;
   return { handlers, readAt: live?.readAt ?? null, error: live?.error?.message ?? null };
 }

@@ -1,14 +1,12 @@
 /** Has one member send a test alert through one handler. */
-import { z } from 'zod';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
+import { testHandler } from '../../../member/api/routes/topics.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { useMemberApi } from './member-api.ts';
-
-const answer = z.object({ error: z.string().nullable(), 'duration-ms': z.number() });
 
 type Send = (
   test: { readonly member: string; readonly topic: string; readonly handler: string },
@@ -19,16 +17,11 @@ export function useHandlerTest(): Send {
   const api = useMemberApi();
   const members = useHost((host) => host.members);
   return async ({ member, topic, handler }, level) => {
-    const [path, json] = ['/cluster/handler-tests', { topic, handler, level }];
-    const done = await api.change(member, {
-      method: 'POST',
-      path,
-      json,
-      command: postCommand(memberOf(members, member), path, json),
-    });
+    const request = testHandler({ topic, handler, level });
+    const done = await api.change(member, { ...request, command: postCommand(memberOf(members, member), request) });
     if (!done.ok) return { error: refusalOf(done.error), tookMs: 0 };
-    const { data } = answer.safeParse(done.value);
-    return data === undefined ? { error: notOurs, tookMs: 0 } : { error: data.error, tookMs: data['duration-ms'] };
+    const data = done.value;
+    return data === null ? { error: notOurs, tookMs: 0 } : { error: data.error, tookMs: data['duration-ms'] };
   };
 }
 

@@ -9,6 +9,7 @@ import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
+import { read as readRequest } from '../../../member/api/routes/route.ts';
 import { useEachLive, useLive, useLivePaths } from './use-live.ts';
 import { readAgain } from './read-again.ts';
 import { SharedSource, useValues } from './use-source.ts';
@@ -38,7 +39,7 @@ test('reads from each member, again after a change, and keeps the last value whe
   const wrapper = ({ children }: { readonly children: ReactNode }) => (
     <LabProvider handle={handle}>{children}</LabProvider>
   );
-  const { result } = renderHook(() => useEachLive(both, '/things', counted), { wrapper });
+  const { result } = renderHook(() => useEachLive(both, readRequest('/things', counted)), { wrapper });
   await act(() => vi.advanceTimersByTimeAsync(1));
   const first = result.current.get('kapacitor-1')?.value;
   expect(both.map((name) => result.current.get(name)?.value)).toEqual([{ count: 1 }, { count: 1 }]);
@@ -61,9 +62,17 @@ test('reads all paths, but only the urgent one outside the budget, also after a 
   const { bridge } = new FakeHost({ state: aHost(), api });
   const request = vi.spyOn(bridge, 'request');
   const handle = { bridge, feed: feedWorld(bridge, wallNow) };
-  const { result } = renderHook(() => useLivePaths('kapacitor-1', paths, counted, { urgent: ['/b'] }), {
-    wrapper: ({ children }) => <LabProvider handle={handle}>{children}</LabProvider>,
-  });
+  const { result } = renderHook(
+    () =>
+      useLivePaths(
+        'kapacitor-1',
+        paths.map((path) => readRequest(path, counted)),
+        { urgent: [readRequest('/b', counted)] },
+      ),
+    {
+      wrapper: ({ children }) => <LabProvider handle={handle}>{children}</LabProvider>,
+    },
+  );
   await act(() => vi.advanceTimersByTimeAsync(10));
   readAgain();
   await act(() => vi.advanceTimersByTimeAsync(10));
@@ -77,7 +86,7 @@ test('polls a path once for all components, at the pace of the most demanding on
   const { bridge } = new FakeHost({ state: aHost(), api: { 'GET /things': asked } });
   const handle = { bridge, feed: feedWorld(bridge, wallNow) };
   const show = (schema, everyMs: number) =>
-    renderHook(() => useLive('kapacitor-1', '/things', schema, { everyMs }), {
+    renderHook(() => useLive('kapacitor-1', readRequest('/things', schema), { everyMs }), {
       wrapper: ({ children }) => <LabProvider handle={handle}>{children}</LabProvider>,
     });
   const readsIn = async (ms: number) => {

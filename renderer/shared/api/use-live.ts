@@ -4,7 +4,9 @@
  */
 import { useEffect, useMemo } from 'react';
 import { z } from 'zod';
-import { checkedJson } from '../../../electron/contract/api-answers.ts';
+import { toHostResult } from '../../../electron/contract/api-answers.ts';
+import { checkJson } from '../../../member/api/client.ts';
+import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
 import { nothingYet, type Live } from './poll.ts';
@@ -17,10 +19,10 @@ const pollMs = 1_500;
 /** Each component checks an answer with its own schema, once. */
 const answer = z.unknown().transform((json) => ({ json, checked: new WeakMap<z.ZodType, Checked<unknown>>() }));
 type Answer = z.infer<typeof answer>;
-type Checked<T> = ReturnType<typeof checkedJson<T>>;
+type Checked<T> = ReturnType<typeof toHostResult<T>>;
 
 const answers = new SharedSource<Answer>({
-  read: ({ get }, _before, path) => get(path, answer),
+  read: ({ get }, _before, path) => get({ method: 'GET', path, response: answer }),
   everyMs: () => pollMs,
 });
 
@@ -29,44 +31,37 @@ interface LiveOptions {
 }
 
 /** Reads one path from one member. If `member` is null, nothing is read. */
-export function useLive<T>(
-  member: string | null,
-  path: string,
-  schema: z.ZodType<T>,
-  options: LiveOptions = {},
-): Live<T> {
+export function useLive<T>(member: string | null, request: ReadRequest<T>, options: LiveOptions = {}): Live<T> {
   const members = useMemo(() => (member === null ? [] : [member]), [member]);
-  return useEachLive(members, path, schema, options).get(member ?? '') ?? nothingYet;
+  return useEachLive(members, request, options).get(member ?? '') ?? nothingYet;
 }
 
 /** Reads the same path from several members. The result is keyed by member name. */
 export function useEachLive<T>(
   members: readonly string[],
-  path: string,
-  schema: z.ZodType<T>,
+  { path, response }: ReadRequest<T>,
   { everyMs = pollMs }: LiveOptions = {},
 ): ReadonlyMap<string, Live<T>> {
   const lives = useSources(
     members.map((member) => [member, path]),
-    schema,
+    response,
     everyMs,
   );
   return useMemo(() => new Map(Array.from(lives, ([[member], live]) => [member, live])), [lives]);
 }
 
 /**
- * Reads several paths from one member. The result is keyed by path. If `urgent` is given, the other paths are read one by
+ * Reads several paths of one route from one member. The result is keyed by path. If `urgent` is given, the other paths are read one by
  * one in the background.
  */
 export function useLivePaths<T>(
   member: string | null,
-  paths: readonly string[],
-  schema: z.ZodType<T>,
-  { everyMs = pollMs, urgent }: LiveOptions & { readonly urgent?: readonly string[] | undefined } = {},
+  requests: readonly ReadRequest<T>[],
+  { everyMs = pollMs, urgent }: LiveOptions & { readonly urgent?: readonly ReadRequest[] | undefined } = {},
 ): ReadonlyMap<string, Live<T>> {
-  const sourcesOf = (some: readonly string[]): readonly Source[] =>
-    member === null ? [] : some.map((path) => [member, path]);
-  const lives = useSources(sourcesOf(paths), schema, everyMs, urgent && sourcesOf(urgent));
+  const sourcesOf = (some: readonly ReadRequest[]): readonly Source[] =>
+    member === null ? [] : some.map(({ path }) => [member, path]);
+  const lives = useSources(sourcesOf(requests), requests[0]?.response, everyMs, urgent && sourcesOf(urgent));
   return useMemo(() => new Map(Array.from(lives, ([[, path], live]) => [path, live])), [lives]);
 }
 
@@ -76,7 +71,7 @@ type Source = readonly [member: string, path: string];
 /** Has only the sources that have been read, or have failed. */
 function useSources<T>(
   sources: readonly Source[],
-  schema: z.ZodType<T>,
+  schema: z.ZodType<T> | undefined,
   everyMs: number,
   urgent?: readonly Source[],
 ): readonly (readonly [Source, Live<T>])[] {
@@ -89,7 +84,9 @@ function useSources<T>(
     () =>
       wanted.flatMap((source, at) => {
         const live = lives[at];
-        return live === undefined ? [] : [[source, withSchema(live, source[1], schema)] as const];
+        return live === undefined || schema === undefined
+          ? []
+          : [[source, withSchema(live, source[1], schema)] as const];
       }),
     [lives, wanted, schema],
   );
@@ -111,7 +108,8 @@ function usePaths(sources: readonly Source[], everyMs: number, isBackground: boo
 function withSchema<T>({ value, ...live }: Live<Answer>, path: string, schema: z.ZodType<T>): Live<T> {
   if (value === null) return { ...live, value };
   // The cast is safe, because the result was stored under this schema.
-  const result = (value.checked.get(schema) as Checked<T> | undefined) ?? checkedJson(value.json, path, schema);
+  const cached = value.checked.get(schema) as Checked<T> | undefined;
+  const result = cached ?? toHostResult(checkJson({ method: 'GET', path, response: schema }, value.json));
   value.checked.set(schema, result);
   return result.ok ? { ...live, value: result.value } : { ...nothingYet, error: result.error };
 }

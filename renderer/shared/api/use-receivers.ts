@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { receiversPath } from '../../../member/api/paths.ts';
-import { listedReceivers, type ListedReceivers } from '../../../member/api/receivers.ts';
+import { type ListedReceivers } from '../../../member/api/receivers.ts';
+import { listReceivers } from '../../../member/api/routes/cluster.ts';
 import { useAreOriginals, useHost, useIsPast } from '../app/lab-context.tsx';
 import { useAnswering, useLive } from './use-live.ts';
 
@@ -11,8 +11,9 @@ import { useAnswering, useLive } from './use-live.ts';
 export function useReceivers(topic?: string): ListedReceivers | null {
   const inbox = useHost(({ lab }) => (lab.inbox === null ? '' : new URL(lab.inbox).origin));
   const [[member = null], isPast, areOriginals] = [useAnswering(), useIsPast(), useAreOriginals()];
-  const path = `${receiversPath}?${new URLSearchParams({ ...(topic !== undefined && { topic }), inbox })}`;
-  const { value } = useLive(isPast || areOriginals ? null : member, path, listedReceivers, { everyMs: 4_000 });
+  const request = listReceivers({ topic, inbox });
+  const { path } = request;
+  const { value } = useLive(isPast || areOriginals ? null : member, request, { everyMs: 4_000 });
   // The answer stands while the member that gave it crashes, and another one is asked.
   const [last, setLast] = useState({ path, value });
   if (value !== null && (last.value !== value || last.path !== path)) setLast({ path, value });

@@ -1,11 +1,13 @@
-import { scriptSharing } from '../../../member/api/script-sharing.ts';
+import { getCluster } from '../../../member/api/routes/cluster.ts';
 import { useLacks } from '../app/lab-context.tsx';
 import { useAnswering, useEachLive } from './use-live.ts';
 
 /** True if all members that have answered have `share-script-handlers` in force. */
 export function useScriptSharing(): boolean {
   const members = useAnswering();
-  const read = useEachLive(useLacks('alerts') ? [] : members, '/cluster', scriptSharing, { everyMs: 30_000 });
+  const read = useEachLive(useLacks('alerts') ? [] : members, getCluster(['shared-script-handlers']), {
+    everyMs: 30_000,
+  });
   const answers = [...read.values()].flatMap(({ value }) => value ?? []);
   return answers.length > 0 && answers.every((answer) => answer['shared-script-handlers'] !== undefined);
 }

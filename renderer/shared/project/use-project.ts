@@ -3,7 +3,8 @@ import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { FollowedFile, ProjectState } from '../../../electron/contract/project.ts';
-import { listedTask, type ListedTask } from '../api/tasks.ts';
+import { taskBody } from '../../../member/api/routes/tasks.ts';
+import { type ListedTask } from '../api/tasks.ts';
 import { useIsLab, useLab } from '../app/lab-context.tsx';
 import { openScripts } from '../app/session.ts';
 
@@ -36,7 +37,7 @@ export const fileDraftName = ({ dir }: Pick<ProjectState, 'dir'>, path: string):
 export const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 export const idOfFile = (path: string): string => fileName(path).replace(/(\.test)?\.[^.]*$/, '');
 
-const fileTask = listedTask.pick({ id: true, script: true, dbrps: true, vars: true });
+const fileTask = taskBody.pick({ id: true, script: true, dbrps: true, vars: true });
 
 /** The task that a file defines. Null for other files, and for one that has an error. */
 export function taskOfFile({ definition }: FollowedFile): Pick<ListedTask, 'id' | 'script' | 'dbrps' | 'vars'> | null {

@@ -25,10 +25,7 @@ interface Refusal {
 export async function readTasks(api: MemberApi, members: readonly string[]): Promise<readonly ListedTask[]> {
   const catalogs = await Promise.all(
     members.map((name) =>
-      readCatalog(
-        { get: (path, schema) => api.read(name, path, schema), now: wallNow(), onProgress: () => undefined },
-        null,
-      ),
+      readCatalog({ get: (request) => api.read(name, request), now: wallNow(), onProgress: () => undefined }, null),
     ),
   );
   const tasks = catalogs.flatMap((catalog) => (catalog.ok ? catalog.value.tasks : []));

@@ -1,8 +1,7 @@
 /** Takes a change to one member, offers a test there, and then takes it to the rest. A wrong key on all would lose every page. */
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { effectiveConfig } from '../../../member/api/effective-config.ts';
-import { effectiveConfigPath } from '../../../member/api/paths.ts';
+import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
 import { useMemberApi } from '../api/member-api.ts';
 import { useEachLive } from '../api/use-live.ts';
 import { useHost, useMemberNames } from '../app/lab-context.tsx';
@@ -92,7 +91,7 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
 /** What each other member gets. A value that the first member declares as its own is not for the others either. */
 function useOthers(first: string, change: ServiceChange) {
   const members = useHost((host) => host.members);
-  const declared = useEachLive(useMemberNames(), effectiveConfigPath, effectiveConfig, { everyMs: 10_000 });
+  const declared = useEachLive(useMemberNames(), getEffectiveConfig, { everyMs: 10_000 });
   const intendedOf = (name: string) => declared.get(name)?.value?.['intended-differences'];
   return members
     .filter(({ name }) => name !== first)

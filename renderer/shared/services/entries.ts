@@ -1,5 +1,5 @@
 /** The services in a member's answer to `GET /config`, and their values as the texts of a form. */
-import { z } from 'zod';
+import { getConfig } from '../../../member/api/routes/config.ts';
 import type { Field, Fields } from '../../../member/base/config-fields.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
@@ -20,9 +20,7 @@ export interface Entry {
 
 export type EntryName = Pick<Entry, 'section' | 'name'>;
 
-const shownSection = z.object({ elements: z.array(z.object({ options: z.record(z.string(), z.unknown()) })) });
-
-export const entryList = z.object({ sections: z.record(z.string(), shownSection) }).transform((shown) =>
+const entryList = getConfig.response.transform((shown) =>
   Object.entries(shown.sections).flatMap(([section, { elements }]): Entry[] => {
     if (!isSectionName(section)) return [];
     return elements.map(({ options }) => ({
@@ -32,6 +30,9 @@ export const entryList = z.object({ sections: z.record(z.string(), shownSection)
     }));
   }),
 );
+
+/** Reads a member's configuration as a list of entries. */
+export const listEntries = { ...getConfig, response: entryList };
 
 export const fieldsOf = (section: SectionName): Fields => sections[section].fields;
 export const titleOf = ({ section, name }: EntryName): string => (name === '' ? section : `${section} ${name}`);

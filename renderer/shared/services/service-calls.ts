@@ -1,13 +1,14 @@
 /** Sends a service's change to members, and its test message. Each result is an error message, or null for success. */
-import { z } from 'zod';
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { topicPath } from '../../../member/api/paths.ts';
+import { testService } from '../../../member/api/routes/config.ts';
+import type { ChangeRequest, ResponseTo } from '../../../member/api/routes/route.ts';
+import { listHandlers, testHandler } from '../../../member/api/routes/topics.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err } from '../../../member/base/result.ts';
 import { sections } from '../../../member/config/schema.ts';
 import type { MemberApi } from '../api/member-api.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
-import { entryList, isEntry, titleOf, type EntryName } from './entries.ts';
+import { isEntry, listEntries, titleOf, type EntryName } from './entries.ts';
 import { maskedAnswer, requestFor, type ServiceChange } from './service-change.ts';
 
 type Member = Pick<LabMember, 'name' | 'api'>;
@@ -18,7 +19,7 @@ export async function sendChanges(
   api: MemberApi,
   orders: readonly { readonly member: Member; readonly change: ServiceChange }[],
 ): Promise<Outcomes> {
-  const entriesOf = ({ name }: Member) => api.read(name, '/config', entryList);
+  const entriesOf = ({ name }: Member) => api.read(name, listEntries);
   const prepared = await Promise.all(
     orders.map(async ({ member, change }) => {
       const held = await entriesOf(member);
@@ -48,17 +49,6 @@ const byHandler = {
   kafka: { kind: 'kafka', option: 'cluster' },
   mqtt: { kind: 'mqtt', option: 'broker-name' },
 };
-const handlerList = z.object({
-  handlers: z.array(
-    z.object({ id: z.string(), kind: z.string(), options: z.record(z.string(), z.unknown()).nullable() }),
-  ),
-});
-const testResult = z.union([
-  z
-    .object({ success: z.boolean(), message: z.string() })
-    .transform(({ success, message }) => (success ? null : message)),
-  z.object({ error: z.string().nullable() }).transform(({ error }) => error),
-]);
 
 /** An original can't test a handler, so it can't test the entries that need one. */
 export function canTest({ survey }: LabMember, { section }: EntryName): boolean {
@@ -76,33 +66,36 @@ export async function sendTest(
   entry: EntryName | ServiceChange,
   topics: readonly string[],
 ): Promise<string | null> {
-  const post = async (path: string, json: object): Promise<string | null> => {
-    const answer = await api.change(member.name, {
-      method: 'POST',
-      path,
-      json,
-      command: postCommand(member, path, json),
-    });
-    const error = answer.ok ? testResult.catch('the member gave no result').parse(answer.value) : answer.error.message;
+  const post = async (request: ChangeRequest<TestResult>): Promise<string | null> => {
+    const answer = await api.change(member.name, { ...request, command: postCommand(member, request) });
+    const error = answer.ok ? testError(answer.value) : answer.error.message;
     return error && maskedAnswer(error, entry);
   };
   const used = ownOf(byHandler, entry.section);
   if (used === undefined) {
-    const [path, options] = [`/service-tests/${entry.section}`, testOptions(entry)];
-    const error = await post(path, options);
+    const options = testOptions(entry);
+    const error = await post(testService(entry.section, options));
     if (error !== null || !endsTest(entry)) return error;
-    const ofOk = await post(path, { ...options, level: 'OK' });
+    const ofOk = await post(testService(entry.section, { ...options, level: 'OK' }));
     return ofOk === null ? null : `it has opened an incident, but its OK was not sent, so resolve it yourself: ${ofOk}`;
   }
   for (const topic of topics) {
-    const listed = await api.read(member.name, `${topicPath(topic)}/handlers`, handlerList);
+    const listed = await api.read(member.name, listHandlers(topic));
     if (!listed.ok) return listed.error.message;
     const handler = listed.value.handlers.find(
       (one) => one.kind === used.kind && one.options?.[used.option] === entry.name,
     );
-    if (handler !== undefined) return post('/cluster/handler-tests', { topic, handler: handler.id });
+    if (handler !== undefined) return post(testHandler({ topic, handler: handler.id }));
   }
   return `no handler names ${titleOf(entry)} yet, so there is nowhere to send it`;
+}
+
+type TestResult = ResponseTo<typeof testService> | ResponseTo<typeof testHandler>;
+
+function testError(result: TestResult | null): string | null {
+  if (result === null) return 'the member gave no result';
+  if ('error' in result) return result.error;
+  return result.success ? null : result.message;
 }
 
 function testOptions({ section, name }: EntryName): object {

@@ -1,5 +1,6 @@
 /** A change to one service, and the request that makes it on a given member. Has no side effects. */
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { updateConfigElement, updateConfigSection } from '../../../member/api/routes/config.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { hideSecrets, possibleKeysIn } from '../../../member/base/hide-secrets.ts';
 import { isMeantToDiffer } from '../../../member/base/placement.ts';
@@ -41,7 +42,8 @@ export function requestFor(
   const isThere = entries.some(isEntry(change));
   if (kind === 'edit' && !isThere) return err(`it has no ${titleOf(change)}`);
   const isOfList = kind === 'remove' || !isThere;
-  const path = `/config/${section}${isOfList ? '' : `/${encodeURIComponent(name)}`}`;
+  const requestWith = (body: object) =>
+    isOfList ? updateConfigSection(section, body) : updateConfigElement(section, name, body);
   const bodyWith = (values: ServiceChange['values']): object => {
     const set = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null));
     const restored = Object.keys(values).filter((key) => values[key] === null);
@@ -55,8 +57,8 @@ export function requestFor(
     if (!filled.ok) return err(`its ${key} lacks the secret that was to stay as it is, so enter the whole value`);
     real[key] = filled.value;
   }
-  const command = postCommand(member, path, bodyWith(shownValues(change)));
-  return ok({ method: 'POST', path, json: bodyWith(real), command });
+  const command = postCommand(member, requestWith(bodyWith(shownValues(change))));
+  return ok({ ...requestWith(bodyWith(real)), command });
 }
 
 /** The values as they may be shown and recorded. */

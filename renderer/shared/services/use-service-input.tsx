@@ -10,7 +10,7 @@ import { useEachLive } from '../api/use-live.ts';
 import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { ChangeDialog } from './change-dialog.tsx';
-import { entryList, fieldsOf, valueOf } from './entries.ts';
+import { fieldsOf, listEntries, valueOf } from './entries.ts';
 import { sendChanges, type Outcomes } from './service-calls.ts';
 import type { ServiceChange } from './service-change.ts';
 import { serviceNeed, serviceOf, usesService, type ServiceNeed } from './service-need.ts';
@@ -40,7 +40,7 @@ export function useServiceInput(handler: HandlerSpec | null, formKey: string, ca
   const api = useMemberApi();
   const members = useHost((host) => host.members);
   const [names, isLab, cluster] = [useMemberNames(), useIsLab(), useSession((state) => state.cluster)];
-  const configs = useEachLive(handler !== null && usesService(handler) ? names : [], '/config', entryList, {
+  const configs = useEachLive(handler !== null && usesService(handler) ? names : [], listEntries, {
     everyMs: 30_000,
   });
   const [unfinished, setUnfinished] = useState<{ readonly entry: string; readonly need: ServiceNeed } | null>(null);

@@ -1,6 +1,6 @@
 /** Shows what somebody else has changed while a script was being edited, before that is overwritten. */
 import type { ReactElement } from 'react';
-import { z } from 'zod';
+import { getTask, getTemplate } from '../../../member/api/routes/tasks.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -12,8 +12,6 @@ import type { TaskContent } from './task-changes.ts';
 /** The members that have each unexpected script. */
 export type OtherScripts = ReadonlyMap<string, readonly string[]>;
 
-const withScript = z.object({ script: z.string() });
-
 /** Reads the script anew, because the list on screen may be seconds old. `known` are the versions that the user has seen. */
 export async function otherScripts(
   api: MemberApi,
@@ -21,10 +19,8 @@ export async function otherScripts(
   members: readonly string[],
   known: readonly string[],
 ): Promise<OtherScripts> {
-  const path = `/${isTemplate === true ? 'templates' : 'tasks'}/${encodeURIComponent(id)}?script-format=raw`;
-  const read = await Promise.all(
-    members.map(async (member) => ({ member, answer: await api.read(member, path, withScript) })),
-  );
+  const request = isTemplate === true ? getTemplate(id, ['script']) : getTask(id, ['script']);
+  const read = await Promise.all(members.map(async (member) => ({ member, answer: await api.read(member, request) })));
   // A member that can't be read can't be changed either, and defining reports that.
   const others = read.flatMap(({ member, answer }) =>
     answer.ok && !known.includes(answer.value.script) ? [{ member, ...answer.value }] : [],

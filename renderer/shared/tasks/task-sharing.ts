@@ -1,7 +1,7 @@
 /** Which tasks and templates a save changes on all members at once, because they have `[cluster] share-tasks`. */
 import { useMemo } from 'react';
-import { sharedTasksPath } from '../../../member/api/paths.ts';
-import { sharedTasksView, type SharedTasksView } from '../../../member/api/shared-tasks.ts';
+import { getSharedTasks } from '../../../member/api/routes/cluster.ts';
+import { type SharedTasksView } from '../../../member/api/shared-tasks.ts';
 import { ok } from '../../../member/base/result.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
@@ -18,7 +18,7 @@ const unshared: SharedTasksView = {
 
 const sharedLists = new SharedSource<SharedTasksView>({
   async read({ get }) {
-    const list = await get(sharedTasksPath, sharedTasksView);
+    const list = await get(getSharedTasks);
     return !list.ok && list.error.code === 'not-found' ? ok(unshared) : list;
   },
   everyMs: (value) => (value?.enabled === false ? 30_000 : 3_000 + 5 * (value?.shared.tasks.length ?? 0)),

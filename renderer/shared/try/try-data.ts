@@ -1,9 +1,10 @@
 /** The data for a trial run: the lab's data from the last few minutes, pasted lines, or a member's recording. */
 import { useEffect, useState } from 'react';
-import { z } from 'zod';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { mostRecentLength } from '../../../electron/contract/sample-data.ts';
+import { getRecordedData } from '../../../member/api/routes/recordings.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSeries } from '../../../member/base/series/read-series.ts';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
@@ -48,9 +49,6 @@ export const cutNotice = `Only the first ${figure(mostPoints)} points of this re
 const refreshMs = 10_000;
 const typingPauseMs = 400;
 
-const placedWrites = z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() }));
-const recordedData = z.object({ points: z.number(), writes: placedWrites, queries: z.array(z.string()) });
-
 export async function readTryData(
   bridge: Pick<LabBridge, 'request'>,
   source: TrySource,
@@ -88,8 +86,7 @@ export async function readTryData(
     const answer = await bridge.request('data.recent', { seconds: source.seconds, measurements: source.measurements });
     return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
   }
-  const path = `/recordings/${encodeURIComponent(source.id)}/data?limit=${mostPoints}`;
-  const answer = await memberApi(bridge).read(source.member, path, recordedData);
+  const answer = await memberApi(bridge).read(source.member, getRecordedData(source.id, mostPoints));
   if (!answer.ok) return answer;
   const { points, writes, queries } = answer.value;
   return ok({
@@ -105,7 +102,7 @@ function pastedLines(text: string, measurement: string): Result<string, string> 
 }
 
 /** Merges writes to the same database and retention policy. A few long strings parse faster than many short ones. */
-function placed(writes: z.infer<typeof placedWrites>): readonly PreviewWrite[] {
+function placed(writes: ResponseTo<typeof getRecordedData>['writes']): readonly PreviewWrite[] {
   const joined: { readonly place: Dbrp; readonly lines: string[] }[] = [];
   for (const { db, rp, lines } of writes) {
     const last = joined.at(-1);

@@ -1,7 +1,7 @@
 /** Input fields for trying out a script on pasted lines or a recording, instead of on the lab's recent data. */
 import { Maximize2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { z } from 'zod';
+import { listRecordings } from '../../../member/api/routes/recordings.ts';
 import { seriesWarnings } from '../../../member/base/series/read-series.ts';
 import { problemText } from '../../../member/base/series/series-problem.ts';
 import { Button } from '../../ui/button.tsx';
@@ -50,8 +50,6 @@ export function PastedLines({
   );
 }
 
-const recordingList = z.object({ recordings: z.array(z.object({ id: z.string(), status: z.string() })) });
-
 interface Recording {
   readonly member: string;
   readonly id: string;
@@ -65,7 +63,7 @@ export function RecordingChoice({
   readonly chosen: Recording | null;
   readonly onChoose: (recording: Recording | null) => void;
 }): ReactElement {
-  const lives = useEachLive(useAnswering(), '/recordings?limit=-1&fields=status', recordingList);
+  const lives = useEachLive(useAnswering(), listRecordings);
   const recordings = useMemo(
     () =>
       [...lives].flatMap(([member, { value }]) =>

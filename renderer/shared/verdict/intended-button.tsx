@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { intendedPath } from '../../../member/api/paths.ts';
+import { declareIntended } from '../../../member/api/routes/cluster.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
@@ -10,13 +10,8 @@ import { useCanChange, useHost } from '../app/lab-context.tsx';
 export function IntendedButton({ tasks }: { readonly tasks: readonly string[] }): ReactElement | null {
   const [api, members] = [useMemberApi(), useHost((host) => host.members)];
   const tell = async (member: (typeof members)[number]): Promise<void> => {
-    const [path, json] = [intendedPath, { tasks }];
-    const told = await api.change(member.name, {
-      method: 'POST',
-      path,
-      json,
-      command: postCommand(member, path, json),
-    });
+    const request = declareIntended({ tasks: [...tasks] });
+    const told = await api.change(member.name, { ...request, command: postCommand(member, request) });
     if (!told.ok && !isCancelled(told))
       showNote({ title: `Could not tell ${member.name}.`, original: told.error.message, tone: 'bad' });
   };

@@ -1,6 +1,8 @@
 /** The equivalent command line for each button. The Commands tab shows it, and menus and the palette copy it. */
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../../electron/contract/state.ts';
+import { basePath } from '../../../member/api/paths.ts';
+import type { ChangeRequest } from '../../../member/api/routes/route.ts';
 
 export const healAllCommand = 'kapacitor-lab fault heal';
 
@@ -23,10 +25,14 @@ export function kapacitorCommand(member: Pick<LabMember, 'api'> | undefined, ...
   return commandLine('kapacitor', ...url, ...words);
 }
 
-/** A `curl` command that posts JSON to one member. `path` is relative to `/kapacitor/v1`. */
-export function postCommand(member: Pick<LabMember, 'api'> | undefined, path: string, json: unknown): string {
-  const url = `${withoutSecret(member?.api ?? '')}/kapacitor/v1${path}`;
-  return commandLine(curl, '-X', 'POST', url, '-d', JSON.stringify(json));
+/** The URL of a request to one member, without its login. */
+export function apiUrl(member: Pick<LabMember, 'api'> | undefined, { path }: Pick<ChangeRequest, 'path'>): string {
+  return `${withoutSecret(member?.api ?? '')}${basePath}${path}`;
+}
+
+/** A `curl` command that posts a request's JSON to one member. */
+export function postCommand(member: Pick<LabMember, 'api'> | undefined, request: ChangeRequest): string {
+  return commandLine(curl, '-X', 'POST', apiUrl(member, request), '-d', JSON.stringify(request.json));
 }
 
 export function showTopicCommand(topic: string): string {

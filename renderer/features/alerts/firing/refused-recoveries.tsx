@@ -1,9 +1,8 @@
 /** The recoveries that a handler has failed to send. Such alerts are not firing, but their receiver believes that they are. */
 import { CircleX, Send } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { z } from 'zod';
 import { mergeRecoveries, recoveriesText } from '../../../../member/api/firing-account.ts';
-import { sendAgainPath } from '../../../../member/api/paths.ts';
+import { sendRefusedAgain } from '../../../../member/api/routes/alerts.ts';
 import type { ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { isCancelled, useMemberApi } from '../../../shared/api/member-api.ts';
 import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
@@ -15,7 +14,6 @@ import { Button } from '../../../ui/button.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useAuthor } from '../silences/silence-draft.ts';
 
-const sentAgain = z.object({ queued: z.array(z.unknown()), skipped: z.array(z.object({ reason: z.string() })) });
 /** More would push the firing alerts off the screen. The others follow as these are repaired. */
 const mostLines = 3;
 
@@ -26,10 +24,9 @@ export function RefusedRecoveries({ lists }: Pick<ClusterFiring, 'lists'>): Reac
   const send = async ({ member, topic, handler }: (typeof all)[number]): Promise<void> => {
     const address = members.find(({ name }) => name === member);
     const command = kapacitorCommand(address, 'send-again', '-refused', topic, handler);
-    const json = { topic, handler, refused: true, author };
-    const answer = await api.change(member, { method: 'POST', path: sendAgainPath, json, command });
+    const answer = await api.change(member, { ...sendRefusedAgain({ topic, handler, author }), command });
     if (answer.ok) {
-      const { queued, skipped } = sentAgain.parse(answer.value);
+      const { queued = [], skipped = [] } = answer.value ?? {};
       const text = skipped[0] && `${counted(skipped.length, 'alert')} could not be queued: ${skipped[0].reason}.`;
       showNote({
         title: `Queued ${counted(queued.length, 'alert')} for ${handler}.`,

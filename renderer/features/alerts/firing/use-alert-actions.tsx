@@ -4,18 +4,19 @@ import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
 import { firingKey, type Firing } from '../../../../member/api/firing-account.ts';
 import { isWorthAcknowledging, outlookText, willSend } from '../../../../member/api/group-outlook-text.ts';
-import { acknowledgementsPath, eventPath, sendAgainPath } from '../../../../member/api/paths.ts';
-import { acknowledgementList, type GroupOutlook } from '../../../../member/api/silences.ts';
+import * as alertRoutes from '../../../../member/api/routes/alerts.ts';
+import { clearEvent } from '../../../../member/api/routes/topics.ts';
+import { type GroupOutlook } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { useHandlers } from '../../../shared/api/topics.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { kapacitorCommand, withoutSecret } from '../../../state/selectors/commands.ts';
+import { apiUrl, kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { counted, listed } from '../../../state/selectors/words.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
-import { byAuthor, matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
+import { matchFor, openSilence, useAuthor } from '../silences/silence-draft.ts';
 
 export interface AlertActions {
   /** Takes the acknowledgement back if all of these alerts have one. With a `length`, such as `2h`, it expires. */
@@ -57,8 +58,7 @@ function useAcknowledgements(author: string) {
   const addressOf = (name: string) => members.find((member) => member.name === name);
   const takeBack = async (member: string, ids: readonly string[]): Promise<void> => {
     const changes = ids.map((id) => ({
-      method: 'DELETE' as const,
-      path: byAuthor(`${acknowledgementsPath}/${id}`, author),
+      ...alertRoutes.endAcknowledgement(id, author),
       command: kapacitorCommand(addressOf(member), 'silence', 'end', id),
     }));
     succeeded([await api.change(member, ...changes)], 'Could not take the acknowledgement back.');
@@ -74,10 +74,9 @@ function useAcknowledgements(author: string) {
       const first = asWords(own[0]?.topic ?? '', own[0]?.id ?? '');
       const more = own.length > 1 ? ` # and ${own.length - 1} more` : '';
       const command = kapacitorCommand(addressOf(member), 'silence', 'ack', ...flags, ...first) + more;
-      const answer = await api.change(member, { method: 'POST', path: acknowledgementsPath, json, command });
+      const answer = await api.change(member, { ...alertRoutes.acknowledge(json), command });
       if (!succeeded([answer], `Could not acknowledge ${nameOf(own)}.`)) return;
-      const { acknowledgements = [], groups = [] } =
-        acknowledgementList.safeParse(answer.ok && answer.value).data ?? {};
+      const { acknowledgements = [], groups = [] } = (answer.ok && answer.value) || {};
       made.set(
         member,
         acknowledgements.map(({ id }) => id),
@@ -122,7 +121,7 @@ function useSendAgain(author: string): AlertActions['sendAgain'] {
       ...asWords(topic, id, handler),
     );
     const json = { topic, id, handler, author };
-    const answer = await api.change(member, { method: 'POST', path: sendAgainPath, json, command });
+    const answer = await api.change(member, { ...alertRoutes.sendAgain(json), command });
     if (succeeded([answer], `Could not send ${id} to ${handler} again.`))
       showNote({
         title: `Queued ${id} for ${handler}.`,
@@ -163,9 +162,9 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
       grouped(targets, ({ member }) => member),
       ([member, own]) => {
         const changes = own.map(({ alert: { topic, id } }) => {
-          const path = byAuthor(eventPath(topic, id), author);
-          const url = `${withoutSecret(addressOf(member)?.api ?? '')}/kapacitor/v1${path}`;
-          return { method: 'DELETE' as const, path, command: commandLine(curl, '-X', 'DELETE', url) };
+          const request = clearEvent(topic, id, author);
+          const url = apiUrl(addressOf(member), request);
+          return { ...request, command: commandLine(curl, '-X', 'DELETE', url) };
         });
         return api.change(member, ...changes);
       },

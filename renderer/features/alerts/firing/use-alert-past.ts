@@ -4,7 +4,6 @@ import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';
-import { pathOf } from '../history/history-filter.ts';
 import { useHistory, useNameOf } from '../history/use-history.ts';
 import { isCurrent, type Change } from './level-spans.ts';
 import { seenChanges } from './seen-changes.ts';
@@ -34,9 +33,9 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   const areOriginals = useLacks('alerts');
   const read = useHandlers(areOriginals ? null : asked.member, [asked.topic], { everyMs: everyMs.handlers }).get(topic);
   const others = local === true ? [] : members.filter((other) => other !== member);
-  const path = pathOf(Object.entries({ topic, id }));
+  const query = { topic, id };
   // What was read before the level changed would describe an earlier message.
-  const history = useHistory(areOriginals ? [] : [member, ...others], path, everyMs.history, `${level} ${since}`);
+  const history = useHistory(areOriginals ? [] : [member, ...others], query, everyMs.history, `${level} ${since}`);
   const { answer, error } = history;
   const nameOf = useNameOf(answer?.page.members);
   const changes = answer?.page.entries.toReversed().flatMap((entry) =>

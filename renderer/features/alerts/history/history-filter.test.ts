@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { freshFilter, pathOf, quoted, searchOf } from './history-filter.ts';
+import { getHistory } from '../../../../member/api/routes/alerts.ts';
+import { freshFilter, quoted, searchOf, toQuery } from './history-filter.ts';
 
 const search = (part: object) => searchOf({ ...freshFilter, ...part });
 
@@ -29,7 +30,7 @@ test.each([
 });
 
 test.each(['host=a', 'disk full', 'say "hi"', String.raw`C:\ "x`, ' ü&?#+'])('the ID %s is found exactly', (id) => {
-  const path = pathOf(search({ text: quoted(id), topic: quoted(id) }).value);
+  const { path } = getHistory(toQuery(search({ text: quoted(id), topic: quoted(id) }).value));
   const query = new URL(path, 'http://member').searchParams;
   expect(Object.fromEntries(query)).toEqual({ since: '24h', topic: id, id });
 });

@@ -2,7 +2,7 @@
 import type { LevelName } from '../../../../electron/contract/state.ts';
 import { compileMatch, type Matched } from '../../../../member/alerts/matchers/matching.ts';
 import { readTagTerms } from '../../../../member/alerts/matchers/tag-terms.ts';
-import { historyPath } from '../../../../member/api/paths.ts';
+import type { QueryParameters } from '../../../../member/api/routes/route.ts';
 import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';
 
@@ -87,8 +87,10 @@ export function seenFilter(search: Search, { text, level }: HistoryFilter): (see
     (matches(seen) || (matchesButId(seen) && termsOf(text).some((term) => seen.members.includes(term))));
 }
 
-export function pathOf(search: Search, route = historyPath): string {
-  return `${route}?${new URLSearchParams(search.map((pair) => [...pair])).toString()}`;
+export function toQuery(search: Search): QueryParameters {
+  const query: Record<string, string[]> = {};
+  for (const [name, value] of search) query[name] = [...(query[name] ?? []), value];
+  return query;
 }
 
 export function isNarrowed({ text, topic, task, outcome }: HistoryFilter): boolean {

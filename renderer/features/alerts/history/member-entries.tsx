@@ -1,6 +1,7 @@
 /** The history that the members keep, a page at a time. */
 import { useMemo, useState, type ReactElement, type ReactNode } from 'react';
-import { historyPage, type HistoryPage } from '../../../../member/api/history.ts';
+import { type HistoryPage } from '../../../../member/api/history.ts';
+import { getHistory } from '../../../../member/api/routes/alerts.ts';
 import { historyPageSize } from '../../../../member/base/history-words.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
@@ -8,7 +9,7 @@ import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Foot } from '../../../ui/panels.tsx';
 import { shownEntries, withOlder, type Entries } from './held-entries.ts';
-import { pathOf, type Search } from './history-filter.ts';
+import { toQuery, type Search } from './history-filter.ts';
 import { HistoryList } from './history-list.tsx';
 import { entryRows } from './history-rows.ts';
 import type { HistoryReading } from './use-history.ts';
@@ -40,7 +41,7 @@ export function MemberEntries({
   const newest: Held = { entries: page.entries, next: page.next, notAsked: null };
   const base = held ?? newest;
   const readOlder = async (): Promise<void> => {
-    const older = await api.read(member, pathOf([...search, ['before', base.next ?? '']]), historyPage);
+    const older = await api.read(member, getHistory({ ...toQuery(search), before: base.next ?? '' }));
     setFailure(older.ok ? null : older.error.message);
     if (!older.ok) return;
     const notAsked = [...(base.notAsked ?? []), ...older.value['not-asked']];

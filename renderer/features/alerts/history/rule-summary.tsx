@@ -3,7 +3,6 @@ import { ChartBar, Download, SearchX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { ruleName, summaryCsv, summaryGaps } from '../../../../member/api/history-summary-text.ts';
 import type { HistorySummary, RuleSummary as Rule } from '../../../../member/api/history-summary.ts';
-import { summaryPath } from '../../../../member/api/paths.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useAddress } from '../../../shared/app/lab-context.tsx';
@@ -18,7 +17,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
-import { isNarrowed, pathOf, quoted, type HistoryFilter, type Search } from './history-filter.ts';
+import { isNarrowed, quoted, toQuery, type HistoryFilter, type Search } from './history-filter.ts';
 import { setHistoryFilter } from './open-history.ts';
 import { OtherClusters } from './other-clusters.tsx';
 import { RuleChart } from './rule-chart.tsx';
@@ -50,7 +49,7 @@ export function RuleSummary({ search, ...props }: RuleSummaryProps): ReactElemen
 }
 
 function Figures({ members, filter, search, onAsk }: RuleSummaryProps): ReactElement {
-  const { answer, error, isAbsent } = useSummary(members, pathOf(search, summaryPath));
+  const { answer, error, isAbsent } = useSummary(members, toQuery(search));
   const address = useAddress(answer?.member ?? null);
   const nameOf = useNameOf(answer?.page.members);
   const tasks = useCatalog(answer?.member ?? null)?.tasks;

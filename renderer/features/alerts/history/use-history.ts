@@ -1,8 +1,9 @@
 /** Reads the members' history. Any member answers for its whole cluster. */
 import { useEffect, useState } from 'react';
-import type { z } from 'zod';
-import { historySummary, type HistorySummary } from '../../../../member/api/history-summary.ts';
-import { historyPage, type HistoryPage } from '../../../../member/api/history.ts';
+import { type HistorySummary } from '../../../../member/api/history-summary.ts';
+import { type HistoryPage } from '../../../../member/api/history.ts';
+import { getHistory, getHistorySummary } from '../../../../member/api/routes/alerts.ts';
+import type { QueryParameters, ReadRequest } from '../../../../member/api/routes/route.ts';
 import { useEachLive } from '../../../shared/api/use-live.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { wallNow } from '../../../ui/clock.ts';
@@ -27,36 +28,40 @@ const settleMs = 250;
 
 /**
  * Polls the first of `members`, and the next one too for as long as that fails. A new `occasion` discards what has been
- * read, like a new `path`.
+ * read, like a new `query`.
  */
-export function useHistory(members: readonly string[], path: string, everyMs: number, occasion = ''): HistoryReading {
-  return useFirstAnswer(members, { path, schema: historyPage, everyMs, occasion });
+export function useHistory(
+  members: readonly string[],
+  query: QueryParameters,
+  everyMs: number,
+  occasion = '',
+): HistoryReading {
+  return useFirstAnswer(members, { request: getHistory(query), everyMs, occasion });
 }
 
 /** A summary may keep a member busy for seconds, so it is repeated only once a minute. */
-export function useSummary(members: readonly string[], path: string): HistoryReading<HistorySummary> {
-  return useFirstAnswer(members, { path, schema: historySummary, everyMs: 60_000, occasion: '' });
+export function useSummary(members: readonly string[], query: QueryParameters): HistoryReading<HistorySummary> {
+  return useFirstAnswer(members, { request: getHistorySummary(query), everyMs: 60_000, occasion: '' });
 }
 
 interface Question<Page> {
-  readonly path: string;
-  readonly schema: z.ZodType<Page>;
+  readonly request: ReadRequest<Page>;
   readonly everyMs: number;
   readonly occasion: string;
 }
 
 function useFirstAnswer<Page>(
   members: readonly string[],
-  { path, schema, everyMs, occasion }: Question<Page>,
+  { request, everyMs, occasion }: Question<Page>,
 ): HistoryReading<Page> {
-  const key = `${path}\n${occasion}`;
+  const key = `${request.path}\n${occasion}`;
   const [settled, setSettled] = useState<Settled<Page>>({ key: '', at: 0, answer: null });
   useEffect(() => {
     const timer = setTimeout(() => setSettled({ key, at: wallNow(), answer: null }), settleMs);
     return () => clearTimeout(timer);
   }, [key]);
   const [count, setCount] = useState(1);
-  const lives = useEachLive(settled.key === key ? members.slice(0, count) : [], path, schema, { everyMs });
+  const lives = useEachLive(settled.key === key ? members.slice(0, count) : [], request, { everyMs });
   const errors = members.map((member) => lives.get(member)?.error ?? null);
   const needed = errors.indexOf(null) + 1 || members.length;
   if (needed !== count) setCount(needed);

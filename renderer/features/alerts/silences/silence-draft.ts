@@ -58,8 +58,3 @@ export function useAuthor(): string {
   );
   return user === '' ? account : user;
 }
-
-/** A DELETE has no body, so the name for the history goes into its path. */
-export function byAuthor(path: string, author: string): string {
-  return `${path}?author=${encodeURIComponent(author)}`;
-}

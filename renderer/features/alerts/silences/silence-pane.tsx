@@ -2,7 +2,7 @@
 import { BellOff, X } from 'lucide-react';
 import { useDeferredValue, useId, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { silencesPath } from '../../../../member/api/paths.ts';
+import { createSilence, endSilence } from '../../../../member/api/routes/alerts.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
@@ -21,7 +21,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
-import { byAuthor, useAuthor } from './silence-draft.ts';
+import { useAuthor } from './silence-draft.ts';
 import { MatchChips, matching } from './silence-list.tsx';
 import {
   commandWords,
@@ -100,13 +100,12 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
   };
   const save = async (): Promise<void> => {
     setTried(true);
-    if (command !== null) await send({ method: 'POST', path: silencesPath, json, command }, 'The silence is saved.');
+    if (command !== null && json !== null) await send({ ...createSilence(json), command }, 'The silence is saved.');
   };
   const end = (id: string): Promise<void> =>
     send(
       {
-        method: 'DELETE',
-        path: byAuthor(`${silencesPath}/${id}`, author),
+        ...endSilence(id, author),
         command: kapacitorCommand(address, 'silence', 'end', id),
       },
       'The silence has ended.',

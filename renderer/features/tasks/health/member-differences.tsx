@@ -1,6 +1,6 @@
 /** The members' own warnings about tasks and services that differ between them. */
 import type { ReactElement } from 'react';
-import { z } from 'zod';
+import { getCluster } from '../../../../member/api/routes/cluster.ts';
 import { isErrorOf } from '../../../../member/base/error-words.ts';
 import { useEachLive } from '../../../shared/api/use-live.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
@@ -8,20 +8,10 @@ import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { listed } from '../../../state/selectors/words.ts';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 
-const clusterReport = z.object({
-  members: z.array(z.object({ id: z.string(), api: z.string() })),
-  /** Standalone members and older releases leave it out. */
-  comparison: z
-    .object({
-      differences: z.array(z.string()),
-      inline: z.array(z.string()).default([]),
-      unknown: z.array(z.object({ api: z.string(), reason: z.string(), code: z.string().optional() })),
-    })
-    .optional(),
-});
-
 export function MemberDifferences({ members }: { readonly members: readonly string[] }): ReactElement | null {
-  const lives = useEachLive(useLacks('alerts') ? [] : members, '/cluster', clusterReport, { everyMs: 5_000 });
+  const lives = useEachLive(useLacks('alerts') ? [] : members, getCluster(['members', 'comparison']), {
+    everyMs: 5_000,
+  });
   const known = useHost((host) => host.members);
   // All members of a cluster find the same, so one report is enough.
   const report = [...lives.values()].find(({ value }) => value?.comparison !== undefined)?.value;

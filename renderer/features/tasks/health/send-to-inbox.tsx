@@ -1,10 +1,10 @@
 import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { createHandler } from '../../../../member/api/routes/topics.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { Button } from '../../../ui/button.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
-import { handlersPath } from '../../../shared/api/topics.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useAddress, useCanBreak, useHost } from '../../../shared/app/lab-context.tsx';
 
@@ -15,10 +15,9 @@ export function SendToInbox({ topic }: { readonly topic: string }): ReactElement
   const port = useHost(({ lab }) => lab.plan.inboxPort);
   if (!isLab || member === undefined) return null;
   const add = async (): Promise<void> => {
+    const url = `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
     const added = await api.change(member, {
-      method: 'POST',
-      path: handlersPath(topic),
-      json: { id: 'inbox', kind: 'post', options: { url: `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}` } },
+      ...createHandler(topic, { id: 'inbox', kind: 'post', options: { url } }),
       command: kapacitorCommand(address, 'define-topic-handler', 'inbox.yaml'),
     });
     const text = 'It gets each change of level from now on.';

@@ -1,9 +1,8 @@
 /** What the judge has found about each task: from a member that judges its own, and otherwise from the app's survey. */
 import { useMemo } from 'react';
-import { z } from 'zod';
-import { taskFindings, type TaskFindings } from '../../../../member/api/task-health.ts';
+import { listTasks } from '../../../../member/api/routes/tasks.ts';
+import { type TaskFindings } from '../../../../member/api/task-health.ts';
 import { ok } from '../../../../member/base/result.ts';
-import { noLimit } from '../../../shared/api/tasks.ts';
 import { SharedSource, useValues } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
@@ -11,11 +10,9 @@ import { useStable } from '../../../ui/use-stable.ts';
 /** By the task's ID. */
 type Findings = ReadonlyMap<string, TaskFindings>;
 
-const healthList = z.object({ tasks: z.array(z.object({ id: z.string(), health: taskFindings.default([]) })) });
-
 export const memberFindings = new SharedSource<Findings>({
   async read({ get }) {
-    const list = await get(`/tasks?${noLimit}&fields=health`, healthList);
+    const list = await get(listTasks({ fields: ['health'] }));
     return list.ok ? ok(new Map(list.value.tasks.map(({ id, health }) => [id, health]))) : list;
   },
   everyMs: (value) => Math.min(10_000, 2_000 + 12 * (value?.size ?? 0)),

@@ -6,6 +6,7 @@ import { useState, type ReactElement } from 'react';
 import type { Answer, LabBridge } from '../../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../../electron/contract/requests.ts';
 import { shellWord } from '../../../../electron/contract/shell-word.ts';
+import { listTasks } from '../../../../member/api/routes/tasks.ts';
 import { pointText, type TestPoint } from '../../../../member/authoring/script-tests/test-points.ts';
 import { clock, counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -21,8 +22,6 @@ import { create } from 'zustand';
 import type { CurrentScripts, ProjectState } from '../../../../electron/contract/project.ts';
 import { err, ok } from '../../../../member/base/result.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
-import { listedTask, noLimit } from '../../../shared/api/tasks.ts';
-import { z } from 'zod';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useDrafts } from '../../../shared/app/drafts.ts';
 import { fileDraftName, useProject } from '../../../shared/project/use-project.ts';
@@ -74,8 +73,6 @@ export async function runTests(
   return answer;
 }
 
-const scriptList = z.object({ tasks: z.array(listedTask.pick({ id: true, script: true, vars: true })) });
-
 /** What the user has written: the drafts of a project's files, or else the lab's tasks with their drafts. */
 function useCurrentScripts(): () => Promise<Answer<CurrentScripts>> {
   const [project, drafts, api, [member]] = [useProject(), useDrafts(), useMemberApi(), useAnswering()];
@@ -87,7 +84,7 @@ function useCurrentScripts(): () => Promise<Answer<CurrentScripts>> {
         message: 'No member is running, so the current scripts are unknown.',
         details: null,
       });
-    const listed = await api.read(member, `/tasks?${noLimit}&script-format=raw&fields=script&fields=vars`, scriptList);
+    const listed = await api.read(member, listTasks({ fields: ['script', 'vars'] }));
     if (!listed.ok) return listed;
     const tasks = listed.value.tasks.map(
       ({ id, script, vars }) => [id, { script: drafts.get(id)?.text ?? script, vars: vars ?? {} }] as const,

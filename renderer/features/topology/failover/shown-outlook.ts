@@ -4,8 +4,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { checkedAnswer } from '../../../../electron/contract/api-answers.ts';
 import { outlookOf, readDuties, type Outlook } from '../../../../electron/contract/verdict/failover-outlook.ts';
-import { memberDuties } from '../../../../member/api/duties.ts';
-import { dutiesPath } from '../../../../member/api/paths.ts';
+import { getDuties } from '../../../../member/api/routes/cluster.ts';
 import { presentHost, useLab } from '../../../shared/app/lab-context.tsx';
 import type { Owner, TopicScene } from '../../../state/selectors/deliveries.ts';
 import { wallNow } from '../../../ui/clock.ts';
@@ -21,8 +20,8 @@ export function useAsking(member: string): void {
     let isOver = false;
     const host = () => presentHost(feed.live.getState());
     void readDuties(member, host(), async (name) => {
-      const answer = await bridge.request('api.read', { member: name, path: dutiesPath });
-      const duties = answer.ok ? checkedAnswer(answer.value, dutiesPath, memberDuties) : answer;
+      const answer = await bridge.request('api.read', { member: name, path: getDuties.path });
+      const duties = answer.ok ? checkedAnswer(answer.value, getDuties) : answer;
       return duties.ok ? duties.value : null;
     }).then((duties) => isOver || shown.setState({ ...outlookOf(member, host(), duties), at: wallNow() }, true));
     return () => {
