@@ -3,7 +3,7 @@ import { aMember } from '../../electron/contract/testing/states.ts';
 import { outlookOf, type Outlook } from '../../electron/contract/verdict/failover-outlook.ts';
 import { topicsOf, withClusterView } from '../../electron/watch/member-views.ts';
 import { randomBelow, randomFloat, seededRandom } from '../../member/base/random.ts';
-import { dutiesOf } from '../../member/daemon/compose/status/duties.ts';
+import { listDuties } from '../../member/daemon/compose/status/duties.ts';
 import { TaskCluster } from '../../member/sim/task-cluster.ts';
 import { definedTask } from './other-rules.ts';
 
@@ -108,7 +108,7 @@ function ask(cluster: TaskCluster, target: number, judged: typeof outlookOf): Ou
       : withClusterView(aMember(1, { name }), { ...member.clusterView(), report: member.status.report() }, nameOf, 1),
   );
   const duties = all.flatMap(({ name, member, unprepared }) =>
-    member === undefined ? [] : [[name, dutiesOf(member, () => unprepared.size === 0)] as const],
+    member === undefined ? [] : [[name, listDuties(member, () => unprepared.size === 0)] as const],
   );
   return judged(
     cluster.world.at(target).name,

@@ -5,7 +5,7 @@ import { aHost } from '../../electron/contract/testing/states.ts';
 import { outlookOf } from '../../electron/contract/verdict/failover-outlook.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
 import { taskStates } from '../../member/health/tasks/causes.ts';
-import { dutiesOf } from '../../member/daemon/compose/status/duties.ts';
+import { listDuties } from '../../member/daemon/compose/status/duties.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';
 import { metricsText } from '../../member/shell/statistics/prometheus-metrics.ts';
 import { taskStateStatistics } from '../../member/shell/statistics/statistics.ts';
@@ -123,7 +123,7 @@ test.each(table)(
       differing: [],
       enabledOn: record.isEnabled ? [name] : [],
     };
-    const duties = cluster.members.map((one) => [one.name, { ...dutiesOf(one.member, () => true), compared: true }]);
+    const duties = cluster.members.map((one) => [one.name, { ...listDuties(one.member, () => true), compared: true }]);
     const calm = { self: name, dead: [], backlogs: member.status.backlogs(), differences: [], lastingDifferences: [] };
     expect(storyText(storyLine({ host, connection: 'live' }, cluster.wallMs))).toContain(headline);
     expect([
@@ -144,7 +144,7 @@ test('a rule that fails everywhere is only mentioned for a stop, unless it works
   const host = aHost(new LateConnection(cluster).read());
   const [{ name }] = cluster.members;
   const dutiesWith = (isUsable) =>
-    new Map(cluster.members.map((one) => [one.name, { ...dutiesOf(one.member, isUsable), compared: true }]));
+    new Map(cluster.members.map((one) => [one.name, { ...listDuties(one.member, isUsable), compared: true }]));
   const duties = dutiesWith(() => true);
   const withReports = (change) => ({
     ...host,

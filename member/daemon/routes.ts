@@ -28,7 +28,7 @@ import { userRoutes } from '../shell/http/routes/users.ts';
 import type { WriteApi } from '../shell/http/routes/write-api.ts';
 import { writeRoutes } from '../shell/http/routes/write.ts';
 import { globalHandlers } from './global-handlers.ts';
-import { dutiesOf } from './compose/status/duties.ts';
+import { listDuties } from './compose/status/duties.ts';
 import { debugVars, healthApi } from './monitored.ts';
 import { sourcesOf } from './own-sources.ts';
 import { savedChanges } from './saved-changes.ts';
@@ -119,7 +119,7 @@ function ownClusterRoutes(parts: Parts, changes: ReturnType<typeof savedChanges>
     rotateKeys: changes.rotateKeys,
     setAside: () => listSetAside(options.config.data_dir),
     warnings: () => warningTexts(warningsOf(parts)),
-    duties: () => dutiesOf(member, (spec) => handlers.obstacle(spec) === null),
+    duties: () => listDuties(member, (spec) => handlers.obstacle(spec) === null),
     report: () => member.status.report(),
     comparison: () => member.setups.comparison(),
     sharedScriptHandlers: () => {

@@ -1,6 +1,6 @@
 /** With `share-script-handlers`, the handlers in a script page once (rule D13). */
 import { expect, test } from 'vitest';
-import { dutiesOf } from '../daemon/compose/status/duties.ts';
+import { listDuties } from '../daemon/compose/status/duties.ts';
 import { historyPages } from './read-history.ts';
 import { silenceFor } from './silence-run.ts';
 import { from, TaskBench } from './testing/task-bench.ts';
@@ -136,7 +136,7 @@ test("people act on the task's name, and nothing that they can read depends on a
         firing,
         listed,
         topics.owners(),
-        dutiesOf(member, () => true),
+        listDuties(member, () => true),
         observations.after(0),
         await historyPages(cluster, 0),
       ],

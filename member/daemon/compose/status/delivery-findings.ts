@@ -14,38 +14,50 @@ const lateMs = 5_000;
 const perMemberRemedy =
   'Repair the receiver or the script. Then use Send again in Firing, or kapacitor send-again, on each of these members: each runs this handler for itself.';
 
-export const alerts = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
+/** Such as `1 alert` or `3 alerts`. */
+export const alertCountText = (count: number): string => (count === 1 ? '1 alert' : `${count} alerts`);
 
-export function deliveryFindings(
-  state: AlertsState,
-  standing: ReturnType<typeof standingFailures>,
-): readonly Warning[] {
-  const refused = [...grouped(standing, ({ topic, handler }) => `${topic}/${handler}`)];
+/** The alerts whose present level a handler has refused or given up on. */
+export type StandingFailures = ReturnType<typeof standingFailures>;
+
+/** Warns of each handler that has failed to deliver alerts, or is late with them. */
+export function deliveryFindings(state: AlertsState, failures: StandingFailures): readonly Warning[] {
+  return [...refusalWarnings(state, failures), ...latenessWarnings(state)];
+}
+
+function refusalWarnings(state: AlertsState, failures: StandingFailures): readonly Warning[] {
+  const byHandler = grouped(failures, ({ topic, handler }) => `${topic}/${handler}`);
+
+  return Array.from(byHandler, ([subject, handlerFailures]) => {
+    const { topic, handler, error } = handlerFailures[0];
+    const cause = harmlessCause(error);
+    let summary = `the handler ${handler} of ${topic} has failed to deliver ${alertCountText(handlerFailures.length)}`;
+    if (cause !== undefined) summary += ` (${cause})`;
+
+    const warning = finding('alerts-refused', [subject], summary);
+    const isPerMember = state.topics.get(topic)?.isInline === true && state.view.isInitialized;
+    return isPerMember ? { ...warning, remedy: perMemberRemedy } : warning;
+  });
+}
+
+function latenessWarnings(state: AlertsState): readonly Warning[] {
   // An event that has waited for its owner is late from the moment when it arrives.
-  const delayed = new Set<string>();
-  for (const pending of state.pending.values())
-    if (ageMs(state, happenedMs(pending)) >= lateMs)
-      for (const { line, outcome } of pending.deliveries)
-        if (outcome === null) delayed.add(`${shownTopic(pending.publication.topic)} ${line.queue.spec.id}`);
-  const late = handlerBacklogs(state).filter(
-    ({ topic, handler, oldest }) => oldest !== null && (oldest.ageMs >= lateMs || delayed.has(`${topic} ${handler}`)),
-  );
-  return [
-    ...refused.flatMap(([subject, all]) =>
-      all.slice(0, 1).map(({ topic, handler, error }) => {
-        const cause = harmlessCause(error);
-        const summary = `the handler ${handler} of ${topic} has failed to deliver ${alerts(all.length)}`;
-        const found = finding('alerts-refused', [subject], cause === undefined ? summary : `${summary} (${cause})`);
-        const isPerMember = state.topics.get(topic)?.isInline === true && state.view.isInitialized;
-        return isPerMember ? { ...found, remedy: perMemberRemedy } : found;
-      }),
-    ),
-    ...late.map(({ topic, handler, waiting }) =>
-      finding(
-        'alerts-late',
-        [`${topic}/${handler}`],
-        `the handler ${handler} of ${topic} is late with ${alerts(waiting)}`,
-      ),
-    ),
-  ];
+  const withOldEvents = new Set<string>();
+  for (const pending of state.pending.values()) {
+    if (ageMs(state, happenedMs(pending)) < lateMs) continue;
+
+    for (const { line, outcome } of pending.deliveries) {
+      if (outcome === null) withOldEvents.add(`${shownTopic(pending.publication.topic)} ${line.queue.spec.id}`);
+    }
+  }
+
+  const lateBacklogs = handlerBacklogs(state).filter(({ topic, handler, oldest }) => {
+    if (oldest === null) return false;
+    return oldest.ageMs >= lateMs || withOldEvents.has(`${topic} ${handler}`);
+  });
+
+  return lateBacklogs.map(({ topic, handler, waiting }) => {
+    const summary = `the handler ${handler} of ${topic} is late with ${alertCountText(waiting)}`;
+    return finding('alerts-late', [`${topic}/${handler}`], summary);
+  });
 }

@@ -8,7 +8,7 @@ function supplyAfter(pauses: number[], silence: number): string {
   const pace = new Pace();
   let now = 0;
   for (const pause of [0, ...pauses]) pace.note((now += 1_000 * pause));
-  return pace.supply(now + 1_000 * silence);
+  return pace.state(now + 1_000 * silence);
 }
 
 test.each([

@@ -8,9 +8,11 @@ const askEveryMs = 15_000;
 const marginMs = 5_000;
 
 /** A task's input is asked for like a database without a name. A member before 0.7.0 answers that it has had none. */
-const sourceOf = (task: string): Source => ({ db: '', rp: task });
+const inputAsSource = (task: string): Source => ({ db: '', rp: task });
+/** The task whose input another member asks about. Null if it asks about a real database. */
 export const taskOfSource = ({ db, rp }: Source): string | null => (db === '' ? rp : null);
 
+/** Asks the other members about the tasks that are quiet here, and counts the writes that this member has missed. */
 export class PeerInputs {
   readonly #peers: OpinionPeers;
   /** For each quiet task, how often the others have had data since it became quiet here, and when they last had. */
@@ -21,24 +23,42 @@ export class PeerInputs {
     this.#peers = peers;
   }
 
-  /** One write that has missed this member proves nothing. */
+  /** Whether the others keep getting the task's data. One write that has missed this member proves nothing. */
   isBehind(task: string): boolean {
     return (this.#missed.get(task)?.count ?? 0) >= 2;
   }
 
+  /** Takes the IDs of all tasks that are quiet now, and asks the others about them if that is due. */
   update(quiet: readonly string[], nowMs: Millis): void {
     const before = this.#missed;
-    this.#missed = new Map(quiet.map((task) => [task, before.get(task) ?? { count: 0, lastMs: nowMs - askEveryMs }]));
+    this.#missed = new Map();
+    for (const task of quiet) this.#missed.set(task, before.get(task) ?? { count: 0, lastMs: nowMs - askEveryMs });
+
     if (quiet.length === 0 || nowMs - this.#askedMs < askEveryMs) return;
+
     this.#askedMs = nowMs;
-    askAll(this.#peers, { kind: 'opinions', questions: [], sources: quiet.map(sourceOf) }, (answers) => {
+    askAll(this.#peers, { kind: 'opinions', questions: [], sources: quiet.map(inputAsSource) }, (answers) => {
       for (const [index, task] of quiet.entries()) {
-        const agos = answers.map((answer) => answer?.arrivals[index]?.agoMs ?? -1).filter((agoMs) => agoMs >= 0);
-        const [missed, lastMs] = [this.#missed.get(task), nowMs - Math.min(...agos)];
-        if (missed === undefined) continue;
-        if (agos.length === 0) missed.count = 0;
-        else if (lastMs > missed.lastMs + marginMs) Object.assign(missed, { count: missed.count + 1, lastMs });
+        const agesMs = answers.map((answer) => answer?.arrivals[index]?.agoMs ?? -1).filter((agoMs) => agoMs >= 0);
+        this.#noteAnswers(task, agesMs, nowMs);
       }
     });
+  }
+
+  /** `agesMs` has the age of the task's last point on each other member that has had one. */
+  #noteAnswers(task: string, agesMs: readonly Millis[], nowMs: Millis): void {
+    const missed = this.#missed.get(task);
+    if (missed === undefined) return;
+
+    if (agesMs.length === 0) {
+      missed.count = 0;
+      return;
+    }
+
+    const lastMs = nowMs - Math.min(...agesMs);
+    if (lastMs > missed.lastMs + marginMs) {
+      missed.count++;
+      missed.lastMs = lastMs;
+    }
   }
 }

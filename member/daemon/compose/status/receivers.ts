@@ -8,13 +8,17 @@ import { shownTopic } from '../../../base/script-topic.ts';
 import { silencings, type Receiver, type Silencing } from '../../../health/tasks/record.ts';
 import type { AttachedAlert } from '../../../pipeline/live-task.ts';
 
-export type Outlet = Pick<
+/** What is needed here of an alert node in a running task. */
+export type RunningAlertNode = Pick<
   AttachedAlert,
   'name' | 'globals' | 'topic' | 'scriptTopic' | 'tagNames' | 'known' | 'isCritical'
 >;
-type Sender = Pick<Outlet, 'tagNames' | 'known'> & { readonly task: string };
 
-export interface Moment {
+/** Whatever publishes alerts to a topic, as silences see it. */
+type Sender = Pick<RunningAlertNode, 'tagNames' | 'known'> & { readonly task: string };
+
+/** The silences and the refusing handlers at one moment. */
+export interface DeliverySnapshot {
   readonly state: AlertsState;
   readonly wallMs: number;
   /** The error of each handler that can't deliver, by `topic/handler`. */
@@ -24,64 +28,88 @@ export interface Moment {
 const dayMs = 86_400_000;
 /** Stands for a text that is not known. Only a pattern that takes any text matches it. */
 const anything = '\u0000';
-/** An aggregate and a group publish alerts of their own. */
-const summary: Sender = { task: anything, tagNames: () => [], known: () => [] };
+/** Stands for an aggregate or a group, which publish alerts of their own. */
+const summarySender: Sender = { task: anything, tagNames: () => [], known: () => [] };
 
 const stronger = (a: Silencing, b: Silencing): Silencing => (silencings.indexOf(a) > silencings.indexOf(b) ? a : b);
 
+/**
+ * Whether a route's handler refuses alerts, and the strongest silence on the way. `node` is where the route begins.
+ */
 export function stateOfRoute(
   route: Route,
-  outlet: Outlet | undefined,
-  moment: Moment,
+  node: RunningAlertNode | undefined,
+  snapshot: DeliverySnapshot,
 ): Pick<Receiver, 'isRefusing' | 'error' | 'silence'> {
-  let sender = outlet === undefined ? summary : { task: route.task, tagNames: outlet.tagNames, known: outlet.known };
+  let sender = node === undefined ? summarySender : { task: route.task, tagNames: node.tagNames, known: node.known };
   let silence: Silencing = 'none';
+
   for (const step of route.via) {
-    silence = stronger(silence, silencingOf(feedOf(step, outlet, moment), sender, moment));
-    if (step.kind !== 'publish') sender = summary;
+    const topic = feedingTopic(step, node, snapshot);
+    silence = stronger(silence, silencingOf(topic, sender, snapshot));
+    if (step.kind !== 'publish') sender = summarySender;
   }
-  const error = moment.refusals.size === 0 ? undefined : moment.refusals.get(handlerKeyOf(route, outlet, moment));
+
+  const error = snapshot.refusals.size === 0 ? undefined : snapshot.refusals.get(handlerKeyOf(route, node, snapshot));
   return { isRefusing: error !== undefined, error, silence };
 }
 
 /** The route's last handler as `topic/handler`, as warnings about deliveries name it. */
-export function handlerKeyOf({ via }: Route, outlet: Outlet | undefined, moment: Moment): string {
+export function handlerKeyOf({ via }: Route, node: RunningAlertNode | undefined, snapshot: DeliverySnapshot): string {
   const last = via.at(-1);
-  return last === undefined ? '' : `${shownTopic(feedOf(last, outlet, moment))}/${last.handler}`;
+  if (last === undefined) return '';
+
+  const topic = feedingTopic(last, node, snapshot);
+  return `${shownTopic(topic)}/${last.handler}`;
 }
 
-/** A handler in a script gets the events of the script topic, if members share it. */
-function feedOf({ topic, handler, origin }: RouteStep, outlet: Outlet | undefined, { state }: Moment): string {
-  if (origin === 'topic' || outlet === undefined) return topic;
-  return state.handlers.get(outlet.scriptTopic)?.some(({ spec }) => spec.id === handler) === true
-    ? outlet.scriptTopic
-    : topic;
+/** The topic whose events a handler gets. For a handler in a script, that is the script topic, if members share it. */
+function feedingTopic(
+  { topic, handler, origin }: RouteStep,
+  node: RunningAlertNode | undefined,
+  { state }: DeliverySnapshot,
+): string {
+  if (origin === 'topic' || node === undefined) return topic;
+
+  const sharedHandlers = state.handlers.get(node.scriptTopic) ?? [];
+  const isShared = sharedHandlers.some(({ spec }) => spec.id === handler);
+  return isShared ? node.scriptTopic : topic;
 }
 
 /** The weakest cover that any of the sender's alerts has in this topic. */
-function silencingOf(topic: string, sender: Sender, { state, wallMs }: Moment): Silencing {
+function silencingOf(topic: string, sender: Sender, { state, wallMs }: DeliverySnapshot): Silencing {
   if (state.silences.records.size === 0) return 'none';
+
   const { index } = activeSilences(state, wallMs);
   const topics = [topic, state.silences.namedTopics.get(topic) ?? []].flat();
   const anyTags = Object.fromEntries(sender.tagNames().map((name) => [name, anything]));
-  const coverOf = ({ id, tags }: Pick<Matched, 'id' | 'tags'>): Silencing =>
-    topics
-      .flatMap((one) => index.find({ topic: one, id, task: sender.task, tags: { ...anyTags, ...tags } }))
-      .flatMap((one) => state.silences.records.get(one.id)?.silence ?? [])
+
+  const coverOf = ({ id, tags }: Pick<Matched, 'id' | 'tags'>): Silencing => {
+    const alert = { id, task: sender.task, tags: { ...anyTags, ...tags } };
+    const matches = topics.flatMap((name) => index.find({ topic: name, ...alert }));
+    const silences = matches.flatMap((match) => state.silences.records.get(match.id)?.silence ?? []);
+
+    let cover: Silencing = 'none';
+    for (const { match, weekly, startMs, endMs } of silences) {
       // A silence that spares some values of a tag doesn't cover an alert whose value is not known.
-      .filter(({ match }) => Object.keys(unpackMatch(match)['tags-not-in'] ?? {}).every((name) => name in tags))
-      .map(({ weekly, startMs, endMs }) =>
-        weekly === null && (endMs ?? Infinity) - startMs > dayMs ? 'long' : 'short',
-      )
-      .reduce<Silencing>(stronger, 'none');
+      const sparedTags = Object.keys(unpackMatch(match)['tags-not-in'] ?? {});
+      if (!sparedTags.every((name) => name in tags)) continue;
+
+      const isLong = weekly === null && (endMs ?? Infinity) - startMs > dayMs;
+      cover = stronger(cover, isLong ? 'long' : 'short');
+    }
+    return cover;
+  };
+
   // One silence for the whole task saves a look at each of its groups.
-  const ofAll = coverOf({ id: anything, tags: {} });
-  if (ofAll !== 'none') return ofAll;
+  const taskCover = coverOf({ id: anything, tags: {} });
+  if (taskCover !== 'none') return taskCover;
+
   let weakest: Silencing | undefined;
   for (const alert of sender.known()) {
     const cover = coverOf(alert);
     if (cover === 'none') return cover;
     if (weakest !== 'short') weakest = cover;
   }
-  return weakest ?? ofAll;
+  return weakest ?? 'none';
 }

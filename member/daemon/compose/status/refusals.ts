@@ -6,20 +6,32 @@ import type { AlertsState } from '../../../alerts/state.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { isObject } from '../../../base/shape.ts';
 import { finding, harmlessCause, type Warning } from '../../../health/warnings/warning.ts';
-import type { standingFailures } from '../firing.ts';
 import { topicsBehind } from '../shown-topics.ts';
 import type { StoreLink } from '../store-link.ts';
+import type { StandingFailures } from './delivery-findings.ts';
 
-/** `version` tells when the handler has been edited. `cause` holds no secret. */
-type RefusedTest = Readonly<Record<'topic' | 'handler' | 'version' | 'cause', string>> & { readonly wallMs: number };
-type Named = { readonly topic: string; readonly handler: string };
+/** A handler's last test message, which has failed. Its field names are a stored format. */
+type RefusedTest = {
+  readonly topic: string;
+  readonly handler: string;
+  /** Changes when the handler is edited. */
+  readonly version: string;
+  /** The part of the error that holds no secret. */
+  readonly cause: string;
+  readonly wallMs: number;
+};
 
-const [table, rowKey] = ['refused-tests', 'all'];
-const keyOf = ({ topic, handler }: Named): string => `${shownTopic(topic)}/${handler}`;
+type HandlerName = { readonly topic: string; readonly handler: string };
+
+const table = 'refused-tests';
+const rowKey = 'all';
+
+const handlerKey = ({ topic, handler }: HandlerName): string => `${shownTopic(topic)}/${handler}`;
 const versionOf = ({ kind, options }: HandlerSpec): string => textHash(JSON.stringify([kind, options]));
 const isTest = (row: unknown): row is RefusedTest =>
   isObject(row) && ['topic', 'handler', 'version', 'cause'].every((key) => typeof row[key] === 'string');
 
+/** Follows the failures of a member's handlers. A loss is made good once the lost alerts have been sent again. */
 export class Refusals {
   readonly #store: Pick<StoreLink, 'commit'>;
   #tests: readonly RefusedTest[];
@@ -36,43 +48,50 @@ export class Refusals {
     this.#tests = Array.isArray(saved) ? saved.filter(isTest) : [];
   }
 
+  /** Records how a test message has ended. `error` is null if it was delivered. */
   noteTest(spec: HandlerSpec, error: string | null, wallMs: number): void {
     const { topic, id: handler } = spec;
     const test = { topic, handler, version: versionOf(spec), cause: harmlessCause(error) ?? '', wallMs };
-    this.#keepTests([...this.#tests.filter((one) => keyOf(one) !== keyOf(test)), ...(error === null ? [] : [test])]);
+
+    const tests = this.#tests.filter((other) => handlerKey(other) !== handlerKey(test));
+    if (error !== null) tests.push(test);
+    this.#saveTests(tests);
   }
 
-  /** Returns the error of each handler that can't deliver, by `topic/handler`. */
-  review(state: AlertsState, standing: ReturnType<typeof standingFailures>): ReadonlyMap<string, string> {
+  /** Catches up with the deliveries. Returns the error of each handler that can't deliver, by `topic/handler`. */
+  review(state: AlertsState, failures: StandingFailures): ReadonlyMap<string, string> {
     const backlogs = handlerBacklogs(state);
-    this.#behind = new Set(standing.map(keyOf));
-    for (const key of this.#behind) this.#mending.add(key);
-    for (const one of backlogs) if (hasNewLoss(one, this.#madeGood)) this.#mending.add(keyOf(one));
-    if (this.#mending.size + this.#tests.length > 0) this.#noteAcceptances(state, backlogs);
-    return new Map([
-      ...this.#tests.map((one) => [keyOf(one), `it has refused a test${inBrackets(one.cause)}`] as const),
-      ...standing.map((one) => [keyOf(one), one.error ?? ''] as const),
-      ...backlogs.filter(({ isFailing }) => isFailing).map((one) => [keyOf(one), one.waitingError ?? ''] as const),
-    ]);
+    this.#behind = new Set(failures.map(handlerKey));
+    this.#noteMending(state, backlogs);
+    this.#dropOutdatedTests(state);
+
+    const errors = new Map<string, string>();
+    for (const test of this.#tests) errors.set(handlerKey(test), `it has refused a test${inBrackets(test.cause)}`);
+    for (const failure of failures) errors.set(handlerKey(failure), failure.error ?? '');
+    for (const backlog of backlogs) {
+      if (backlog.isFailing) errors.set(handlerKey(backlog), backlog.waitingError ?? '');
+    }
+    return errors;
   }
 
+  /** Warns of each handler whose last test has failed. */
   warnings(): readonly Warning[] {
-    return this.#tests.map((one) => ({
-      ...finding(
-        'alerts-refused',
-        [keyOf(one)],
-        `the handler ${one.handler} of ${one.topic} has failed to deliver its last test${inBrackets(one.cause)}`,
-      ),
-      remedy: 'Repair the receiver or the handler, then send another test from the same member.',
-    }));
+    const remedy = 'Repair the receiver or the handler, then send another test from the same member.';
+
+    return this.#tests.map((test) => {
+      const { topic, handler, cause } = test;
+      const summary = `the handler ${handler} of ${topic} has failed to deliver its last test${inBrackets(cause)}`;
+      return { ...finding('alerts-refused', [handlerKey(test)], summary), remedy };
+    });
   }
 
   /** The handlers' backlogs, without the losses that have been made good. */
   backlogs(state: AlertsState): readonly HandlerBacklog[] {
-    return handlerBacklogs(state).map((one) => {
-      const madeGood = this.#madeGood.get(keyOf(one)) ?? 0;
-      const { count } = one.givenUp;
-      return { ...one, givenUp: { ...one.givenUp, count: count < madeGood ? count : count - madeGood } };
+    return handlerBacklogs(state).map((backlog) => {
+      const madeGood = this.#madeGood.get(handlerKey(backlog)) ?? 0;
+      const { count } = backlog.givenUp;
+      const stillLost = count < madeGood ? count : count - madeGood;
+      return { ...backlog, givenUp: { ...backlog.givenUp, count: stillLost } };
     });
   }
 
@@ -81,30 +100,40 @@ export class Refusals {
     return this.#madeGood.size > 0 && this.#behind.size === 0;
   }
 
-  /** An alert that a newer level has overtaken stays lost, so only one that has arrived after its failure counts. */
-  #noteAcceptances(state: AlertsState, backlogs: readonly HandlerBacklog[]): void {
-    const acceptedMs = new Map<string, number>();
-    for (const { topic, results } of state.history.open.changes())
-      for (const { handler, ms } of results.filter(({ outcome }) => outcome === 'accepted')) {
-        const key = keyOf({ topic, handler });
-        acceptedMs.set(key, Math.max(ms, acceptedMs.get(key) ?? 0));
-      }
+  /**
+   * Finds the handlers that have made good their losses. An alert that a newer level has overtaken stays lost, so only
+   * one that has arrived after its failure counts.
+   */
+  #noteMending(state: AlertsState, backlogs: readonly HandlerBacklog[]): void {
+    for (const key of this.#behind) this.#mending.add(key);
+    for (const backlog of backlogs) {
+      if (hasNewLoss(backlog, this.#madeGood)) this.#mending.add(handlerKey(backlog));
+    }
+
     for (const key of this.#mending) {
-      const { waiting = 0, givenUp } = backlogs.find((one) => keyOf(one) === key) ?? {};
+      const { waiting = 0, givenUp } = backlogs.find((backlog) => handlerKey(backlog) === key) ?? {};
       if (this.#behind.has(key) || waiting > 0) continue;
+
       this.#mending.delete(key);
       const lostMs = givenUp?.count ? state.wallMs - givenUp.agoMs : 0;
       if (state.history.open.resentMs(key) > lostMs) this.#madeGood.set(key, givenUp?.count ?? 0);
     }
-    const stands = (test: RefusedTest): boolean =>
-      (acceptedMs.get(keyOf(test)) ?? 0) < test.wallMs &&
-      topicsBehind(state, test.topic)
-        .flatMap((topic) => state.handlers.get(topic) ?? [])
-        .some(({ spec, isDeleted }) => !isDeleted && spec.id === test.handler && versionOf(spec) === test.version);
-    if (!this.#tests.every(stands)) this.#keepTests(this.#tests.filter(stands));
   }
 
-  #keepTests(value: readonly RefusedTest[]): void {
+  /** Forgets a failed test once its handler has delivered an alert, or has been edited or deleted. */
+  #dropOutdatedTests(state: AlertsState): void {
+    if (this.#tests.length === 0) return;
+
+    const acceptedMs = lastAcceptances(state);
+    const current = this.#tests.filter((test) => {
+      const isLatestAttempt = (acceptedMs.get(handlerKey(test)) ?? 0) < test.wallMs;
+      return isLatestAttempt && isHandlerUnchanged(state, test);
+    });
+
+    if (current.length < this.#tests.length) this.#saveTests(current);
+  }
+
+  #saveTests(value: readonly RefusedTest[]): void {
     this.#tests = value;
     this.#store.commit({ durability: 'group', writes: [{ table, key: rowKey, value }] });
   }
@@ -112,7 +141,29 @@ export class Refusals {
 
 const inBrackets = (cause: string): string => (cause === '' ? '' : ` (${cause})`);
 
+/** When each handler's receiver has last accepted an alert, by `topic/handler`. */
+function lastAcceptances(state: AlertsState): ReadonlyMap<string, number> {
+  const acceptedMs = new Map<string, number>();
+
+  for (const { topic, results } of state.history.open.changes()) {
+    for (const { handler, ms, outcome } of results) {
+      if (outcome !== 'accepted') continue;
+
+      const key = handlerKey({ topic, handler });
+      acceptedMs.set(key, Math.max(ms, acceptedMs.get(key) ?? 0));
+    }
+  }
+
+  return acceptedMs;
+}
+
+function isHandlerUnchanged(state: AlertsState, test: RefusedTest): boolean {
+  return topicsBehind(state, test.topic)
+    .flatMap((topic) => state.handlers.get(topic) ?? [])
+    .some(({ spec, isDeleted }) => !isDeleted && spec.id === test.handler && versionOf(spec) === test.version);
+}
+
 function hasNewLoss(backlog: HandlerBacklog, madeGood: ReadonlyMap<string, number>): boolean {
   const { count, agoMs } = backlog.givenUp;
-  return count !== (madeGood.get(keyOf(backlog)) ?? 0) && agoMs < 3_600_000;
+  return count !== (madeGood.get(handlerKey(backlog)) ?? 0) && agoMs < 3_600_000;
 }

@@ -5,6 +5,7 @@ import type { SourceLack } from '../../../health/tasks/record.ts';
 import { steadyPauseMs } from '../../../health/tasks/arrival-stats.ts';
 import { Pace } from './pace.ts';
 
+/** A database that tasks read, and when it was last written. */
 export interface SourceState {
   readonly name: string;
   /** Null if nobody outside has written there. */
@@ -13,55 +14,69 @@ export interface SourceState {
   readonly isBlind: boolean;
 }
 
-/** It is stored. Its times count only while a task reads the database. */
-type Habit = {
+/**
+ * How a database has been written in the long run. Its field names are a stored format. Its times count only while a
+ * task reads the database.
+ */
+type WriteHistory = {
   ranMs: Millis;
   lastMs: Millis | null;
   steadySinceMs: Millis;
   /** Whether it has had an hour of steady data, and nobody has called the present pause intended. */
   isMissed: boolean;
+  /** Somebody has called the present pause intended. */
   isIntended: boolean;
-  /** The longest first. */
+  /** The longest pauses, in descending order. */
   pauses: readonly { readonly lengthMs: Millis; readonly endMs: Millis; readonly isIntended: boolean }[];
 };
 
-interface Watched {
+interface WatchedDatabase {
   readonly pace: Pace;
   writtenMs: Millis | null;
-  readonly habit: Habit;
+  readonly history: WriteHistory;
 }
 
 const steadyMs = 3_600_000;
-/** It outlasts the pauses of a monthly job. */
+/** How long a pause is remembered. It outlasts the pauses of a monthly job. */
 const memoryMs = 70 * 86_400_000;
-const [mostPauses, marginMs] = [8, 10_000];
+const mostPauses = 8;
+const marginMs = 10_000;
 
+/** Learns how each database is written, and says which ones lack writes. */
 export class Sources {
-  /** These outlast their tasks, so that a reload doesn't end a warning. */
-  readonly #all = new Map<string, Watched>();
-  #read: readonly Watched[] = [];
+  /** By name. They outlast their tasks, so that a reload doesn't end a warning. */
+  readonly #databases = new Map<string, WatchedDatabase>();
+  #inUse: readonly WatchedDatabase[] = [];
 
   constructor(saved: unknown) {
-    for (const [name, habit] of Object.entries(isObject(saved) ? saved : {}))
-      if (isHabit(habit)) this.#all.set(name, { pace: new Pace(), writtenMs: null, habit: { ...habit } });
+    if (!isObject(saved)) return;
+
+    for (const [name, history] of Object.entries(saved)) {
+      if (!isWriteHistory(history)) continue;
+      this.#databases.set(name, { pace: new Pace(), writtenMs: null, history: { ...history } });
+    }
   }
 
-  saved(): Readonly<Record<string, Habit>> {
-    return Object.fromEntries(Array.from(this.#all, ([name, { habit }]) => [name, { ...habit }]));
+  /** What to store, and to give to the constructor after a restart. */
+  saved(): Readonly<Record<string, WriteHistory>> {
+    return Object.fromEntries(Array.from(this.#databases, ([name, { history }]) => [name, { ...history }]));
   }
 
-  /** Call this once a second, with the databases that the running tasks read. */
+  /** Notes the new writes. Call this once a second, with the databases that the running tasks read. */
   sample(states: readonly SourceState[], nowMs: Millis, elapsedMs: Millis): void {
     const written = new Map(states.map(({ name, writtenMs }) => [name, writtenMs]));
-    this.#read = Array.from(written, ([name, writtenMs]) => {
-      const one = this.#of(name);
-      one.habit.ranMs += elapsedMs;
-      if (writtenMs !== null && writtenMs !== one.writtenMs) {
-        one.pace.note(nowMs);
-        noteWrite(one.habit);
+
+    this.#inUse = Array.from(written, ([name, writtenMs]) => {
+      const database = this.#database(name);
+      database.history.ranMs += elapsedMs;
+
+      if (writtenMs !== null && writtenMs !== database.writtenMs) {
+        database.pace.note(nowMs);
+        noteWrite(database.history);
       }
-      one.writtenMs = writtenMs;
-      return one;
+
+      database.writtenMs = writtenMs;
+      return database;
     });
   }
 
@@ -69,57 +84,74 @@ export class Sources {
   lackOf(states: readonly SourceState[], nowMs: Millis): SourceLack | null {
     const gap = states.find(({ isBlind }) => isBlind);
     if (gap !== undefined) return { name: gap.name, state: 'gap' };
-    if (states.some(({ name }) => this.#of(name).pace.supply(nowMs) === 'flowing')) return null;
-    const lacks = states.map(({ name }) => ({ name, state: this.#stateOf(this.#of(name), nowMs) }));
+
+    const isWritten = states.some(({ name }) => this.#database(name).pace.state(nowMs) === 'flowing');
+    if (isWritten) return null;
+
+    const lacks = states.map(({ name }) => ({ name, state: this.#stateOf(this.#database(name), nowMs) }));
     return lacks.find(({ state }) => state === 'stopped' || state === 'paused') ?? lacks[0] ?? null;
   }
 
-  /** Somebody has said that the present pause is intended. */
+  /** Stops missing a database's writes, because somebody has called the present pause intended. */
   accept(name: string): void {
-    const one = this.#of(name);
-    Object.assign(one.habit, { isMissed: false, isIntended: true });
+    const { history } = this.#database(name);
+    history.isMissed = false;
+    history.isIntended = true;
   }
 
-  #of(name: string): Watched {
-    const known = this.#all.get(name);
-    if (known !== undefined) return known;
-    const habit = { ranMs: 0, lastMs: null, steadySinceMs: 0, isMissed: false, isIntended: false, pauses: [] };
-    const made = { pace: new Pace(), writtenMs: null, habit };
-    this.#all.set(name, made);
-    return made;
+  #database(name: string): WatchedDatabase {
+    const existing = this.#databases.get(name);
+    if (existing !== undefined) return existing;
+
+    const history = { ranMs: 0, lastMs: null, steadySinceMs: 0, isMissed: false, isIntended: false, pauses: [] };
+    const added = { pace: new Pace(), writtenMs: null, history };
+    this.#databases.set(name, added);
+    return added;
   }
 
-  #stateOf({ pace, habit }: Watched, nowMs: Millis): SourceLack['state'] {
+  #stateOf({ pace, history }: WatchedDatabase, nowMs: Millis): SourceLack['state'] {
     // An hourly job that is within its usual pause is no sign that data still arrives.
-    const goesOn = ({ pace: other }: Watched): boolean =>
-      other.supply(nowMs) === 'flowing' && ((other.lastMs ?? 0) > (pace.lastMs ?? 0) || other.arrivals > pace.arrivals);
-    if (pace.supply(nowMs) === 'stopped' && !habit.isIntended && !this.#read.some(goesOn)) return 'stopped';
-    if (habit.isMissed && habit.ranMs - (habit.lastMs ?? 0) > 1.5 * learnedPauseMs(habit) + marginMs) return 'paused';
+    const isStillWritten = ({ pace: other }: WatchedDatabase): boolean =>
+      other.state(nowMs) === 'flowing' && ((other.lastMs ?? 0) > (pace.lastMs ?? 0) || other.arrivals > pace.arrivals);
+    const hasStopped = pace.state(nowMs) === 'stopped' && !history.isIntended;
+    if (hasStopped && !this.#inUse.some(isStillWritten)) return 'stopped';
+
+    const pauseMs = history.ranMs - (history.lastMs ?? 0);
+    if (history.isMissed && pauseMs > 1.5 * learnedPauseMs(history) + marginMs) return 'paused';
+
     return pace.lastMs === null ? 'unwritten' : 'resting';
   }
 }
 
-function noteWrite(habit: Habit): void {
-  const { ranMs, lastMs, isIntended } = habit;
+function noteWrite(history: WriteHistory): void {
+  const { ranMs, lastMs, isIntended } = history;
   const lengthMs = ranMs - (lastMs ?? ranMs);
-  if (lastMs === null || lengthMs > steadyPauseMs) habit.steadySinceMs = ranMs;
-  habit.isMissed ||= ranMs - habit.steadySinceMs >= steadyMs;
-  habit.pauses = [{ lengthMs, endMs: ranMs, isIntended }, ...habit.pauses]
+
+  if (lastMs === null || lengthMs > steadyPauseMs) history.steadySinceMs = ranMs;
+  history.isMissed ||= ranMs - history.steadySinceMs >= steadyMs;
+
+  history.pauses = [{ lengthMs, endMs: ranMs, isIntended }, ...history.pauses]
     .filter(({ endMs }) => ranMs - endMs < memoryMs)
     .sort((a, b) => b.lengthMs - a.lengthMs)
     .slice(0, mostPauses);
-  habit.lastMs = ranMs;
-  habit.isIntended = false;
+
+  history.lastMs = ranMs;
+  history.isIntended = false;
 }
 
-/** A pause is learned once another of about its length has come, or one outage would hide the next. */
-function learnedPauseMs({ pauses }: Habit): Millis {
-  return (
-    pauses.find((one, at) => one.isIntended || (pauses[at + 1]?.lengthMs ?? 0) >= 0.9 * one.lengthMs)?.lengthMs ?? 0
-  );
+/**
+ * The longest pause that counts as usual. Unless it was intended, another of about its length must have come, or one
+ * outage would hide the next.
+ */
+function learnedPauseMs({ pauses }: WriteHistory): Millis {
+  for (const [index, { lengthMs, isIntended }] of pauses.entries()) {
+    const nextLongestMs = pauses[index + 1]?.lengthMs ?? 0;
+    if (isIntended || nextLongestMs >= 0.9 * lengthMs) return lengthMs;
+  }
+  return 0;
 }
 
-function isHabit(row: unknown): row is Habit {
+function isWriteHistory(row: unknown): row is WriteHistory {
   return (
     isObject(row) && typeof row['ranMs'] === 'number' && Array.isArray(row['pauses']) && row['pauses'].every(isObject)
   );

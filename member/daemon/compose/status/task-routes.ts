@@ -4,34 +4,45 @@ import type { KnownOutline } from '../../../health/routes/outline.ts';
 import { summarizeRoutes, type RouteSummary } from '../../../health/tasks/receiver-status.ts';
 import { routesOf, wiringOf, type Services } from '../../../handlers/routes/routes.ts';
 
+/** Says why a handler can't send, or returns null if it can. */
 export type Obstacles = Services['obstacle'];
 
+/** A cache of the tasks' route summaries. */
 export class TaskRoutes {
   #handlers: readonly HandlerSpec[] = [];
   #obstacle: Obstacles = () => null;
   #wiring = wiringOf([]);
-  #wired = new WeakMap<KnownOutline, RouteSummary>();
+  #summaries = new WeakMap<KnownOutline, RouteSummary>();
 
-  /** Call this before asking. `obstacle` must be another function whenever its answers may have changed. */
+  /**
+   * Empties the cache if the handlers or the configuration have changed. Call this before asking. `obstacle` must be
+   * another function whenever its answers may have changed.
+   */
   update(handlers: readonly HandlerSpec[], obstacle: Obstacles): void {
-    const isSame = handlers.length === this.#handlers.length && handlers.every((one, at) => one === this.#handlers[at]);
+    const isSame =
+      handlers.length === this.#handlers.length &&
+      handlers.every((handler, index) => handler === this.#handlers[index]);
     if (isSame && obstacle === this.#obstacle) return;
-    [this.#handlers, this.#obstacle] = [handlers, obstacle];
+
+    this.#handlers = handlers;
+    this.#obstacle = obstacle;
     this.#wiring = wiringOf(handlers);
-    this.#wired = new WeakMap();
+    this.#summaries = new WeakMap();
   }
 
   hasHandlers(topic: string): boolean {
     return (this.#wiring.handlersOf(topic)?.length ?? 0) > 0;
   }
 
-  /** `globals` are the services that the configuration has added to the running task. */
-  of(outline: KnownOutline, globals: () => readonly string[]): RouteSummary {
-    const known = this.#wired.get(outline);
-    if (known !== undefined) return known;
+  /** Where a task's routes lead. `globals` are the services that the configuration has added to the running task. */
+  summarize(outline: KnownOutline, globals: () => readonly string[]): RouteSummary {
+    const cached = this.#summaries.get(outline);
+    if (cached !== undefined) return cached;
+
     const services = { globals: globals(), obstacle: this.#obstacle };
-    const wired = summarizeRoutes(outline, routesOf(outline, { ...this.#wiring, services }));
-    this.#wired.set(outline, wired);
-    return wired;
+    const routes = routesOf(outline, { ...this.#wiring, services });
+    const summary = summarizeRoutes(outline, routes);
+    this.#summaries.set(outline, summary);
+    return summary;
   }
 }

@@ -8,20 +8,21 @@ import type { StoreWrite } from '../../../base/store.ts';
 import { judgeTask } from '../../../health/tasks/judge.ts';
 import type { Receiver, SourceLack } from '../../../health/tasks/record.ts';
 import type { RouteMemory } from '../../../health/tasks/route-memory.ts';
-import { TaskHistory } from '../../../health/tasks/task-history.ts';
+import { TaskHistory, type TaskMemory } from '../../../health/tasks/task-history.ts';
 import { isTroubled, type JudgedTask } from '../../../health/tasks/task-report.ts';
 import type { TaskCounters } from '../../../health/tasks/task-counters.ts';
-import { unknownReceivers, receiverStatus } from '../../../health/tasks/receiver-status.ts';
+import { receiverStatus, unknownReceivers, type ReceiverStatus } from '../../../health/tasks/receiver-status.ts';
 import type { OpinionPeers } from '../opinion-peers.ts';
 import type { StoreLink } from '../store-link.ts';
 import { PeerInputs } from './peer-inputs.ts';
-import { handlerKeyOf, stateOfRoute, type Moment, type Outlet } from './receivers.ts';
+import { handlerKeyOf, stateOfRoute, type DeliverySnapshot, type RunningAlertNode } from './receivers.ts';
 import { Sources, type SourceState } from './sources.ts';
 import type { TaskRoutes } from './task-routes.ts';
 
+/** A task of this member, whether it runs or not. */
 export interface DefinedTask {
   readonly id: string;
-  /** See `JudgedTask`. */
+  /** What people call it, if that is not its ID. */
   readonly name?: string;
   readonly isEnabled: boolean;
   readonly isInternal: boolean;
@@ -38,9 +39,10 @@ export interface RunningRules {
   /** The topics that they feed, and the databases that they read. */
   readonly topics: ReadonlySet<string>;
   readonly sources: readonly SourceState[];
-  /** Empty for a batch task. Tasks with the same databases get the same list. */
+  /** The databases that a task reads. Empty for a batch task. Tasks with the same databases get the same list. */
   sourcesOf(task: string): readonly SourceState[];
-  outletsOf(task: string): readonly Outlet[];
+  /** A task's alert nodes. */
+  alertNodesOf(task: string): readonly RunningAlertNode[];
 }
 
 export interface TaskWatchOptions {
@@ -50,32 +52,30 @@ export interface TaskWatchOptions {
   readonly peers: OpinionPeers;
 }
 
-/** No task has a space in its ID. */
-const [table, sourcesKey] = ['task-health', 'the databases'];
+/** What all tasks share while they are judged. */
+interface JudgingContext {
+  readonly running: RunningRules;
+  readonly routes: TaskRoutes;
+  readonly snapshot: DeliverySnapshot;
+  readonly findLack: (sources: readonly SourceState[]) => SourceLack | null;
+}
+
+/** The table has one row for each task, by its ID. */
+const table = 'task-health';
+/** The key of the row about the databases. No task has a space in its ID. */
+const sourcesKey = 'the databases';
 /** A crash loses this much of what has been learned. A trouble is saved as soon as it begins or ends. */
 const saveEveryMs = 30 * 60_000;
 /** A member that was frozen has not watched, so that time is no pause of its data. */
 const longestStepMs = 5_000;
 
-const outletOf = (outlets: readonly Outlet[], { node }: { readonly node: string }) =>
-  outlets.find(({ name }) => name === node);
-const isWorkingPager = ({ route: { end }, isRefusing }: Receiver): boolean =>
-  end.destination.role === 'pager' && end.obstacle === null && isRefusing === false;
-
-const marks = new WeakMap<RouteMemory, string>();
-
-/** Changes when other receivers are expected. */
-function markOf(routes: RouteMemory): string {
-  const owed = () => routes.settled.flatMap(({ key, role, count }) => (count > 0 ? key + role + count : [])).join();
-  return remembered(marks, routes, owed);
-}
-
+/** Keeps the history and the latest judgement of each of a member's tasks. */
 export class TaskWatch {
   readonly #options: TaskWatchOptions;
   readonly #histories = new Map<string, TaskHistory>();
   readonly #sources: Sources;
   readonly #peers: PeerInputs;
-  /** What each task's row was saved for. */
+  /** The `saveFingerprint` of each task at its last save. */
   readonly #saved = new Map<string, string>();
   readonly #judged = new Map<string, JudgedTask>();
   #listed: readonly DefinedTask[] = [];
@@ -84,101 +84,130 @@ export class TaskWatch {
 
   constructor(options: TaskWatchOptions, nowMs: Millis) {
     this.#options = options;
+    this.#peers = new PeerInputs(options.peers);
+    this.#sampledMs = nowMs;
+    this.#savedMs = nowMs;
+
     const rows = new Map(options.store.rows(table));
     this.#sources = new Sources(rows.get(sourcesKey));
-    for (const [id, row] of rows) if (id !== sourcesKey) this.#histories.set(id, new TaskHistory(row));
-    this.#peers = new PeerInputs(options.peers);
-    this.#sampledMs = this.#savedMs = nowMs;
+    for (const [id, row] of rows) {
+      if (id !== sourcesKey) this.#histories.set(id, new TaskHistory(row));
+    }
   }
 
-  /** Call this once a second. */
+  /** Reads the counters of all tasks, and the writes to their databases. Call this once a second. */
   sample(tasks: readonly DefinedTask[], nowMs: Millis): void {
     const elapsedMs = Math.round(Math.min(nowMs - this.#sampledMs, longestStepMs));
     this.#sampledMs = nowMs;
-    for (const { id, counters } of tasks) this.#historyOf(id).sample(counters, elapsedMs);
+
+    for (const { id, counters } of tasks) this.#history(id).sample(counters, elapsedMs);
     this.#sources.sample(this.#options.running().sources, nowMs, elapsedMs);
   }
 
-  judge(tasks: readonly DefinedTask[], routes: TaskRoutes, moment: Moment, nowMs: Millis): readonly JudgedTask[] {
-    const running = this.#options.running();
-    const isUnfed = (topic: string): boolean => !running.topics.has(topic) && routes.hasHandlers(topic);
+  /** Judges all tasks, and saves those whose troubles have changed. */
+  judge(
+    tasks: readonly DefinedTask[],
+    routes: TaskRoutes,
+    snapshot: DeliverySnapshot,
+    nowMs: Millis,
+  ): readonly JudgedTask[] {
     // Thousands of tasks read the same few databases.
     const lacks = new Map<readonly SourceState[], SourceLack | null>();
-    const lackOf = (sources: readonly SourceState[]) =>
+    const findLack = (sources: readonly SourceState[]) =>
       remembered(lacks, sources, () => this.#sources.lackOf(sources, nowMs));
-    const judged = tasks.map((task): JudgedTask => {
-      const { id, isEnabled, isInternal, error, counters } = task;
-      const [history, sources, outlets] = [this.#historyOf(id), running.sourcesOf(id), running.outletsOf(id)];
-      history.sample(counters, 0);
-      const outline = task.outline();
-      const alerts = alertsIn(outline);
-      const ways =
-        counters === null || outline.known === 'nothing'
-          ? unknownReceivers
-          : receiverStatus(
-              routes.of(outline, () => [...new Set(outlets.flatMap(({ globals }) => globals))]),
-              (route) => stateOfRoute(route, outletOf(outlets, route), moment),
-            );
-      const record = history.updateRecord({
-        isEnabled,
-        isInternal,
-        hasAlerts: alerts.length > 0,
-        stop: counters === null && error !== '' ? error : null,
-        source: isInternal ? null : lackOf(sources),
-        isBehindPeers: this.#peers.isBehind(id),
-        receivers: ways.receivers,
-        reach: ways.reach,
-        unusable: ways.unusable,
-        unheard: ways.unheard,
-        unfed: counters === null ? (alerts.find(({ topic }) => isUnfed(topic))?.topic ?? null) : null,
-      });
-      const isCritical = record.shortfalls.some(({ now }) =>
-        record.reach?.some((one) => one.key === now.key && outletOf(outlets, one)?.isCritical() === true),
-      );
-      return { id, name: task.name ?? id, record, findings: judgeTask(record), isCritical };
-    });
+
+    const context = { running: this.#options.running(), routes, snapshot, findLack };
+    const judged = tasks.map((task) => this.#judgeTask(task, context));
+
     if (tasks !== this.#listed) this.#judged.clear();
     this.#listed = tasks;
-    for (const one of judged) this.#judged.set(one.id, one);
+    for (const task of judged) this.#judged.set(task.id, task);
+
     this.#askPeers(nowMs);
-    this.save(nowMs, nowMs - this.#savedMs >= saveEveryMs);
+    const isFullSaveDue = nowMs - this.#savedMs >= saveEveryMs;
+    this.save(nowMs, isFullSaveDue);
     return judged;
   }
 
+  #judgeTask(task: DefinedTask, context: JudgingContext): JudgedTask {
+    const { id, name = id, isEnabled, isInternal, error, counters } = task;
+    const history = this.#history(id);
+    history.sample(counters, 0);
+
+    const isRunning = counters !== null;
+    const outline = task.outline();
+    const sources = context.running.sourcesOf(id);
+    const nodes = context.running.alertNodesOf(id);
+    const { receivers, reach, unusable, unheard } = isRunning
+      ? findReceivers(outline, nodes, context)
+      : unknownReceivers;
+
+    const record = history.updateRecord({
+      isEnabled,
+      isInternal,
+      hasAlerts: alertsIn(outline).length > 0,
+      stop: !isRunning && error !== '' ? error : null,
+      source: isInternal ? null : context.findLack(sources),
+      isBehindPeers: this.#peers.isBehind(id),
+      receivers,
+      reach,
+      unusable,
+      unheard,
+      unfed: isRunning ? null : findUnfedTopic(outline, context),
+    });
+
+    const isCritical = record.shortfalls.some(({ now }) =>
+      reach?.some(({ key, node }) => key === now.key && findNode(nodes, node)?.isCritical() === true),
+    );
+    return { id, name, record, findings: judgeTask(record), isCritical };
+  }
+
   /** The refusing chats and logs, as `topic/handler`, all of whose alert nodes also have a pager that works. */
-  besidePagers(moment: Moment): ReadonlySet<string> {
-    if (moment.refusals.size === 0) return new Set();
-    const [minor, major] = [new Set<string>(), new Set<string>()];
+  besidePagers(snapshot: DeliverySnapshot): ReadonlySet<string> {
+    if (snapshot.refusals.size === 0) return new Set();
+
     const running = this.#options.running();
-    for (const { id, record } of this.#judged.values())
-      for (const { route } of record.receivers?.filter(({ isRefusing }) => isRefusing) ?? []) {
-        const isBesidePager =
-          roleRank(route.end.destination.role) <= roleRank('chat') &&
-          record.receivers?.some((other) => other.route.node === route.node && isWorkingPager(other)) === true;
-        (isBesidePager ? minor : major).add(handlerKeyOf(route, outletOf(running.outletsOf(id), route), moment));
+    const minor = new Set<string>();
+    const major = new Set<string>();
+
+    for (const { id, record } of this.#judged.values()) {
+      const receivers = record.receivers ?? [];
+
+      for (const { route } of receivers.filter(({ isRefusing }) => isRefusing)) {
+        const isChatOrLog = roleRank(route.end.destination.role) <= roleRank('chat');
+        const hasPager = receivers.some((other) => other.route.node === route.node && isWorkingPager(other));
+        const key = handlerKeyOf(route, findNode(running.alertNodesOf(id), route.node), snapshot);
+
+        if (isChatOrLog && hasPager) minor.add(key);
+        else major.add(key);
       }
+    }
+
     return new Set([...minor].filter((key) => !major.has(key)));
   }
 
-  /** As of the last judgement. */
+  /** A task as it was last judged. */
   get(id: string): JudgedTask | undefined {
     return this.#judged.get(id);
   }
 
   /** How long ago a task that gets data has last had some. Null for any other. */
   inputAgeMs(id: string): Millis | null {
-    return this.get(id)?.record.intake === 'selected' ? this.#historyOf(id).inputAgeMs : null;
+    return this.get(id)?.record.intake === 'selected' ? this.#history(id).inputAgeMs : null;
   }
 
   /** How long ago a point from outside has last reached a task with alerts. Null if none has since the start. */
   lastPointAgeMs(): Millis | null {
     const ages = [...this.#judged.values()]
       .filter(({ record }) => record.isEnabled && record.stop === null && record.hasAlerts && !record.isInternal)
-      .flatMap(({ id }) => this.#historyOf(id).inputAgeMs ?? []);
+      .flatMap(({ id }) => this.#history(id).inputAgeMs ?? []);
     return ages.length === 0 ? null : ages.reduce((least, age) => Math.min(least, age));
   }
 
-  /** Somebody has called it intended that these tasks lack their data or their receivers. What they do have stays expected. */
+  /**
+   * Stops expecting the data or the receivers that these tasks lack, because somebody has called that intended. What
+   * they do have stays expected.
+   */
   accept(ids: readonly string[], nowMs: Millis): void {
     for (const id of ids) {
       const { source = null, supply } = this.get(id)?.record ?? {};
@@ -189,12 +218,12 @@ export class TaskWatch {
     this.#askPeers(nowMs);
   }
 
-  /** The same for all tasks that have lost their receivers within this time. */
+  /** Stops expecting the receivers that any task has lost within this time. */
   acceptCuts(withinMs: Millis): void {
     for (const history of this.#histories.values()) history.acceptCut(withinMs);
   }
 
-  /** A plan takes these away. */
+  /** Stops expecting the receivers that a plan takes away. */
   acceptLosses(losses: readonly Loss[]): void {
     for (const { task, left } of losses) this.#histories.get(task)?.acceptLoss(left);
   }
@@ -202,45 +231,98 @@ export class TaskWatch {
   /** Whether the task is known to have no handler, and to have never had one for long. */
   isUnwired(id: string): boolean {
     const { reach, routes } = this.#histories.get(id)?.memory ?? {};
-    const hasHad = reach?.isOwed === true || routes?.settled.some(({ count }) => count > 0) === true;
-    return this.get(id)?.record.receivers?.length === 0 && !hasHad;
+    const hadReceivers = reach?.isOwed === true || routes?.settled.some(({ count }) => count > 0) === true;
+    return this.get(id)?.record.receivers?.length === 0 && !hadReceivers;
   }
 
   /** Saves the tasks whose troubles have changed, or all. It forgets those that were deleted. */
   save(nowMs: Millis, isAll: boolean): void {
     const writes: StoreWrite[] = [];
+
     for (const [key, { memory }] of this.#histories) {
-      const { findings, record } = this.get(key) ?? {};
-      if (findings === undefined) {
+      const task = this.get(key);
+      if (task === undefined) {
         this.#histories.delete(key);
         this.#saved.delete(key);
         writes.push({ table, key, value: null });
         continue;
       }
-      // Declared data is expected from its first point on, also after a crash.
-      const isExpected = (record?.expectedMs ?? 0) > 0 && record?.supply !== 'waiting';
-      const troubles = findings.filter(isTroubled).map(({ cause }) => cause);
-      const mark = `${troubles.join()}${memory.reach.isOwed ? ' owed' : ''}${isExpected ? ' expected' : ''}${markOf(memory.routes)}`;
-      if (!isAll && mark === (this.#saved.get(key) ?? '')) continue;
-      this.#saved.set(key, mark);
-      writes.push({ table, key, value: { ...memory, flows: memory.flows.map((flow) => ({ ...flow })) } });
+
+      const fingerprint = saveFingerprint(task, memory);
+      const hasChanged = fingerprint !== (this.#saved.get(key) ?? '');
+      if (!isAll && !hasChanged) continue;
+
+      this.#saved.set(key, fingerprint);
+      const flows = memory.flows.map((flow) => ({ ...flow }));
+      writes.push({ table, key, value: { ...memory, flows } });
     }
+
     if (isAll) this.#savedMs = nowMs;
     if (writes.length === 0) return;
+
     writes.push({ table, key: sourcesKey, value: this.#sources.saved() });
     this.#options.store.commit({ durability: 'group', writes });
   }
 
   #askPeers(nowMs: Millis): void {
     const isQuiet = ({ id, record: { supply, intake, hasAlerts, isInternal } }: JudgedTask): boolean =>
-      supply === 'quiet' && intake !== 'selected' && hasAlerts && !isInternal && this.#historyOf(id).isUsedToInput;
+      supply === 'quiet' && intake !== 'selected' && hasAlerts && !isInternal && this.#history(id).isUsedToInput;
+
     const quiet = [...this.#judged.values()].filter(isQuiet).map(({ id }) => id);
     this.#peers.update(quiet, nowMs);
   }
 
-  #historyOf(id: string): TaskHistory {
+  #history(id: string): TaskHistory {
     const history = this.#histories.get(id) ?? new TaskHistory();
     this.#histories.set(id, history);
     return history;
   }
+}
+
+function findNode(nodes: readonly RunningAlertNode[], name: string): RunningAlertNode | undefined {
+  return nodes.find((node) => node.name === name);
+}
+
+function findReceivers(
+  outline: Outline,
+  nodes: readonly RunningAlertNode[],
+  { routes, snapshot }: JudgingContext,
+): ReceiverStatus {
+  if (outline.known === 'nothing') return unknownReceivers;
+
+  const listGlobals = () => [...new Set(nodes.flatMap(({ globals }) => globals))];
+  const summary = routes.summarize(outline, listGlobals);
+  return receiverStatus(summary, (route) => stateOfRoute(route, findNode(nodes, route.node), snapshot));
+}
+
+/** One of a script's topics that has handlers, and that no running task feeds. */
+function findUnfedTopic(outline: Outline, { running, routes }: JudgingContext): string | null {
+  const unfed = alertsIn(outline).find(({ topic }) => !running.topics.has(topic) && routes.hasHandlers(topic));
+  return unfed?.topic ?? null;
+}
+
+function isWorkingPager({ route: { end }, isRefusing }: Receiver): boolean {
+  return end.destination.role === 'pager' && end.obstacle === null && isRefusing === false;
+}
+
+/** A text that changes whenever a task's row must be saved at once. Empty if the task has nothing urgent to save. */
+function saveFingerprint({ findings, record }: JudgedTask, memory: TaskMemory): string {
+  const troubles = findings.filter(isTroubled).map(({ cause }) => cause);
+  // Declared data is expected from its first point on, also after a crash.
+  const expectsData = (record.expectedMs ?? 0) > 0 && record.supply !== 'waiting';
+
+  let fingerprint = troubles.join();
+  if (memory.reach.isOwed) fingerprint += ' owed';
+  if (expectsData) fingerprint += ' expected';
+  return fingerprint + routeFingerprint(memory.routes);
+}
+
+const routeFingerprints = new WeakMap<RouteMemory, string>();
+
+/** A text that changes when other receivers are expected. */
+function routeFingerprint(routes: RouteMemory): string {
+  return remembered(routeFingerprints, routes, () => {
+    const expected = routes.settled.filter(({ count }) => count > 0);
+    return expected.map(({ key, role, count }) => key + role + count).join();
+  });
 }

@@ -5,6 +5,7 @@ import type { JsonValue } from '../../../base/store.ts';
 import { namedSummary, type Warning } from '../../../health/warnings/warning.ts';
 import { isWarningCode, warningKinds, type WarningCode } from '../../../health/warnings/warnings.ts';
 
+/** The beginning or the end of a warning, for the history of the members. */
 export interface WarningChange {
   readonly kind: 'warning-began' | 'warning-ended';
   readonly code: WarningCode;
@@ -15,52 +16,61 @@ export interface WarningChange {
 }
 
 /** The subjects of one warning that have begun together. It lasts while any of them does. */
-interface Spell {
+interface Episode {
   readonly code: WarningCode;
   readonly subjects: readonly string[];
   readonly summary: string;
   readonly sinceMs: Millis;
   readonly isNote: boolean;
-  isTold: boolean;
+  /** Its beginning has been reported. */
+  isAnnounced: boolean;
   missingSinceMs: Millis | null;
   /** After a start, a member needs time to see a warning again. */
   endsNotBeforeMs: Millis;
 }
 
 /** A warning that comes and goes faster than this would fill the history. */
-const [beginsAfterMs, endsAfterMs] = [5_000, 10_000];
+const beginsAfterMs = 5_000;
+const endsAfterMs = 10_000;
 const startMs = 60_000;
 
 const subjectsOf = ({ subjects }: Warning): readonly string[] => (subjects.length === 0 ? [''] : subjects);
 const isOnlyNote = ({ code, impact = warningKinds[code].impact }: Pick<Warning, 'code' | 'impact'>): boolean =>
   impact === 'none' && warningKinds[code].severity === 'none';
 /** A note that turns into a problem begins anew. */
-const keyOf = (code: string, isNote: boolean, subject: string): string => `${code} ${isNote} ${subject}`;
+const episodeKey = (code: string, isNote: boolean, subject: string): string => `${code} ${isNote} ${subject}`;
 
+/** The start times of a member's present warnings. */
 export class WarningTimes {
-  readonly #spells = new Map<string, Spell>();
+  readonly #episodes = new Map<string, Episode>();
 
   /** `offsetMs` turns the time of the monotonic clock into that of the wall clock. */
   constructor(saved: JsonValue | undefined, nowMs: Millis, offsetMs: number) {
-    for (const row of Array.isArray(saved) ? saved : []) {
-      const { code, subjects, summary, wallMs, isNote } = isObject(row) ? row : {};
+    if (!Array.isArray(saved)) return;
+
+    for (const row of saved) {
+      if (!isObject(row)) continue;
+
+      const { code, subjects, summary, wallMs, isNote } = row;
       if (typeof code !== 'string' || !isWarningCode(code) || !Array.isArray(subjects)) continue;
-      const endsNotBeforeMs = nowMs + (warningKinds[code].returnsWithinMs ?? startMs);
-      const times = { sinceMs: Number(wallMs) - offsetMs, missingSinceMs: null, endsNotBeforeMs };
+
       this.#add({
         code,
         subjects: subjects.map(String),
         summary: String(summary),
         isNote: isNote === true || isOnlyNote({ code }),
-        isTold: true,
-        ...times,
+        isAnnounced: true,
+        sinceMs: Number(wallMs) - offsetMs,
+        missingSinceMs: null,
+        endsNotBeforeMs: nowMs + (warningKinds[code].returnsWithinMs ?? startMs),
       });
     }
   }
 
+  /** What to store, and to give to the constructor after a restart. */
   saved(offsetMs: number): JsonValue {
-    return [...new Set(this.#spells.values())]
-      .filter(({ isTold }) => isTold)
+    return [...new Set(this.#episodes.values())]
+      .filter(({ isAnnounced }) => isAnnounced)
       .map(({ code, subjects, summary, isNote, sinceMs }) => ({
         code,
         subjects,
@@ -70,45 +80,60 @@ export class WarningTimes {
       }));
   }
 
+  /** Takes all present warnings, and returns those that have begun or ended. */
   update(warnings: readonly Warning[], nowMs: Millis): readonly WarningChange[] {
-    const present = new Set<Spell | undefined>();
+    const present = new Set<Episode | undefined>();
     for (const warning of warnings) {
-      const [{ code }, isNote] = [warning, isOnlyNote(warning)];
-      const subjects = subjectsOf(warning).filter((subject) => !this.#spells.has(keyOf(code, isNote, subject)));
+      const { code } = warning;
+      const isNote = isOnlyNote(warning);
+
+      const subjects = subjectsOf(warning).filter((subject) => !this.#episodes.has(episodeKey(code, isNote, subject)));
       const times = { sinceMs: nowMs, missingSinceMs: null, endsNotBeforeMs: 0 };
-      this.#add({ code, subjects, summary: namedSummary(warning), isNote, isTold: false, ...times });
-      for (const subject of subjectsOf(warning)) present.add(this.#spells.get(keyOf(code, isNote, subject)));
+      this.#add({ code, subjects, summary: namedSummary(warning), isNote, isAnnounced: false, ...times });
+
+      for (const subject of subjectsOf(warning)) present.add(this.#episodes.get(episodeKey(code, isNote, subject)));
     }
-    return [...new Set(this.#spells.values())].flatMap((spell) =>
-      present.has(spell) ? this.#seen(spell, nowMs) : this.#missed(spell, nowMs),
-    );
+
+    const changes: WarningChange[] = [];
+    for (const episode of new Set(this.#episodes.values())) {
+      if (present.has(episode)) changes.push(...this.#notePresent(episode, nowMs));
+      else changes.push(...this.#noteMissing(episode, nowMs));
+    }
+    return changes;
   }
 
-  /** For a warning of the last update. */
+  /** How long a warning of the last update has lasted, for its oldest subject. */
   lastedMs(warning: Warning, nowMs: Millis): Millis {
-    const sinceOf = (subject: string): Millis =>
-      this.#spells.get(keyOf(warning.code, isOnlyNote(warning), subject))?.sinceMs ?? nowMs;
-    return subjectsOf(warning).reduce((most, subject) => Math.max(most, nowMs - sinceOf(subject)), 0);
+    let sinceMs = nowMs;
+    for (const subject of subjectsOf(warning)) {
+      const episode = this.#episodes.get(episodeKey(warning.code, isOnlyNote(warning), subject));
+      if (episode !== undefined) sinceMs = Math.min(sinceMs, episode.sinceMs);
+    }
+    return nowMs - sinceMs;
   }
 
-  #add(spell: Spell): void {
-    for (const subject of spell.subjects) this.#spells.set(keyOf(spell.code, spell.isNote, subject), spell);
+  #add(episode: Episode): void {
+    for (const subject of episode.subjects)
+      this.#episodes.set(episodeKey(episode.code, episode.isNote, subject), episode);
   }
 
-  #seen(spell: Spell, nowMs: Millis): readonly WarningChange[] {
-    const { code, summary, sinceMs, isNote, isTold } = spell;
-    spell.missingSinceMs = null;
-    spell.endsNotBeforeMs = 0;
-    if (isTold || nowMs - sinceMs < beginsAfterMs) return [];
-    spell.isTold = true;
+  #notePresent(episode: Episode, nowMs: Millis): readonly WarningChange[] {
+    const { code, summary, sinceMs, isNote, isAnnounced } = episode;
+    episode.missingSinceMs = null;
+    episode.endsNotBeforeMs = 0;
+    if (isAnnounced || nowMs - sinceMs < beginsAfterMs) return [];
+
+    episode.isAnnounced = true;
     return [{ kind: 'warning-began', code, summary, isNote, atMs: sinceMs }];
   }
 
-  #missed(spell: Spell, nowMs: Millis): readonly WarningChange[] {
-    const { code, subjects, summary, isNote, isTold, endsNotBeforeMs } = spell;
-    const atMs = (spell.missingSinceMs ??= nowMs);
-    if (isTold && nowMs < Math.max(atMs + endsAfterMs, endsNotBeforeMs)) return [];
-    for (const subject of subjects) this.#spells.delete(keyOf(code, isNote, subject));
-    return isTold ? [{ kind: 'warning-ended', code, summary, isNote, atMs }] : [];
+  #noteMissing(episode: Episode, nowMs: Millis): readonly WarningChange[] {
+    const { code, subjects, summary, isNote, isAnnounced, endsNotBeforeMs } = episode;
+    episode.missingSinceMs ??= nowMs;
+    const atMs = episode.missingSinceMs;
+    if (isAnnounced && nowMs < Math.max(atMs + endsAfterMs, endsNotBeforeMs)) return [];
+
+    for (const subject of subjects) this.#episodes.delete(episodeKey(code, isNote, subject));
+    return isAnnounced ? [{ kind: 'warning-ended', code, summary, isNote, atMs }] : [];
   }
 }

@@ -23,7 +23,7 @@ export function inlineTopicOf({ taskMaster, taskId }: PipelineEnvironment, node:
   return `${taskMaster}:${taskId}:${node}`;
 }
 
-export function outletsOf(
+export function alertNodesOf(
   node: AlertNode,
   environment: PipelineEnvironment,
 ): { readonly topics: NodeTopics; readonly handlers: readonly HandlerSpec[] } {
