@@ -6,16 +6,17 @@ import { isStamp } from '../../../cluster/message-reader.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
 import type { Catalog, CatalogChange, ChangeContext, Planned } from '../../../tasks/catalog.ts';
 import { setAsideName } from '../../../tasks/set-aside-name.ts';
-import { planTaking, type Batch, type Taking } from './plan-taking.ts';
+import { planTaking, type EntryBatch, type TakingPlan } from './plan-taking.ts';
 import type { TableFollower, TaskTable } from './task-table.ts';
-import { digestOf, isTask, rowOf, type Holdings, type Kind, type Taken } from './versions.ts';
+import { itemDigest, isTaskItem, sharedRow, type Holdings, type ItemKind, type TakenEntry } from './versions.ts';
 
+/** The table of the store that has a `TakenEntry` for each shared task and template. */
 export const takenTable = 'shared-tasks';
 
 /** A member's stored and running tasks. */
 export interface CatalogPort {
   catalog(): Catalog;
-  isLoaded(kind: Kind, id: string): boolean;
+  isLoaded(kind: ItemKind, id: string): boolean;
   /** Works out a change in its turn, stores it, and stops and starts its tasks. */
   change(
     plan: (catalog: Catalog, context: ChangeContext) => Generator<void, Planned>,
@@ -31,13 +32,25 @@ export interface FollowerOptions {
   readonly onError: (message: string, detail: string) => void;
 }
 
+/** One attempt to apply a batch. The catalog plans a change in its own turn, and the plan is then filled in here. */
+interface Attempt {
+  readonly batch: EntryBatch;
+  /** The versions that are safe in `removed/`, by `displacedKey`. */
+  readonly kept: ReadonlySet<string>;
+  /** The displaced versions that are not yet. */
+  unkept: TakingPlan['displaced'];
+  plan?: TakingPlan;
+  catalogBefore?: Catalog;
+}
+
 const retryMs = 1_000;
 
+/** Applies the table's batches to the catalog, in order and one at a time. It retries a batch that can't be stored. */
 export class CatalogFollower implements TableFollower {
   readonly #options: FollowerOptions;
-  readonly #taken = new Map<string, Taken>();
+  readonly #taken = new Map<string, TakenEntry>();
   /** Batches, and the callers that wait for those before them. */
-  readonly #queue: (Batch | (() => void))[] = [];
+  readonly #queue: (EntryBatch | (() => void))[] = [];
   /** Rows about entries that the table has dropped. The next change deletes them. */
   #outdated: readonly StoreWrite[] = [];
   #phase: 'starting' | 'running' | 'stopped' = 'starting';
@@ -45,10 +58,15 @@ export class CatalogFollower implements TableFollower {
 
   constructor(options: FollowerOptions) {
     this.#options = options;
-    for (const [key, row] of options.rows) if (isTaken(row)) this.#taken.set(key, row);
+    for (const [key, row] of options.rows) {
+      if (isTaken(row)) this.#taken.set(key, row);
+    }
   }
 
-  /** Calls `done` when the enabled tasks may start. What was changed or deleted meanwhile must not run once more. */
+  /**
+   * Catches up with the table. Calls `done` when the enabled tasks may start. What was changed or deleted meanwhile
+   * must not run once more.
+   */
   start(done: () => void): void {
     const { table } = this.#options;
     table.whenFetched(() => {
@@ -56,6 +74,7 @@ export class CatalogFollower implements TableFollower {
       const outdated = [...this.#taken.keys()].filter((key) => !keys.has(key));
       for (const key of outdated) this.#taken.delete(key);
       this.#outdated = outdated.map((key) => ({ table: takenTable, key, value: null }));
+
       table.follow(this);
       this.whenApplied(() => {
         if (this.#phase === 'stopped') return;
@@ -67,15 +86,16 @@ export class CatalogFollower implements TableFollower {
 
   stop(): void {
     this.#phase = 'stopped';
-    this.#release();
+    this.#releaseWaiters();
   }
 
+  /** The member's present tasks and templates, and the entries that they come from. */
   holdings(membership = this.#options.table.membership()): Holdings {
     const { tasks } = this.#options;
     return {
       catalog: tasks.catalog(),
       isLoaded: (kind, id) => tasks.isLoaded(kind, id),
-      takenOf: (key) => {
+      lastTaken: (key) => {
         const taken = this.#taken.get(key);
         return taken?.membership === membership ? taken : undefined;
       },
@@ -92,92 +112,128 @@ export class CatalogFollower implements TableFollower {
     return this.#state !== 'busy';
   }
 
-  take(batch: Batch): void {
+  take(batch: EntryBatch): void {
     this.#queue.push(batch);
-    this.#next();
+    this.#drainQueue();
   }
 
   whenApplied(done: () => void): void {
     if (!this.isFollowing) return done();
     this.#queue.push(done);
-    this.#next();
+    this.#drainQueue();
   }
 
-  #next(): void {
+  #drainQueue(): void {
     while (this.#state === 'idle' && this.#phase !== 'stopped') {
       const first = this.#queue.shift();
       if (first === undefined) return;
+
       if (typeof first === 'function') first();
       else this.#apply(first, new Set());
     }
   }
 
-  /** `kept` has the digests of the versions that are safe in `removed/`. Nothing is replaced until all of them are. */
-  #apply(batch: Batch, kept: ReadonlySet<string>): void {
+  /** Applies one batch. Nothing is replaced until all the versions that it displaces have been set aside. */
+  #apply(batch: EntryBatch, kept: ReadonlySet<string>): void {
     if (this.#phase === 'stopped') return;
     if (this.#state === 'idle') this.#state = 'busy';
-    const planned: { taking?: Taking; unkept?: Taking['displaced']; before?: Catalog } = {};
-    const [holdings, changeOf] = [() => this.holdings(batch.membership), (taking: Taking) => this.#changeOf(taking)];
-    function* plan(catalog: Catalog, context: ChangeContext): Generator<void, Planned> {
-      const taking = yield* planTaking(holdings(), batch, context);
-      const unkept = taking.displaced.filter(({ item, by }) => !kept.has(by.key + digestOf(item)));
-      Object.assign(planned, { taking, unkept, before: catalog });
-      return ok(unkept.length > 0 ? undefined : changeOf(taking));
+
+    const attempt: Attempt = { batch, kept, unkept: [] };
+    this.#options.tasks.change(
+      (catalog, context) => this.#plan(attempt, catalog, context),
+      (result) => this.#finishAttempt(attempt, result),
+    );
+  }
+
+  *#plan(attempt: Attempt, catalog: Catalog, context: ChangeContext): Generator<void, Planned> {
+    const { batch, kept } = attempt;
+    const plan = yield* planTaking(this.holdings(batch.membership), batch, context);
+
+    attempt.plan = plan;
+    attempt.catalogBefore = catalog;
+    attempt.unkept = plan.displaced.filter((version) => !kept.has(displacedKey(version)));
+
+    if (attempt.unkept.length > 0) return ok(undefined);
+    return ok(this.#catalogChange(plan));
+  }
+
+  #finishAttempt({ batch, kept, unkept, plan, catalogBefore }: Attempt, result: Result<string, ApiError>): void {
+    const { tasks, table } = this.#options;
+
+    if (unkept.length > 0) {
+      const keptAfterwards = new Set([...kept, ...unkept.map(displacedKey)]);
+      this.#setAside(unkept, () => this.#apply(batch, keptAfterwards));
+      return;
     }
-    this.#options.tasks.change(plan, (result) => {
-      const { taking, unkept = [], before } = planned;
-      if (unkept.length > 0) {
-        const names = unkept.map(({ item, by }) => by.key + digestOf(item));
-        return this.#setAside(unkept, () => this.#apply(batch, new Set([...kept, ...names])));
-      }
-      // A task that can't start is stored all the same, and its health has the error.
-      if (taking !== undefined && (result.ok || this.#options.tasks.catalog() !== before)) return this.#applied(taking);
-      if (this.#state !== 'failing')
-        this.#options.onError("can't store shared tasks", result.ok ? '' : result.error.message);
-      this.#state = 'failing';
-      this.#release();
-      this.#options.table.clock.startTimer(retryMs, () => this.#apply(batch, kept));
-    });
+
+    // A task that can't start is stored all the same, and its health has the error.
+    const isStored = result.ok || tasks.catalog() !== catalogBefore;
+    if (plan !== undefined && isStored) {
+      this.#noteApplied(plan);
+      return;
+    }
+
+    const detail = result.ok ? '' : result.error.message;
+    if (this.#state !== 'failing') this.#options.onError("can't store shared tasks", detail);
+    this.#state = 'failing';
+    this.#releaseWaiters();
+    table.clock.startTimer(retryMs, () => this.#apply(batch, kept));
   }
 
-  #changeOf({ change, taken }: Taking): CatalogChange | undefined {
-    const rows = Array.from(taken, ([key, one]) => ({ table: takenTable, key, value: rowOfTaken(one) }));
+  #catalogChange({ change, taken }: TakingPlan): CatalogChange | undefined {
+    const rows = Array.from(taken, ([key, entry]) => ({ table: takenTable, key, value: rowOfTaken(entry) }));
     const writes = [...this.#outdated, ...rows];
-    return writes.length === 0 ? undefined : { ...change, runs: this.#phase === 'running' ? change.runs : [], writes };
+    if (writes.length === 0) return undefined;
+
+    // While the member starts, no task runs yet.
+    const runs = this.#phase === 'running' ? change.runs : [];
+    return { ...change, runs, writes };
   }
 
-  #applied({ taken, unreadable }: Taking): void {
-    for (const [key, one] of taken) this.#taken.set(key, one);
+  #noteApplied({ taken, unreadable }: TakingPlan): void {
+    for (const [key, entry] of taken) this.#taken.set(key, entry);
     for (const key of unreadable) this.#options.onError('ignoring an unreadable shared task', key);
+
     this.#outdated = [];
     this.#state = 'idle';
-    this.#next();
+    this.#drainQueue();
   }
 
-  #setAside(displaced: Taking['displaced'], done: () => void): void {
+  #setAside(displaced: TakingPlan['displaced'], done: () => void): void {
     const atWallMs = Math.floor(this.#options.table.clock.wallMs());
     const documents = displaced.map(({ item, by }): [string, JsonValue] => {
-      const kind = isTask(item) ? 'task' : 'template';
-      const name = setAsideName({ kind, id: item.id, atWallMs, digest: digestOf(item) });
-      return [name, { by: by.stamp.by, atWallMs, [kind]: rowOf(item) }];
+      const kind = isTaskItem(item) ? 'task' : 'template';
+      const name = setAsideName({ kind, id: item.id, atWallMs, digest: itemDigest(item) });
+      return [name, { by: by.stamp.by, atWallMs, [kind]: sharedRow(item) }];
     });
+
     this.#options.table.setAside(new Map(documents), done);
   }
 
-  #release(): void {
-    const all = this.#queue.splice(0);
-    this.#queue.push(...all.filter((one) => typeof one !== 'function'));
-    for (const one of all) if (typeof one === 'function') one();
+  /** Calls back all who wait, and leaves the batches in the queue. */
+  #releaseWaiters(): void {
+    const queued = this.#queue.splice(0);
+    const batches = queued.filter((item) => typeof item !== 'function');
+    const waiters = queued.filter((item) => typeof item === 'function');
+
+    this.#queue.push(...batches);
+    for (const done of waiters) done();
   }
 }
 
-function rowOfTaken(taken: Taken): JsonValue {
-  return { ...taken, stamp: { ...taken.stamp }, after: taken.after.map((one) => ({ ...one })) };
+function displacedKey({ item, by }: TakingPlan['displaced'][number]): string {
+  return by.key + itemDigest(item);
 }
 
-/** Without its row, a version counts as this member's own, and is set aside rather than lost. */
-function isTaken(row: unknown): row is Taken {
+function rowOfTaken(taken: TakenEntry): JsonValue {
+  return { ...taken, stamp: { ...taken.stamp }, after: taken.after.map((stamp) => ({ ...stamp })) };
+}
+
+/** Checks a stored row. Without its row, a version counts as this member's own, and is set aside rather than lost. */
+function isTaken(row: unknown): row is TakenEntry {
   if (!isObject(row) || !Array.isArray(row['after'])) return false;
+
   const texts = [row['membership'], row['run'], row['digest']];
-  return texts.every((one) => typeof one === 'string') && [row['stamp'], ...row['after']].every(isStamp);
+  const stamps = [row['stamp'], ...row['after']];
+  return texts.every((text) => typeof text === 'string') && stamps.every(isStamp);
 }

@@ -2,59 +2,89 @@
 import type { TasksChange } from '../../../cluster/cluster-io.ts';
 import { compareStamps, type Stamp } from '../../../cluster/hybrid-clock.ts';
 import type { CatalogChange } from '../../../tasks/catalog.ts';
-import { digestOf, isLocal, keyOf, rowOf, sourceOf, type Holdings, type Item, type Kind } from './versions.ts';
+import {
+  itemDigest,
+  isLocal,
+  itemKey,
+  sharedRow,
+  findSourceEntry,
+  type Holdings,
+  type CatalogItem,
+  type ItemKind,
+} from './versions.ts';
 
-/** Replaced machines would otherwise add up. Beyond this, a member may set a version aside needlessly. */
+/**
+ * How many earlier saves a save names. Replaced machines would otherwise add up. Beyond this, a member may set a
+ * version aside needlessly.
+ */
 const mostAncestors = 32;
 
-interface Request {
-  /** A new token. */
+interface SaveRequest {
+  /** A new token, which makes every member restart the tasks that this change starts. */
   readonly run: string;
+  /** The request sets the status `enabled`, whether or not the task has it already. */
   readonly asksToEnable: boolean;
 }
 
-/** Null if the change is about something that stays local. It yields after each task. */
+/** Returns the saves for a change, or null if it is about something that stays local. It yields after each task. */
 export function* planSaves(
-  own: Holdings,
+  holdings: Holdings,
   change: CatalogChange,
-  { run, asksToEnable }: Request,
+  { run, asksToEnable }: SaveRequest,
 ): Generator<void, TasksChange | null> {
-  const kind: Kind = change.templates.size > 0 ? 'templates' : 'tasks';
-  const staysLocal = ([id, item]: readonly [string, Item | null]): boolean => {
-    const judged = item ?? (id === change.subject ? own.catalog[kind].get(id) : undefined);
-    return own.isLoaded(kind, id) || (judged !== undefined && isLocal(own, judged));
-  };
-  if ([...change[kind]].some(staysLocal)) return null;
+  const { catalog } = holdings;
+  const subjectKind: ItemKind = change.templates.size > 0 ? 'templates' : 'tasks';
+  if (staysLocal(holdings, change, subjectKind)) return null;
 
-  const started = new Set(change.runs.flatMap((order) => (order.kind === 'start' ? order.task : [])));
-  const saveOf = (of: Kind, id: string, item: Item | null, isStarted: boolean): TasksChange['saves'][number] => {
-    const source = sourceOf(own, of, id);
+  const saves: TasksChange['saves'][number][] = [];
+  const addSave = (kind: ItemKind, id: string, item: CatalogItem | null, isStarted: boolean): void => {
+    const source = findSourceEntry(holdings, kind, id);
+    const isRenamed = item === null && id !== change.subject;
     const save = {
-      row: item === null ? '' : JSON.stringify(rowOf(item)),
+      row: item === null ? '' : JSON.stringify(sharedRow(item)),
       run: isStarted ? run : (source?.run ?? ''),
-      replaces: digestOf(own.catalog[of].get(id)),
-      after: source === undefined ? [] : withLatest(source.after, source.stamp),
-      renamedTo: id === change.subject || item !== null ? '' : change.subject,
+      replaces: itemDigest(catalog[kind].get(id)),
+      after: source === undefined ? [] : addAncestor(source.after, source.stamp),
+      renamedTo: isRenamed ? change.subject : '',
     };
-    return { key: keyOf(of, id), save };
+    saves.push({ key: itemKey(kind, id), save });
   };
-  const saves = Array.from(change.templates, ([id, item]) => saveOf('templates', id, item, !change.failure));
-  const task = kind === 'tasks' ? change.tasks.get(change.subject) : undefined;
-  // Members that lack the template could not change its task.
-  const template = own.catalog.templates.get(task?.templateId ?? '');
-  if (template !== undefined && sourceOf(own, 'templates', template.id) === undefined)
-    saves.push(saveOf('templates', template.id, template, false));
+
+  for (const [id, item] of change.templates) addSave('templates', id, item, !change.failure);
+
+  // A task brings its template along, because members that lack the template could not change the task.
+  const task = subjectKind === 'tasks' ? change.tasks.get(change.subject) : undefined;
+  const template = catalog.templates.get(task?.templateId ?? '');
+  if (template !== undefined && findSourceEntry(holdings, 'templates', template.id) === undefined) {
+    addSave('templates', template.id, template, false);
+  }
+
+  const starts = change.runs.filter(({ kind }) => kind === 'start');
+  const startedIds = new Set(starts.map((order) => order.task));
   for (const [id, item] of change.tasks) {
-    if (item === null || !isLocal(own, item)) saves.push(saveOf('tasks', id, item, started.has(id)));
+    if (item === null || !isLocal(holdings, item)) addSave('tasks', id, item, startedIds.has(id));
     yield;
   }
-  const held = own.catalog.tasks.get(change.subject);
-  const isEnabling =
-    (asksToEnable || held?.status === 'disabled') && task?.status === 'enabled' && digestOf(task) === digestOf(held);
+
+  const before = catalog.tasks.get(change.subject);
+  const enablesTask = task?.status === 'enabled' && (asksToEnable || before?.status === 'disabled');
+  const isEnabling = enablesTask && itemDigest(task) === itemDigest(before);
   return { kind: 'tasks', saves, isEnabling };
 }
 
-function withLatest(after: readonly Stamp[], stamp: Stamp): readonly Stamp[] {
-  const all = [stamp, ...after.filter(({ by }) => by !== stamp.by)];
-  return all.sort((a, b) => compareStamps(b, a)).slice(0, mostAncestors);
+function staysLocal(holdings: Holdings, change: CatalogChange, kind: ItemKind): boolean {
+  for (const [id, next] of change[kind]) {
+    if (holdings.isLoaded(kind, id)) return true;
+
+    const isDeletion = next === null && id === change.subject;
+    const item = isDeletion ? holdings.catalog[kind].get(id) : next;
+    if (item && isLocal(holdings, item)) return true;
+  }
+  return false;
+}
+
+/** Adds a save to a list that has only each member's latest one. */
+function addAncestor(after: readonly Stamp[], stamp: Stamp): readonly Stamp[] {
+  const ancestors = [stamp, ...after.filter(({ by }) => by !== stamp.by)];
+  return ancestors.sort((a, b) => compareStamps(b, a)).slice(0, mostAncestors);
 }

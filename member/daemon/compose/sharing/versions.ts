@@ -7,68 +7,84 @@ import type { Catalog } from '../../../tasks/catalog.ts';
 import { rowOfTask, rowOfTemplate, type Task, type Template } from '../../../tasks/task.ts';
 import { rowOfVars } from '../../../tasks/task-vars.ts';
 
-export type Kind = keyof Catalog;
-export type Item = Task | Template;
+/** `tasks` or `templates`. */
+export type ItemKind = keyof Catalog;
+export type CatalogItem = Task | Template;
 
-/** The last entry of the table that the catalog has taken, or has passed over for a local version. */
-export interface Taken {
+/**
+ * The last entry of the table that the catalog has taken, or has passed over for a local version. Its field names
+ * are a stored format.
+ */
+export interface TakenEntry {
   /** The cluster and this member's epoch in it. Another cluster knows nothing of the save. */
   readonly membership: string;
   readonly stamp: Stamp;
+  /** These two are copied from the entry's `TaskSave`. */
   readonly after: readonly Stamp[];
   readonly run: string;
-  /** See `digestOf`. */
+  /** See `itemDigest`. */
   readonly digest: string;
 }
 
 /** What a member knows of its own tasks. */
 export interface Holdings {
   readonly catalog: Catalog;
-  /** Only in the present membership. */
-  readonly takenOf: (key: string) => Taken | undefined;
+  /** The entry that was last taken for a key, in the present membership. */
+  readonly lastTaken: (key: string) => TakenEntry | undefined;
   /** Whether the `[load]` folder owns it. */
-  readonly isLoaded: (kind: Kind, id: string) => boolean;
+  readonly isLoaded: (kind: ItemKind, id: string) => boolean;
 }
 
-export function keyOf(kind: Kind, id: string): string {
+/** The key of a task or template in the cluster's table. */
+export function itemKey(kind: ItemKind, id: string): string {
   return `/${kind}/${id}`;
 }
 
-export function splitKey(key: string): { readonly kind: Kind; readonly id: string } {
+export function splitItemKey(key: string): { readonly kind: ItemKind; readonly id: string } {
   const [, kind, id = ''] = key.split('/');
   return { kind: kind === 'tasks' ? 'tasks' : 'templates', id };
 }
 
-export function isTask(item: Item | null | undefined): item is Task {
+export function isTaskItem(item: CatalogItem | null | undefined): item is Task {
   return item !== null && item !== undefined && 'vars' in item;
 }
 
-/** Errors are each member's own. */
-export function rowOf(item: Item): JsonValue {
-  return isTask(item) ? rowOfTask({ ...item, error: '' }) : rowOfTemplate(item);
+/** The form in which an item goes into the table. A task's error is left out, because it is each member's own. */
+export function sharedRow(item: CatalogItem): JsonValue {
+  return isTaskItem(item) ? rowOfTask({ ...item, error: '' }) : rowOfTemplate(item);
 }
 
-const digests = new WeakMap<Item, string>();
+const digests = new WeakMap<CatalogItem, string>();
 
-/** Covers what people have written, comments included, but not the status or the times. Empty if there is no item. */
-export function digestOf(item: Item | null | undefined): string {
+/** Hashes what people have written, comments included, but not the status or the times. Empty if there is no item. */
+export function itemDigest(item: CatalogItem | null | undefined): string {
   if (item === null || item === undefined) return '';
+
   return remembered(digests, item, () => {
-    if (!isTask(item)) return digest([item.script]);
-    const vars = rowOfVars(new Map([...item.vars].sort(([a], [b]) => (a < b ? -1 : 1))));
+    if (!isTaskItem(item)) return digest([item.script]);
+
+    const sortedVars = [...item.vars].sort(([a], [b]) => (a < b ? -1 : 1));
+    const vars = rowOfVars(new Map(sortedVars));
     const dbrps = item.dbrps.map(({ db, rp }) => [db, rp]);
     return digest([item.script, JSON.stringify([item.templateId, dbrps, vars, item.members])]);
   });
 }
 
-/** Old files would undo saves at each start, and one ID may have another version for each list of members. */
-export function isLocal({ isLoaded }: Pick<Holdings, 'isLoaded'>, item: Item): boolean {
-  if (!isTask(item)) return isLoaded('templates', item.id);
+/**
+ * Whether an item is never shared: it comes from the `[load]` folder, or names the members that run it. Old files
+ * would undo saves at each start, and one ID may have another version for each list of members.
+ */
+export function isLocal({ isLoaded }: Pick<Holdings, 'isLoaded'>, item: CatalogItem): boolean {
+  if (!isTaskItem(item)) return isLoaded('templates', item.id);
   return isLoaded('tasks', item.id) || isLoaded('templates', item.templateId) || item.members.length > 0;
 }
 
-/** The entry from which the member has its present version, or its lack of one. */
-export function sourceOf({ catalog, takenOf }: Holdings, kind: Kind, id: string): Taken | undefined {
-  const taken = takenOf(keyOf(kind, id));
-  return taken?.digest === digestOf(catalog[kind].get(id)) ? taken : undefined;
+/**
+ * The entry from which the member has its present version, or its lack of one. Undefined if the version is not from
+ * the table.
+ */
+export function findSourceEntry({ catalog, lastTaken }: Holdings, kind: ItemKind, id: string): TakenEntry | undefined {
+  const taken = lastTaken(itemKey(kind, id));
+  const presentDigest = itemDigest(catalog[kind].get(id));
+  return taken?.digest === presentDigest ? taken : undefined;
 }
