@@ -1,19 +1,20 @@
 /** All that the verdict may know: what members report, and whether they answer. It is the same for a lab and a connection. */
 import { nameOf } from '../member-names.ts';
-import type { HostState, MemberView, TopicOwners } from '../state.ts';
+import type { HostState, LabMember, MemberView, TopicOwners } from '../state.ts';
 import type { Survey } from '../survey.ts';
 import type { ReportedWarning, ShownReport } from './report.ts';
 
+/** One member, and what it has said about itself and the others. */
 export interface Witness {
   readonly name: string;
   readonly answers: boolean;
   /** When it last answered. */
   readonly seenAt: number | null;
   readonly clusterId: string | null;
-  /** These two are empty unless it answers. */
+  /** What it believes about each member. This and its report are empty unless it answers. */
   readonly views: readonly MemberView[];
   readonly report: ShownReport | null;
-  /** The last one, even if it no longer answers. */
+  /** The app's last survey of an original or an older member, even if it no longer answers. */
   readonly survey?: Survey | undefined;
 }
 
@@ -23,21 +24,38 @@ export interface Evidence {
   readonly topics: readonly TopicOwners[];
 }
 
+/** Takes the evidence from the host's state, and replaces the members' IDs with their names. */
 export function evidenceOf({ members, topics }: Pick<HostState, 'members' | 'topics'>): Evidence {
   return {
-    members: members.map(({ name, process, processSince, seenAt, clusterId, views, report, survey }) => {
-      const answers = process === 'running' && report !== null && (seenAt ?? Infinity) >= processSince;
-      const named = answers ? views.map((view) => ({ ...view, member: nameOf(members, view.member) })) : [];
-      return { name, answers, seenAt, clusterId, survey, views: named, report: answers ? (report ?? null) : null };
-    }),
+    members: members.map((member) => toWitness(member, members)),
     topics: topics.map((topic) => ({ ...topic, owners: topic.owners.map((id) => nameOf(members, id)) })),
   };
 }
 
-/** What an older member says itself counts first. One of 0.6.0 also knows better than a survey which tasks get data. */
-export function warningsOf({ report, survey }: Witness): readonly ReportedWarning[] {
-  const own = report?.warnings ?? [];
-  const isNews = ({ code, impact }: ReportedWarning): boolean =>
-    own.every((one) => one.code !== code) && !(report?.tasks && impact === 'none');
-  return [...own, ...(survey?.warnings.filter(isNews) ?? [])];
+function toWitness(member: LabMember, members: HostState['members']): Witness {
+  const { name, process, processSince, seenAt, clusterId, report, survey } = member;
+  const isReportCurrent = report !== null && (seenAt ?? Infinity) >= processSince;
+  const answers = process === 'running' && isReportCurrent;
+  if (!answers) return { name, answers, seenAt, clusterId, survey, views: [], report: null };
+
+  const views = member.views.map((view) => ({ ...view, member: nameOf(members, view.member) }));
+  return { name, answers, seenAt, clusterId, survey, views, report: report ?? null };
+}
+
+/** When any of these members has last answered. The verdict has no clock, and takes this for the present. */
+export function latestAnswerAt(witnesses: readonly Witness[]): number {
+  return Math.max(...witnesses.map(({ seenAt }) => seenAt ?? 0));
+}
+
+/** A member's own warnings, and those of its survey that add something. */
+export function witnessWarnings({ report, survey }: Witness): readonly ReportedWarning[] {
+  const reported = report?.warnings ?? [];
+  const surveyed = survey?.warnings ?? [];
+
+  const additional = surveyed.filter(({ code, impact }) => {
+    // A member of 0.6.0 knows better than a survey which tasks get data.
+    if (report?.tasks && impact === 'none') return false;
+    return !reported.some((warning) => warning.code === code);
+  });
+  return [...reported, ...additional];
 }

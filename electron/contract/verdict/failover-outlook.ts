@@ -6,19 +6,21 @@ import { forwardingKinds } from '../../../member/base/history-words.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import { nameOf } from '../member-names.ts';
 import type { HostState, LabMember } from '../state.ts';
-import { isWorking, type SurveyedTask } from '../survey.ts';
-import { evidenceOf, warningsOf } from './evidence.ts';
+import type { SurveyedTask } from '../survey.ts';
+import { evidenceOf, witnessWarnings } from './evidence.ts';
 import { inList, isTrouble, withVerb, type Problem } from './problem.ts';
 import { isAboutUnwired } from './reported-problems.ts';
-import { onlyOn } from './server-problems.ts';
+import { tasksOnlyOn, workingTasks } from './server-problems.ts';
 import { verdictOf } from './verdict.ts';
 
+/** A topic whose alerts another member would send, and how late the first ones could be. */
 export interface Takeover {
   readonly topic: string;
   readonly by: string;
   readonly lateMs: number;
 }
 
+/** A test message that would show whether a member can reach a handler's receiver. */
 export interface HandlerTest {
   readonly member: string;
   readonly topic: string;
@@ -26,6 +28,7 @@ export interface HandlerTest {
   readonly kind: string;
 }
 
+/** Whether people would still be paged without one member, and why. */
 export interface Outlook {
   readonly member: string;
   readonly answer: 'safe' | 'unsafe' | 'unknown';
@@ -39,15 +42,16 @@ export interface Outlook {
   readonly tests: readonly HandlerTest[];
 }
 
-/** By the member's name. One that has not said is missing. */
+/** The duties of each member, by its name. A member whose duties could not be read is missing. */
 export type AllDuties = ReadonlyMap<string, MemberDuties>;
 type Cluster = Pick<HostState, 'members' | 'topics'>;
 
+/** The caveat that is shown with an outlook. */
 export const unknowable =
   'Only a test shows whether the other members reach the receivers. A task without groupBy can’t tell whether they get the same hosts.';
 
-/** With these, another member may act otherwise, or not hear of an alert. */
-const doubtful: ReadonlySet<string> = new Set([
+/** The problems with which another member may act otherwise, or not hear of an alert. */
+const doubtfulCodes: ReadonlySet<string> = new Set([
   'split',
   'member-suspected',
   'member-unreachable',
@@ -61,73 +65,78 @@ const doubtful: ReadonlySet<string> = new Set([
   'writes-refused',
 ]);
 
-/** Asks the member in question first, so that the others have had each of its points by the time that they answer. */
+/**
+ * Reads the duties of all running members. Asks the member in question first, so that the others have had each of
+ * its points by the time that they answer.
+ */
 export async function readDuties(
   member: string,
   { members }: Cluster,
   read: (name: string) => Promise<MemberDuties | null>,
 ): Promise<AllDuties> {
-  const all = new Map<string, MemberDuties>();
+  const allDuties = new Map<string, MemberDuties>();
   const running = members
     .filter(({ process, survey }) => process === 'running' && survey?.isOriginal !== true)
     .map(({ name }) => name);
-  for (const name of running.sort((a, b) => Number(b === member) - Number(a === member))) {
+  running.sort((a, b) => Number(b === member) - Number(a === member));
+
+  for (const name of running) {
     const duties = await read(name);
-    if (duties !== null) all.set(name, duties);
+    if (duties !== null) allDuties.set(name, duties);
   }
-  return all;
+  return allDuties;
 }
 
-export function outlookOf(member: string, cluster: Cluster, all: AllDuties): Outlook {
+/** Judges whether the other members could stand in for `member`. */
+export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties): Outlook {
   const server = cluster.members.find(({ name }) => name === member);
   if (server?.survey?.isOriginal === true) return outlookOfOriginal(server, cluster);
-  const own = all.get(member);
-  const { clusterId, process } = server ?? {};
-  const mates = cluster.members.filter(
-    (one) => one.name !== member && one.process === 'running' && one.clusterId === clusterId,
+
+  const peers = cluster.members.filter(
+    ({ name, process, clusterId }) => name !== member && process === 'running' && clusterId === server?.clusterId,
   );
-  const mute = [member, ...mates.map(({ name }) => name)].filter((name) => !all.has(name));
-  if (own === undefined || mute.length > 0) {
-    const why =
-      process === 'running'
-        ? `The duties of ${inList(mute)} could not be read. That takes members of 0.6.0 or later, and a login with KapacitorRead.`
+  const peerNames = peers.map(({ name }) => name);
+
+  const duties = allDuties.get(member);
+  const unread = [member, ...peerNames].filter((name) => !allDuties.has(name));
+  if (duties === undefined || unread.length > 0) {
+    const reason =
+      server?.process === 'running'
+        ? `The duties of ${inList(unread)} could not be read. That takes members of 0.6.0 or later, and a login with KapacitorRead.`
         : `${member} is not responding, so it is unknown what only it has done.`;
-    return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [why], unchanged: [], tests: [] };
+    return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [reason], unchanged: [], tests: [] };
   }
-  const others = new Map([...all].filter(([name]) => mates.some((one) => one.name === name)));
-  const { lost, takeovers, tests } = aboutHandlers(member, own, others, cluster);
-  const unready = mates.filter(({ report }) => report?.isReady !== true).map(({ name }) => name);
-  const losses =
-    others.size === 0
-      ? ['No other member of its cluster is responding.']
-      : [
-          ...taskLosses(own, [...others.values()]),
-          ...lost,
-          ...(unready.length === 0 ? [] : [`${withVerb(unready, 'is', 'are')} not ready.`]),
-        ];
+
+  const peerDuties = new Map([...allDuties].filter(([name]) => peerNames.includes(name)));
+  const { lostHandlers, takeovers, tests } = planHandlerTakeovers(member, duties, peerDuties, cluster);
+  const unready = peers.filter(({ report }) => report?.isReady !== true).map(({ name }) => name);
+
+  const losses: string[] = [];
+  if (peerDuties.size === 0) {
+    losses.push('No other member of its cluster is responding.');
+  } else {
+    losses.push(...taskLosses(duties, [...peerDuties.values()]));
+    if (lostHandlers.length > 0) losses.push(lostHandlersText(lostHandlers));
+    if (unready.length > 0) losses.push(`${withVerb(unready, 'is', 'are')} not ready.`);
+  }
+
   // If no rule works, nothing shows that a page would arrive.
-  const hasWorkingRule = mates.some(({ report }) => (report?.tasks?.heard ?? 0) > 0);
+  const hasWorkingRule = peers.some(({ report }) => (report?.tasks?.heard ?? 0) > 0);
   const unchanged = hasWorkingRule ? unchangedProblems(member, cluster) : [];
-  const doubts = [
-    ...verdictOf(cluster)
-      .problems.filter(({ code, weight }) => weight === 'failing' || weight === 'unknown' || doubtful.has(code))
-      .filter((one) => !unchanged.includes(one) && !isAboutUnwired(one, cluster.members))
-      .map(({ text }) => text),
-    ...(own.compared ? [] : ['The members have not compared their latest tasks and services yet.']),
-  ];
-  return {
-    member,
-    answer: answerOf(losses, doubts),
-    takeovers,
-    losses,
-    doubts,
-    unchanged: unchanged.map(({ text }) => text),
-    tests,
-  };
+
+  const { problems } = verdictOf(cluster);
+  const doubts = problems
+    .filter(({ code, weight }) => weight === 'failing' || weight === 'unknown' || doubtfulCodes.has(code))
+    .filter((problem) => !unchanged.includes(problem) && !isAboutUnwired(problem, cluster.members))
+    .map(({ text }) => text);
+  if (!duties.compared) doubts.push('The members have not compared their latest tasks and services yet.');
+
+  const answer = chooseAnswer(losses, doubts);
+  return { member, answer, takeovers, losses, doubts, unchanged: unchanged.map(({ text }) => text), tests };
 }
 
-/** With these, a member does nothing for the rules, databases or handlers that they name. */
-const disabling: ReadonlySet<string> = new Set([
+/** The problems with which a member does nothing for the rules, databases or handlers that they name. */
+const disablingCodes: ReadonlySet<string> = new Set([
   ...Object.keys(taskWarningKinds),
   'handler-unusable',
   'subscription-missing',
@@ -137,132 +146,180 @@ const disabling: ReadonlySet<string> = new Set([
 /** The problems of what is broken on this member too, so that nobody would miss the member there. */
 function unchangedProblems(member: string, cluster: Cluster): readonly Problem[] {
   const witness = evidenceOf(cluster).members.find(({ name }) => name === member);
-  const warnings = grouped(witness === undefined ? [] : warningsOf(witness), ({ code }) => code);
+  if (witness === undefined) return [];
+
+  const warningsByCode = grouped(witnessWarnings(witness), ({ code }) => code);
   return verdictOf(cluster).problems.filter((problem) => {
-    const broken = new Set(warnings.get(problem.code)?.flatMap(({ subjects }) => subjects));
-    const isShared = broken.size > 0 && problem.subjects.every((subject) => broken.has(subject));
-    return (
-      isTrouble(problem) && disabling.has(problem.code) && isShared && problem.members.some((name) => name !== member)
-    );
+    if (!isTrouble(problem) || !disablingCodes.has(problem.code)) return false;
+
+    const broken = new Set(warningsByCode.get(problem.code)?.flatMap(({ subjects }) => subjects));
+    const isBrokenHere = broken.size > 0 && problem.subjects.every((subject) => broken.has(subject));
+    const isBrokenElsewhere = problem.members.some((name) => name !== member);
+    return isBrokenHere && isBrokenElsewhere;
   });
 }
 
-/** An original has no duties to read, so this goes by the surveys. */
+/** The outlook for an original. It has no duties to read, so this goes by the surveys. */
 function outlookOfOriginal(server: LabMember, cluster: Cluster): Outlook {
-  const others = cluster.members.filter((one) => one !== server && one.process === 'running');
+  const member = server.name;
+  const others = cluster.members.filter((other) => other !== server && other.process === 'running');
   const unread = [server, ...others].filter(({ survey }) => survey?.error !== null).map(({ name }) => name);
-  const copiesOf = grouped(
-    others.flatMap(({ survey }) => survey?.tasks.filter(isWorking) ?? []),
-    ({ id }) => id,
-  );
-  const onlyHere = (has: (task: SurveyedTask) => boolean): readonly SurveyedTask[] =>
-    server.survey?.tasks.filter((task) => isWorking(task) && has(task) && copiesOf.get(task.id)?.some(has) === false) ??
-    [];
-  const hasData = ({ findings }: SurveyedTask): boolean =>
-    !findings.some(({ state }) => ['overdue', 'blind', 'waiting', 'quiet'].includes(state));
-  const naming = (lead: string, tasks: readonly SurveyedTask[]): readonly string[] =>
-    tasks.length === 0 || unread.length > 0 ? [] : [`${lead}: ${tasks.map(({ name }) => name).join(', ')}.`];
-  const losses = [
-    ...(others.length === 0 ? ['No other server is responding.'] : []),
-    ...naming('These tasks would stop', onlyOn(server, others)),
-    ...naming('No other server gets data for these tasks', onlyHere(hasData)),
-    ...naming(
-      'No other server has a handler for these tasks',
-      onlyHere(({ services }) => services.length > 0),
-    ),
-  ];
-  const hasWorkingRule = [...copiesOf.values()].flat().some(hasData);
-  const unchanged = hasWorkingRule ? unchangedProblems(server.name, cluster) : [];
-  const isDoubt = ({ code, members }: Problem): boolean =>
-    code === 'tasks-differ' ||
-    code === 'subscription-dropping' ||
-    (['subscription-missing', 'subscription-failing'].includes(code) && members.some((name) => name !== server.name));
-  const doubts = [
-    ...(unread.length === 0 ? [] : [`The tasks of ${inList(unread)} are not known.`]),
-    ...verdictOf(cluster).problems.flatMap((one) => (isDoubt(one) && !unchanged.includes(one) ? one.text : [])),
-    ...(server.clusterId === null ? [] : ['Enterprise does not say which members own its topics.']),
-  ];
-  return {
-    member: server.name,
-    answer: answerOf(losses, doubts),
-    takeovers: [],
-    losses,
-    doubts,
-    unchanged: unchanged.map(({ text }) => text),
-    tests: [],
-  };
-}
 
-function answerOf(losses: readonly string[], doubts: readonly string[]): Outlook['answer'] {
-  return losses.length > 0 ? 'unsafe' : doubts.length > 0 ? 'unknown' : 'safe';
-}
+  const losses: string[] = [];
+  if (others.length === 0) losses.push('No other server is responding.');
+  if (unread.length === 0) losses.push(...surveyedLosses(server, others));
 
-function taskLosses(own: MemberDuties, others: readonly MemberDuties[]): readonly string[] {
-  const copiesOf = grouped(
-    others.flatMap(({ tasks }) => tasks),
-    ({ id }) => id,
-  );
-  const alone = own.tasks.filter(({ id }) => !copiesOf.has(id)).map(({ id }) => id);
-  const [unfed, partly]: [string[], string[]] = [[], []];
-  for (const { id, fed, groups } of own.tasks.filter((task) => copiesOf.has(task.id))) {
-    const copies = copiesOf.get(id)?.filter((copy) => copy.fed || !fed) ?? [];
-    const covered = new Set(copies.flatMap((copy) => copy.groups));
-    const missing = groups.filter((group) => !covered.has(group)).length;
-    if (copies.length === 0) unfed.push(id);
-    else if (missing > 0) partly.push(`${id} (${missing} of ${groups.length})`);
+  const hasWorkingRule = others.flatMap(workingTasks).some(getsData);
+  const unchanged = hasWorkingRule ? unchangedProblems(member, cluster) : [];
+
+  const doubts: string[] = [];
+  if (unread.length > 0) doubts.push(`The tasks of ${inList(unread)} are not known.`);
+  for (const problem of verdictOf(cluster).problems) {
+    if (castsDoubtOnOthers(problem, member) && !unchanged.includes(problem)) doubts.push(problem.text);
   }
-  return [
-    ...(alone.length === 0 ? [] : [`No other member runs ${inList(alone)}.`]),
-    ...(unfed.length === 0 ? [] : [`No other member gets data for ${inList(unfed)}.`]),
-    ...(partly.length === 0 ? [] : [`Some hosts or series reach no other member: ${inList(partly)}.`]),
-  ];
+  if (server.clusterId !== null) doubts.push('Enterprise does not say which members own its topics.');
+
+  const answer = chooseAnswer(losses, doubts);
+  return { member, answer, takeovers: [], losses, doubts, unchanged: unchanged.map(({ text }) => text), tests: [] };
 }
 
-function aboutHandlers(member: string, own: MemberDuties, others: AllDuties, { members }: Cluster) {
-  const usable = new Set(
-    [...others].flatMap(([name, { handlers }]) =>
-      handlers.flatMap((one) => (one.usable ? `${name}\n${one.topic}\n${one.id}` : [])),
-    ),
-  );
-  const [lost, tests, takeovers]: [string[], HandlerTest[], Map<string, Takeover>] = [[], [], new Map()];
-  const canSend = own.handlers.some((handler) => handler.usable && !forwardingKinds.has(handler.kind));
-  for (const { topic, id, kind, owners: ids, usable: isUsableHere } of own.handlers) {
-    const owners = ids.map((one) => nameOf(members, one));
-    const able = owners.filter((name) => usable.has(`${name}\n${topic}\n${id}`));
-    const [by] = able;
-    // Beside a handler that works, one that this member can't run either is no loss.
-    if (by === undefined && (isUsableHere || !canSend)) lost.push(`${id} of ${topic}`);
-    if (by === undefined || !owners.includes(member)) continue;
-    const lateMs = owners.indexOf(by) * own['delay-per-member-ms'];
-    if (owners.indexOf(member) < owners.indexOf(by)) takeovers.set(`${topic}\n${by}`, { topic, by, lateMs });
-    if (!forwardingKinds.has(kind)) tests.push(...able.map((name) => ({ member: name, topic, handler: id, kind })));
+/** Says which of an original's tasks the other servers lack, or run without data or handlers. */
+function surveyedLosses(server: LabMember, others: readonly LabMember[]): readonly string[] {
+  const copiesById = grouped(others.flatMap(workingTasks), ({ id }) => id);
+  const onlyHere = (test: (task: SurveyedTask) => boolean): readonly SurveyedTask[] =>
+    workingTasks(server).filter((task) => {
+      const copies = copiesById.get(task.id);
+      return test(task) && copies !== undefined && !copies.some(test);
+    });
+
+  const stopping = tasksOnlyOn(server, others);
+  const unfed = onlyHere(getsData);
+  const unhandled = onlyHere(({ services }) => services.length > 0);
+
+  const losses: string[] = [];
+  if (stopping.length > 0) losses.push(`These tasks would stop: ${joinNames(stopping)}.`);
+  if (unfed.length > 0) losses.push(`No other server gets data for these tasks: ${joinNames(unfed)}.`);
+  if (unhandled.length > 0) losses.push(`No other server has a handler for these tasks: ${joinNames(unhandled)}.`);
+  return losses;
+}
+
+function joinNames(tasks: readonly SurveyedTask[]): string {
+  return tasks.map(({ name }) => name).join(', ');
+}
+
+function getsData({ findings }: SurveyedTask): boolean {
+  return !findings.some(({ state }) => ['overdue', 'blind', 'waiting', 'quiet'].includes(state));
+}
+
+/** Whether the other originals may run other scripts, or get other data, than this server. */
+function castsDoubtOnOthers({ code, members }: Problem, server: string): boolean {
+  if (code === 'tasks-differ' || code === 'subscription-dropping') return true;
+
+  const isAboutSubscription = code === 'subscription-missing' || code === 'subscription-failing';
+  return isAboutSubscription && members.some((name) => name !== server);
+}
+
+function chooseAnswer(losses: readonly string[], doubts: readonly string[]): Outlook['answer'] {
+  if (losses.length > 0) return 'unsafe';
+  if (doubts.length > 0) return 'unknown';
+  return 'safe';
+}
+
+/** Says which of a member's tasks its peers lack, or run without all of its data. */
+function taskLosses(duties: MemberDuties, peerDuties: readonly MemberDuties[]): readonly string[] {
+  const peerTasks = peerDuties.flatMap(({ tasks }) => tasks);
+  const copiesById = grouped(peerTasks, ({ id }) => id);
+
+  const alone: string[] = [];
+  const unfed: string[] = [];
+  const partlyFed: string[] = [];
+
+  for (const { id, fed, groups } of duties.tasks) {
+    const copies = copiesById.get(id) ?? [];
+    const standIns = copies.filter((copy) => copy.fed || !fed);
+    const covered = new Set(standIns.flatMap((copy) => copy.groups));
+    const missing = groups.filter((group) => !covered.has(group));
+
+    if (copies.length === 0) alone.push(id);
+    else if (standIns.length === 0) unfed.push(id);
+    else if (missing.length > 0) partlyFed.push(`${id} (${missing.length} of ${groups.length})`);
   }
-  const sentence = `No other owner can run the ${lost.length === 1 ? 'handler' : 'handlers'} ${inList(lost)}.`;
-  return { lost: lost.length === 0 ? [] : [sentence], takeovers: [...takeovers.values()], tests };
+
+  const losses: string[] = [];
+  if (alone.length > 0) losses.push(`No other member runs ${inList(alone)}.`);
+  if (unfed.length > 0) losses.push(`No other member gets data for ${inList(unfed)}.`);
+  if (partlyFed.length > 0) losses.push(`Some hosts or series reach no other member: ${inList(partlyFed)}.`);
+  return losses;
 }
 
+/** Finds the owner that would run each handler without the member, and the handlers that none could run. */
+function planHandlerTakeovers(member: string, duties: MemberDuties, peerDuties: AllDuties, { members }: Cluster) {
+  const usableOnPeers = new Set<string>();
+  for (const [name, { handlers }] of peerDuties) {
+    for (const { topic, id, usable } of handlers) {
+      if (usable) usableOnPeers.add(`${name}\n${topic}\n${id}`);
+    }
+  }
+
+  const canSend = duties.handlers.some((handler) => handler.usable && !forwardingKinds.has(handler.kind));
+  const lostHandlers: string[] = [];
+  const takeovers = new Map<string, Takeover>();
+  const tests: HandlerTest[] = [];
+
+  for (const { topic, id, kind, owners: ownerIds, usable } of duties.handlers) {
+    const owners = ownerIds.map((ownerId) => nameOf(members, ownerId));
+    const standIns = owners.filter((name) => usableOnPeers.has(`${name}\n${topic}\n${id}`));
+
+    const [successor] = standIns;
+    if (successor === undefined) {
+      // Beside a handler that works, one that this member can't run either is no loss.
+      if (usable || !canSend) lostHandlers.push(`${id} of ${topic}`);
+      continue;
+    }
+    if (!owners.includes(member)) continue;
+
+    const successorRank = owners.indexOf(successor);
+    if (owners.indexOf(member) < successorRank) {
+      const lateMs = successorRank * duties['delay-per-member-ms'];
+      takeovers.set(`${topic}\n${successor}`, { topic, by: successor, lateMs });
+    }
+
+    if (forwardingKinds.has(kind)) continue;
+    for (const name of standIns) tests.push({ member: name, topic, handler: id, kind });
+  }
+
+  return { lostHandlers, takeovers: [...takeovers.values()], tests };
+}
+
+function lostHandlersText(handlers: readonly string[]): string {
+  const noun = handlers.length === 1 ? 'handler' : 'handlers';
+  return `No other owner can run the ${noun} ${inList(handlers)}.`;
+}
+
+/** The outlook's answer as a sentence. */
 export function outlookText({ member, answer }: Outlook): string {
-  return {
-    safe: `You would still be paged if ${member} failed.`,
-    unsafe: `Pages could be lost if ${member} failed.`,
-    unknown: `It is unknown whether you would be paged if ${member} failed.`,
-  }[answer];
+  if (answer === 'safe') return `You would still be paged if ${member} failed.`;
+  if (answer === 'unsafe') return `Pages could be lost if ${member} failed.`;
+  return `It is unknown whether you would be paged if ${member} failed.`;
 }
 
+/** One sentence for each member that would take over topics. */
 export function takeoverTexts(takeovers: readonly Takeover[]): readonly string[] {
-  return Array.from(
-    grouped(takeovers, ({ by }) => by),
-    ([by, own]) => {
-      const late = lengthText(Math.max(...own.map(({ lateMs }) => lateMs)));
-      return `${by} would take over ${inList(own.map(({ topic }) => topic))}, at first up to ${late} late.`;
-    },
-  );
+  const bySuccessor = grouped(takeovers, ({ by }) => by);
+
+  return Array.from(bySuccessor, ([successor, group]) => {
+    const topics = group.map(({ topic }) => topic);
+    const longestMs = Math.max(...group.map(({ lateMs }) => lateMs));
+    return `${successor} would take over ${inList(topics)}, at first up to ${lengthText(longestMs)} late.`;
+  });
 }
 
-/** Says who will be paged, with one sentence for each handler. */
+/** Says whom the tests will page, with one sentence for each handler. */
 export function testTexts(tests: readonly HandlerTest[]): readonly string[] {
-  return Array.from(
-    grouped(tests, ({ topic, handler, kind }) => `The ${kind} handler ${handler} of ${topic}`),
-    ([handler, own]) => `${handler} sends a CRITICAL and its OK from ${inList(own.map(({ member }) => member))}.`,
-  );
+  const byHandler = grouped(tests, ({ topic, handler, kind }) => `The ${kind} handler ${handler} of ${topic}`);
+
+  return Array.from(byHandler, ([handler, group]) => {
+    const senders = group.map(({ member }) => member);
+    return `${handler} sends a CRITICAL and its OK from ${inList(senders)}.`;
+  });
 }

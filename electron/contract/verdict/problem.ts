@@ -1,8 +1,9 @@
+/** One thing that is wrong with a cluster, as the verdict lists it. */
 import { fewNames } from '../../../member/base/few-names.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 
-/** Worst first. A `note` doesn't affect the verdict. */
+/** How much a problem matters, worst first. A `note` doesn't affect the verdict. */
 export const weights = ['failing', 'at-risk', 'unknown', 'note'] as const;
 export type Weight = (typeof weights)[number];
 
@@ -21,6 +22,7 @@ export interface Problem {
   readonly remedy: string;
 }
 
+/** Makes a problem. The fields that are not given are empty. */
 export function problem(code: string, weight: Weight, text: string, more: Partial<Problem> = {}): Problem {
   return { code, weight, text, members: [], subjects: [], since: null, detail: '', effect: '', remedy: '', ...more };
 }
@@ -28,29 +30,36 @@ export function problem(code: string, weight: Weight, text: string, more: Partia
 /** A deployment reaches one member after another, so a difference between them counts only after this time. */
 export const deploymentMs = 60_000;
 
+/** Whether a problem is known to stop alerts, or to put them at risk. */
 export const isTrouble = ({ weight }: Problem): boolean => weight === 'failing' || weight === 'at-risk';
 
 /** The IDs of the tasks that a problem is about, or in whose scripts its handlers are. */
 export function tasksOf({ code, subjects }: Pick<Problem, 'code' | 'subjects'>): readonly string[] {
-  if (code !== 'topic-unheard' && (/^tasks?-/.test(code) || Object.hasOwn(taskWarningKinds, code))) return subjects;
+  const isTaskCode = /^tasks?-/.test(code) || Object.hasOwn(taskWarningKinds, code);
+  if (isTaskCode && code !== 'topic-unheard') return subjects;
+
   // For the handlers in scripts, this warning has the tasks as its subjects.
-  if (code === 'handler-unusable' && !subjects.some((one) => one.includes(' '))) return subjects;
-  return [...new Set(subjects.flatMap((subject) => taskOfTopic(subject.replace(/^.* of topic |\/[^/]*$/, '')) ?? []))];
+  if (code === 'handler-unusable' && !subjects.some((subject) => subject.includes(' '))) return subjects;
+
+  // A handler is named as `HANDLER of topic TOPIC`, or as `TOPIC/HANDLER`.
+  const topics = subjects.map((subject) => subject.replace(/^.* of topic |\/[^/]*$/, ''));
+  const tasks = topics.flatMap((topic) => taskOfTopic(topic) ?? []);
+  return [...new Set(tasks)];
 }
 
-/** Such as `a, b and c`. */
+/** Joins names for a sentence, such as `a, b and c`. A long list is shortened. */
 export function inList(names: readonly string[]): string {
-  return names.length > 3 || names.length < 2
-    ? fewNames(names)
-    : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  if (names.length > 3 || names.length < 2) return fewNames(names);
+  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** Such as `a is` or `a and b are`. */
+/** Joins names, and adds the verb that fits their number, such as `a is` or `a and b are`. */
 export function withVerb(names: readonly string[], singular: string, plural: string): string {
   return `${inList(names)} ${names.length === 1 ? singular : plural}`;
 }
 
+/** The earliest of the times that are known. Null if none is. */
 export function earliest(times: readonly (number | null)[]): number | null {
-  const known = times.filter((time) => time !== null);
-  return known.length === 0 ? null : Math.min(...known);
+  const knownTimes = times.filter((time) => time !== null);
+  return knownTimes.length === 0 ? null : Math.min(...knownTimes);
 }

@@ -19,12 +19,13 @@ const reportedWarning = z.object({
 export const shownReport = z.object({
   startedAt: z.number().nullable(),
   isReady: z.boolean().nullable(),
-  /** Also null if no point has come since the start. */
+  /** When a point has last reached a task with alerts. Also null if no point has come since the start. */
   lastPointAt: z.number().nullable(),
   cpu: z.number().nullable(),
   memoryBytes: z.number().nullable(),
   tasks: memberReport.shape.tasks.nullable(),
   warnings: z.array(reportedWarning),
+  /** How many more warnings the member has than it lists. */
   unlisted: z.number(),
 });
 

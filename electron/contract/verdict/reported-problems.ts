@@ -1,11 +1,13 @@
 /** Turns the members' warnings into problems. One that several members have is one problem. */
 import type { LabMember } from '../state.ts';
 import { isEnabled } from '../survey.ts';
-import { warningsOf, type Witness } from './evidence.ts';
+import { latestAnswerAt, witnessWarnings, type Witness } from './evidence.ts';
 import { deploymentMs, earliest, inList, problem, type Problem, type Weight } from './problem.ts';
 import type { ReportedWarning } from './report.ts';
 
-type Found = ReportedWarning & { readonly member: string };
+type MemberWarning = ReportedWarning & { readonly member: string };
+/** The warnings that make one problem. */
+type WarningGroup = [MemberWarning, ...MemberWarning[]];
 
 /** The first adds nothing to the second, if both are about the same handler. */
 const impliedBy: Readonly<Record<string, string>> = {
@@ -13,13 +15,19 @@ const impliedBy: Readonly<Record<string, string>> = {
   'handler-gave-up': 'alerts-refused',
 };
 
-const overlap = (a: ReportedWarning, b: ReportedWarning): boolean => a.subjects.some((one) => b.subjects.includes(one));
-const isSame = (a: Found, b: Found): boolean =>
-  a.code === b.code &&
-  a.impact === b.impact &&
-  (a.summary === b.summary || ((a.impact === 'none' || a.subjects.length + b.subjects.length === 2) && overlap(a, b)));
+function shareSubject(a: ReportedWarning, b: ReportedWarning): boolean {
+  return a.subjects.some((subject) => b.subjects.includes(subject));
+}
 
-const differences: ReadonlySet<string> = new Set([
+function isSameProblem(a: ReportedWarning, b: ReportedWarning): boolean {
+  if (a.code !== b.code || a.impact !== b.impact) return false;
+  if (a.summary === b.summary) return true;
+
+  const haveOneSubjectEach = a.subjects.length === 1 && b.subjects.length === 1;
+  return (a.impact === 'none' || haveOneSubjectEach) && shareSubject(a, b);
+}
+
+const differenceCodes: ReadonlySet<string> = new Set([
   'task-on-too-few',
   'tasks-differ',
   'services-differ',
@@ -32,63 +40,96 @@ export function isAboutUnwired(
   members: readonly Partial<Pick<LabMember, 'report'>>[],
 ): boolean {
   if (subjects.length === 0 || (code !== 'task-on-too-few' && code !== 'tasks-differ')) return false;
-  const listing = (id: string): number => members.filter(({ report }) => report?.tasks?.unwired?.includes(id)).length;
+
+  const countUnwiredCopies = (id: string): number =>
+    members.filter(({ report }) => report?.tasks?.unwired?.includes(id)).length;
   // Of two versions, only one may have lost its handler.
   const needed = code === 'tasks-differ' ? members.filter(({ report }) => report).length : 1;
-  return subjects.every((id) => listing(id) >= needed);
+  return subjects.every((id) => countUnwiredCopies(id) >= needed);
 }
 
+/** The problems that the answering members report themselves. */
 export function reportedProblems(answering: readonly Witness[]): readonly Problem[] {
-  const all = answering.flatMap((witness) => warningsOf(witness).map((one) => ({ ...one, member: witness.name })));
-  const now = Math.max(...answering.map(({ seenAt }) => seenAt ?? 0));
-  const groups: [Found, ...Found[]][] = [];
-  for (const one of all) {
-    if (all.some((other) => other.code === impliedBy[one.code] && overlap(one, other))) continue;
-    const group = groups.find(([first]) => isSame(first, one));
-    if (group === undefined) groups.push([one]);
-    else group.push(one);
-  }
-  return groups.map((group) => {
-    const first = group.reduce((most, one) => (one.subjects.length > most.subjects.length ? one : most));
-    const { code, summary, detail, effect, remedy } = first;
-    const members = [...new Set(group.map(({ member }) => member))];
-    const hasIt = (name: string): boolean =>
-      members.includes(name) ||
-      all.some((other) => other.member === name && other.code === code && overlap(other, first));
-    const lacksTasks = ({ survey }: Witness): boolean =>
-      code.startsWith('task-') &&
-      survey?.isOriginal === true &&
-      !survey.tasks.some((task) => isEnabled(task) && first.subjects.includes(task.id));
-    // A member that gets no data at all can't stand in, nor can one without the task.
-    const isEverywhere = answering.every((one) => hasIt(one.name) || one.report?.tasks?.fed === 0 || lacksTasks(one));
-    const where = members.length === answering.length || first.impact === 'stops' ? '' : ` (on ${inList(members)})`;
-    const since = earliest(group.map((one) => one.since));
-    const isPassing = differences.has(code) && since !== null && now - since < deploymentMs;
-    return problem(
-      code,
-      isPassing || isAboutUnwired(first, answering) ? 'note' : weightOf(first, isEverywhere),
-      sentenceOf(summary, members.length === 1 ? first.member : `each of ${inList(members)}`, where),
-      {
-        members,
-        subjects: [...new Set(group.flatMap(({ subjects }) => subjects))],
-        since,
-        detail,
-        effect,
-        remedy,
-      },
-    );
-  });
+  const warnings = answering.flatMap((witness) =>
+    witnessWarnings(witness).map((warning) => ({ ...warning, member: witness.name })),
+  );
+  return groupWarnings(warnings).map((group) => mergeWarnings(group, warnings, answering));
 }
 
-function weightOf({ impact }: ReportedWarning, isEverywhere: boolean): Weight {
+function groupWarnings(warnings: readonly MemberWarning[]): readonly WarningGroup[] {
+  const groups: WarningGroup[] = [];
+
+  for (const warning of warnings) {
+    const isImplied = warnings.some((other) => other.code === impliedBy[warning.code] && shareSubject(warning, other));
+    if (isImplied) continue;
+
+    const group = groups.find(([first]) => isSameProblem(first, warning));
+    if (group === undefined) groups.push([warning]);
+    else group.push(warning);
+  }
+
+  return groups;
+}
+
+/** Makes one problem of a group. It takes its words from the warning with the most subjects. */
+function mergeWarnings(
+  group: WarningGroup,
+  warnings: readonly MemberWarning[],
+  answering: readonly Witness[],
+): Problem {
+  const widest = group.reduce((most, next) => (next.subjects.length > most.subjects.length ? next : most));
+  const { code, summary, impact, detail, effect, remedy } = widest;
+  const members = [...new Set(group.map(({ member }) => member))];
+  const subjects = [...new Set(group.flatMap((warning) => warning.subjects))];
+  const since = earliest(group.map((warning) => warning.since));
+
+  const otherMembers = answering.filter(({ name }) => !members.includes(name));
+  const isEverywhere = !otherMembers.some((witness) => canStandIn(witness, widest, warnings));
+  const mayBeDeploying =
+    differenceCodes.has(code) && since !== null && latestAnswerAt(answering) - since < deploymentMs;
+  const isHarmless = mayBeDeploying || isAboutUnwired(widest, answering);
+  const weight = isHarmless ? 'note' : chooseWeight(widest, isEverywhere);
+
+  const who = members.length === 1 ? widest.member : `each of ${inList(members)}`;
+  const where = members.length === answering.length || impact === 'stops' ? '' : ` (on ${inList(members)})`;
+  const text = sentenceOf(summary, who, where);
+
+  return problem(code, weight, text, { members, subjects, since, detail, effect, remedy });
+}
+
+/** Whether a member can make up for what another one warns of. */
+function canStandIn(
+  { name, report, survey }: Witness,
+  warning: ReportedWarning,
+  warnings: readonly MemberWarning[],
+): boolean {
+  const { code, subjects } = warning;
+  const hasItToo = warnings.some(
+    (other) => other.member === name && other.code === code && shareSubject(other, warning),
+  );
+  const getsNoData = report?.tasks?.fed === 0;
+  if (hasItToo || getsNoData) return false;
+
+  if (code.startsWith('task-') && survey?.isOriginal === true) {
+    return survey.tasks.some((task) => isEnabled(task) && subjects.includes(task.id));
+  }
+  return true;
+}
+
+function chooseWeight({ impact }: ReportedWarning, isEverywhere: boolean): Weight {
   if (impact === 'member') return isEverywhere ? 'failing' : 'at-risk';
   if (impact === 'unknown') return isEverywhere ? 'unknown' : 'note';
-  return ({ stops: 'failing', risks: 'at-risk', none: 'note' } as const)[impact];
+  if (impact === 'stops') return 'failing';
+  if (impact === 'risks') return 'at-risk';
+  return 'note';
 }
 
-/** A member calls itself "this member", which says nothing beside the others. Without those words, `where` is added. */
+/**
+ * Turns a warning's summary into a sentence. `who` replaces "this member", which says nothing beside the others.
+ * Without those words, `where` is added.
+ */
 export function sentenceOf(summary: string, who: string, where = ''): string {
   const sentence = summary.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
   const named = sentence.replace(/\bthis member\b/i, () => who).replace(/^each of /, 'Each of ');
-  return `${named}${named === sentence ? where : ''}.`;
+  return named === sentence ? `${sentence}${where}.` : `${named}.`;
 }

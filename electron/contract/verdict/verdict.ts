@@ -4,14 +4,17 @@
  */
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { HostState } from '../state.ts';
-import { evidenceOf, type Evidence } from './evidence.ts';
+import { evidenceOf, type Evidence, type Witness } from './evidence.ts';
 import { memberProblems } from './member-problems.ts';
 import { problem, weights, type Problem } from './problem.ts';
 import { reportedProblems } from './reported-problems.ts';
 import { withProof } from './proof.ts';
 import { serverProblems } from './server-problems.ts';
 
-/** From good to bad. `degraded`: there is evidence for the whole way, although a part of the cluster is missing. */
+/**
+ * The headline for each state, from good to bad. `degraded`: there is evidence for the whole way, although a part of
+ * the cluster is missing.
+ */
 export const verdictWords = {
   good: 'Alerts can get through',
   unknown: 'It is unknown whether alerts get through',
@@ -32,68 +35,93 @@ export interface Verdict {
 }
 
 /** The other members make up for these. */
-const covered: ReadonlySet<string> = new Set(['member-down', 'member-suspected', 'not-ready', 'data-gap']);
+const coveredCodes: ReadonlySet<string> = new Set(['member-down', 'member-suspected', 'not-ready', 'data-gap']);
 /** These stop only the stream tasks of some databases. */
-const aboutDatabases: ReadonlySet<string> = new Set(['subscription-missing', 'subscription-failing']);
+const databaseCodes: ReadonlySet<string> = new Set(['subscription-missing', 'subscription-failing']);
 /** Whether it stops only single rules, or the alerts of some hosts. */
-const isPartial = ({ code }: Problem): boolean =>
+const isPartial = (code: string): boolean =>
   code === 'host-set-down' || code.startsWith('task-') || Object.hasOwn(taskWarningKinds, code);
 
+/** Weighs all of a cluster's problems. The worst one decides the verdict. */
 export function judge(evidence: Evidence): Verdict {
   const answering = evidence.members.filter(({ answers }) => answers);
-  const ofServers = serverProblems(evidence.members);
-  if (answering.length === 0) return unknownVerdict('No member is responding.', ofServers);
-  const reported = withProof([...ofServers, ...reportedProblems(answering)], answering);
-  // That problem already says that the server is down.
-  const named = ofServers.flatMap(({ code, members }) => (code === 'task-without-server' ? members : []));
-  const ofMembers = memberProblems(evidence).filter(
-    ({ code, members }) => code !== 'member-down' || !members.some((name) => named.includes(name)),
-  );
-  const problems = [...ofMembers, ...reported].sort(
-    (a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight) || rankOf(a) - rankOf(b),
-  );
-  const [cause] = problems;
+  if (answering.length === 0) return unknownVerdict('No member is responding.', serverProblems(evidence.members));
+
+  const problems = listProblems(evidence, answering);
   const quiet = Math.max(...answering.map(({ report }) => report?.tasks?.states?.['quiet'] ?? 0));
-  if (cause === undefined || cause.weight === 'note')
+
+  const [cause] = problems;
+  if (cause === undefined || cause.weight === 'note') {
     return { state: 'good', words: verdictWords.good, cause: null, problems, quiet };
-  const isCovered = problems.every(({ code, weight }) => weight === 'note' || covered.has(code));
+  }
+
+  const isCovered = problems.every(({ code, weight }) => weight === 'note' || coveredCodes.has(code));
   const state = isCovered ? 'degraded' : cause.weight;
-  const isInPart =
-    state === 'failing' &&
-    (isPartial(cause) || aboutDatabases.has(cause.code)) &&
-    answering.some(({ report }) => report?.tasks?.heard !== 0);
-  return { state, words: isInPart ? 'Some alerts can’t be raised' : verdictWords[state], cause, problems, quiet };
+
+  const stopsOnlySome = isPartial(cause.code) || databaseCodes.has(cause.code);
+  const mayHaveWorkingRule = answering.some(({ report }) => report?.tasks?.heard !== 0);
+  const failsInPart = state === 'failing' && stopsOnlySome && mayHaveWorkingRule;
+  const words = failsInPart ? 'Some alerts can’t be raised' : verdictWords[state];
+
+  return { state, words, cause, problems, quiet };
+}
+
+/** All problems, worst first. */
+function listProblems(evidence: Evidence, answering: readonly Witness[]): readonly Problem[] {
+  const aboutServers = serverProblems(evidence.members);
+  const aboutAlerts = withProof([...aboutServers, ...reportedProblems(answering)], answering);
+
+  // That problem already says that the server is down.
+  const saidToBeDown = aboutServers
+    .filter(({ code }) => code === 'task-without-server')
+    .flatMap(({ members }) => members);
+  const aboutMembers = memberProblems(evidence).filter(
+    ({ code, members }) => code !== 'member-down' || !members.some((name) => saidToBeDown.includes(name)),
+  );
+
+  const problems = [...aboutMembers, ...aboutAlerts];
+  return problems.sort((a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight) || rankOf(a) - rankOf(b));
 }
 
 /** Orders the problems of one weight. A missing member comes early, because it explains much. */
-function rankOf(one: Problem): number {
-  const { code } = one;
-  if (code === 'member-down') return 1;
+function rankOf({ code }: Problem): number {
   if (code === 'owners-down' || code === 'split' || code === 'several-clusters') return 0;
-  return covered.has(code) || isPartial(one) ? 3 : 2;
+  if (code === 'member-down') return 1;
+  return coveredCodes.has(code) || isPartial(code) ? 3 : 2;
 }
 
+/** The verdict for a cluster that can't be judged. `why` is a sentence. */
 export function unknownVerdict(why: string, more: readonly Problem[] = []): Verdict {
   const cause = problem('no-answer', 'unknown', why);
   return { state: 'unknown', words: verdictWords.unknown, cause, problems: [cause, ...more], quiet: 0 };
 }
 
-const known = new WeakMap<HostState['members'], { readonly topics: HostState['topics']; readonly verdict: Verdict }>();
+const cachedVerdicts = new WeakMap<
+  HostState['members'],
+  { readonly topics: HostState['topics']; readonly verdict: Verdict }
+>();
 
-/** Returns the same object until the members or the topics change. */
+/** The verdict for the host's state. Returns the same object until the members or the topics change. */
 export function verdictOf({ members, topics }: Pick<HostState, 'members' | 'topics'>): Verdict {
-  const last = known.get(members);
+  const last = cachedVerdicts.get(members);
   if (last?.topics === topics) return last.verdict;
+
   const verdict = judge(evidenceOf({ members, topics }));
-  known.set(members, { topics, verdict });
+  cachedVerdicts.set(members, { topics, verdict });
   return verdict;
 }
 
-/** A green headline says this too, because a quiet rule may have lost its data. Empty if there is none. */
+/**
+ * Says how many rules have had no data lately. A green headline says this too, because a quiet rule may have lost
+ * its data. Empty if there is none.
+ */
 export function quietText({ quiet }: Pick<Verdict, 'quiet'>): string {
-  return quiet === 0 ? '' : `${quiet === 1 ? '1 rule has' : `${quiet} rules have`} had no data lately.`;
+  if (quiet === 0) return '';
+  if (quiet === 1) return '1 rule has had no data lately.';
+  return `${quiet} rules have had no data lately.`;
 }
 
+/** The headline and its cause, in one line. */
 export function verdictText(verdict: Verdict): string {
   return `${verdict.words}. ${verdict.cause?.text ?? quietText(verdict)}`.trimEnd();
 }
