@@ -53,6 +53,7 @@ async function align(
   output.progress('Checking the changes');
   const checked = await checkRollout(plan.value.changes, members.value, programs, {
     variables,
+    onTokenWithheld: (note) => output.trouble(note),
     skipsFigures: true,
     skipVerify: order.skipVerify,
   });

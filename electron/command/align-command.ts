@@ -1,9 +1,9 @@
 import { sharedTasksPath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
+import { sharedTasksView } from '../../member/api/shared-tasks.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { RequestInput } from '../contract/requests.ts';
-import { taskSharingIn } from '../deploy/server/task-sharing.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { alignCluster } from './align-cluster.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
@@ -77,7 +77,10 @@ async function alignInLab(
     );
   }
   const sharing = await labReader(client)(member, sharedTasksPath);
-  if (items.some(({ kind }) => kind !== 'option') && taskSharingIn(sharing.ok && sharing.value) !== undefined)
+  if (
+    items.some(({ kind }) => kind !== 'option') &&
+    sharedTasksView.safeParse(sharing.ok && sharing.value).data?.active
+  )
     output.text(`${member} shares its tasks and templates, so they have changed everywhere at once.`);
   if (items.length === 0) output.text(`${member} already matches ${like}`);
   return items.some(({ error }) => error !== null) ? 1 : 0;

@@ -10,12 +10,12 @@ import type {
   SentDifference,
 } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { taskSchema } from '../../member/api/routes/definitions.ts';
 import { emptyReport, summarize, withNotice, type BacktestReport } from '../contract/backtest-summary.ts';
-import { taskSchema } from '../deploy/server/definitions.ts';
 import { followBacktest } from '../host/backtests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
-import { givenInflux, withInfluxLogin } from '../deploy/server/influx-access.ts';
+import { chooseInflux, givenInflux } from '../deploy/server/influx-access.ts';
 import { timeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
@@ -182,7 +182,9 @@ async function resolveRange(order: BacktestOrder, context: Context): Promise<Res
   if (!address.ok) return address;
 
   const toMs = untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
-  return ok({ influx: withInfluxLogin(address.value, process.env), skipVerify, fromMs: toMs - lastMs, toMs });
+  const influx = chooseInflux({ address: address.value, variables: process.env });
+  if (!influx.ok) return influx;
+  return ok({ influx: influx.value, skipVerify, fromMs: toMs - lastMs, toMs });
 }
 
 async function resolveInfluxAddress(

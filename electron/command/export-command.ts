@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import type { ApiClient } from '../../member/api/client.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import type { ExportResult } from '../contract/project.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
 import { readDefinitions } from '../deploy/server/definitions.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
-import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
 import { namedCluster } from './cluster-argument.ts';
@@ -67,7 +67,7 @@ export const exportCommand = command({
   },
 });
 
-const readAll = async (api: KapacitorApi, { signal, onProgress }: LongWork) =>
+const readAll = async (api: ApiClient, { signal, onProgress }: LongWork) =>
   withSilences(await withFluxTasks(await readDefinitions(api, signal, onProgress), api), api);
 
 function tellExport(exported: Result<ExportResult, string>, output: Output): number {

@@ -1,7 +1,7 @@
 /** `kapacitor-lab follow`: feeds a lab from a production InfluxDB, or says how much that would read. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { costText, readTag } from '../contract/following.ts';
-import { givenInflux, withInfluxLogin } from '../deploy/server/influx-access.ts';
+import { chooseInflux, givenInflux } from '../deploy/server/influx-access.ts';
 import { influxHelp, influxOption, inLab, skipVerifyFlag } from './common-options.ts';
 import { labCommand } from './lab-client.ts';
 import { repeated } from './options.ts';
@@ -27,9 +27,10 @@ export const followCommand = labCommand({
 
     const influx = givenInflux(options.influx, variables);
     if (!influx.ok) return influx;
-    return influx.value === undefined
-      ? err('follow needs InfluxDB: give --influx, or set INFLUX_URL')
-      : ok({ action, address: withInfluxLogin(influx.value, variables) });
+    if (influx.value === undefined) return err('follow needs InfluxDB: give --influx, or set INFLUX_URL');
+
+    const url = chooseInflux({ address: influx.value, variables });
+    return url.ok ? ok({ action, address: url.value }) : url;
   },
   async run({ bridge }, { action, address, tags, skipVerify }, { output }) {
     const source = { influx: address, tags: Object.fromEntries(tags), skipVerify };

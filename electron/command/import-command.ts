@@ -1,7 +1,9 @@
 /**
  * `kapacitor-lab import`: copies tasks, templates, handlers and alert services from a running Kapacitor into a lab, a remote member or a whole cluster.
  */
+import { ping } from '../../member/api/routes/server.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { ApiClient } from '../../member/api/client.ts';
 import { loginHeaders } from '../connections/access.ts';
 import { pagesText, readSharing } from '../deploy/server/script-sharing.ts';
 import { connectControl } from '../host/control/control-client.ts';
@@ -9,19 +11,19 @@ import type { CopyResult } from '../contract/connections.ts';
 import { copyDefinitions, type CopyTarget } from '../deploy/write/copy.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { readInfluxSections } from '../connections/used-influx.ts';
+import { carriedText, carryAlerts, fetchInlineTasks } from '../deploy/write/import-alerts.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { table } from './human.ts';
-import { carriedText, carryAlerts, fetchInlineTasks } from '../deploy/write/import-alerts.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
 import { labDir } from './lab-client.ts';
 import { flag, orNull, valued } from './options.ts';
@@ -76,7 +78,7 @@ type CopiedItem = CopyResult['items'][number];
 type Targets = readonly [CopyTarget, ...CopyTarget[]];
 
 /** The command, with the source's member that has answered, and the members to fill. Null stands for a lab. */
-type Import = Omit<ImportCommand, 'from' | 'to'> & { readonly from: KapacitorApi; readonly to: Targets | null };
+type Import = Omit<ImportCommand, 'from' | 'to'> & { readonly from: ApiClient; readonly to: Targets | null };
 
 /** Returns the exit code: 0 if the target now has all the definitions. */
 export async function runImport(command: ImportCommand, surroundings: Context): Promise<number> {
@@ -85,7 +87,7 @@ export async function runImport(command: ImportCommand, surroundings: Context): 
   const isDeclined = async (productionName: string | null): Promise<boolean> =>
     productionName !== null && !(await Promise.race([isAgreed(productionName, 'import'), interrupted]));
   if (to === null) return importInto(null, command, surroundings);
-  if (to instanceof KapacitorApi) {
+  if (to instanceof ApiClient) {
     const ruled = await checkTerminalRules(to, variables);
     if (!ruled.ok) return refuse(ruled.error, output);
     if (await isDeclined(ruled.value)) return refuse('nothing was copied', output);
@@ -185,14 +187,18 @@ async function importAll(
 }
 
 /** Says how often each alert will page, and returns the targets. */
-async function tellPages(from: KapacitorApi, to: Targets, output: Output): Promise<Result<Targets, string>> {
+async function tellPages(from: ApiClient, to: Targets, output: Output): Promise<Result<Targets, string>> {
   const inline = await fetchInlineTasks(from);
   if (!inline.ok) return err(`${inline.error}; nothing was copied`);
-  const reached = await to[0].api.call('GET', '/ping');
-  if (!reached.ok) return err(`${reached.error}; nothing was copied`);
+
+  const reached = await to[0].api.send(ping);
+  if (!reached.ok && reached.error.code === 'unreachable') return err(`${reached.error.message}; nothing was copied`);
+
   const sharing = await readSharing(to);
-  output.event({ event: 'pages', inline: inline.value, ...sharing });
-  output.text(`${pagesText(sharing, inline.value)}\n`);
+  if (!sharing.ok) return err(`${sharing.error}; nothing was copied`);
+
+  output.event({ event: 'pages', inline: inline.value, ...sharing.value });
+  output.text(`${pagesText(sharing.value, inline.value)}\n`);
   return ok(to);
 }
 
@@ -214,7 +220,7 @@ async function labMembers(command: Import, surroundings: Context): Promise<Resul
   const { members } = answer.value as ImportTarget;
   const targets: CopyTarget[] = [];
   for (const { name, api } of members) {
-    const reached = KapacitorApi.at(api);
+    const reached = retryingClient(api);
     if (!reached.ok) return err(`${name}: ${reached.error}`);
     targets.push({ name, api: reached.value });
   }
@@ -289,16 +295,12 @@ async function prepareTakeover(
 }
 
 /** One member, or a cluster whose members are yet to be found. */
-function importTarget(
-  text: string,
-  skipVerify: boolean,
-  fillsAll: boolean,
-): Result<KapacitorApi | NamedCluster, string> {
+function importTarget(text: string, skipVerify: boolean, fillsAll: boolean): Result<ApiClient | NamedCluster, string> {
   const named = namedCluster('--to', [text]);
   if (!named.ok) return named;
   const [address, other] = 'addresses' in named.value ? named.value.addresses : [];
   if (address === undefined || other !== undefined || fillsAll) return named;
   const { url, user, password } = address;
   const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
-  return KapacitorApi.at(url, { skipVerify, headers });
+  return retryingClient(url, { skipVerify, headers });
 }

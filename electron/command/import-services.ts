@@ -1,5 +1,5 @@
 /** The part of `kapacitor-lab import` that copies the configuration of alert services. */
-import { z } from 'zod';
+import { listTasks } from '../../member/api/routes/tasks.ts';
 import type { Result } from '../../member/base/result.ts';
 import type { CopyResult } from '../contract/connections.ts';
 import { failedCopy, type CopyTarget } from '../deploy/write/copy.ts';
@@ -35,10 +35,8 @@ export async function importServices(
   return { items, secrets, leftBehind: [...refused, ...leftBehind(services)] };
 }
 
-const statusList = z.object({ tasks: z.array(z.looseObject({ status: z.string().optional() })) });
-
+/** False only if the target is known to have no enabled task. */
 async function mayRunTasks({ api }: CopyTarget): Promise<boolean> {
-  const answer = await api.call('GET', '/tasks', { query: { fields: 'status', limit: '1000000' } });
-  const { data } = statusList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
-  return data?.tasks.some(({ status }) => status !== 'disabled') ?? true;
+  const list = await api.send(listTasks({ fields: ['status'] }));
+  return !list.ok || list.value.tasks.some(({ status }) => status === 'enabled');
 }

@@ -1,6 +1,10 @@
 /** `kapacitor-lab ok-to-stop`: says whether pages would still arrive without one member. It changes nothing. */
+import { isUnavailable } from '../../member/api/client.ts';
+import { getCluster, getDuties } from '../../member/api/routes/cluster.ts';
 import { err, ok } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
+import type { ReachedMember } from '../deploy/server/reached-member.ts';
+import { couldNotCheck, failureCause } from '../deploy/server/read-failure.ts';
 import type { LabMember } from '../contract/state.ts';
 import { outlookOf, outlookText, readDuties, takeoverTexts, unknowable } from '../contract/verdict/failover-outlook.ts';
 import { namedCluster } from './cluster-argument.ts';
@@ -8,7 +12,9 @@ import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { clusterReader, ruleNamer } from './member-reading.ts';
 import { refuse } from './output.ts';
+import { troubleOnce } from './trouble-once.ts';
 import { watchCluster } from './watched-cluster.ts';
+import { noAudit } from './whole-cluster.ts';
 
 const syntax = syntaxOf({
   name: 'ok-to-stop',
@@ -38,7 +44,9 @@ async function runOkToStop(command: OkToStopCommand, { home, output }: Context):
     refuse(message, output);
     return exitCodes.unknown;
   };
-  const watched = await watchCluster(command.cluster, command.skipVerify, home);
+  const watched = await watchCluster(command.cluster, command.skipVerify, home, {
+    influx: { onTokenWithheld: troubleOnce(output) },
+  });
   if (!watched.ok) return fail(watched.error);
   const { remote, state } = watched.value;
   try {
@@ -51,10 +59,18 @@ async function runOkToStop(command: OkToStopCommand, { home, output }: Context):
         `${member === undefined ? 'no member is' : 'several members are'} called ${command.member}; choose from ${choice}`,
       );
     }
+
+    const { reached } = remote.reached(() => noAudit);
+    const doubt = await confirmOriginals(reached.filter(({ name }) => remote.isForeign(name)));
+    if (doubt !== null) return fail(doubt);
+
+    const clients = new Map(reached.map(({ name, api }) => [name, api]));
     const duties = await readDuties(member.name, state, async (name) => {
-      const read = await remote.client(name)?.duties();
+      const read = await clients.get(name)?.send(getDuties);
+      if (read?.ok === false) output.trouble(`${name} has not told its duties: ${failureCause(read.error)}`);
       return read?.ok === true ? read.value : null;
     });
+
     const outlook = outlookOf(member.name, state, duties);
     const { answer, takeovers, losses, doubts, unchanged } = outlook;
     const asides = unchanged.map((text) => `With or without this member: ${text}`);
@@ -66,6 +82,17 @@ async function runOkToStop(command: OkToStopCommand, { home, output }: Context):
   } finally {
     remote.close();
   }
+}
+
+/** Checks that these servers lack a list of members, and have not only failed to send it. Returns the doubt, or null. */
+async function confirmOriginals(servers: readonly ReachedMember[]): Promise<string | null> {
+  for (const { name, api } of servers) {
+    const cluster = await api.send(getCluster(['member-id']));
+    if (cluster.ok) return `${name} has listed its cluster's members too late; try again`;
+    if (!isUnavailable(cluster.error)) return couldNotCheck('which Kapacitor runs', api, cluster.error);
+  }
+
+  return null;
 }
 
 function isCalled({ name, id, api }: LabMember, word: string): boolean {

@@ -3,6 +3,7 @@ import { mergeFiring } from '../../member/api/firing-account.ts';
 import { ageText } from '../../member/base/duration.ts';
 import { withRuleNames } from '../../member/base/rule-name.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
+import { toHostResult } from '../contract/api-answers.ts';
 import { readFiring } from '../contract/firing.ts';
 import type { LabMember } from '../contract/state.ts';
 import { isEnabled, pointsPerSecond, unseenTexts, usesOf } from '../contract/survey.ts';
@@ -17,7 +18,7 @@ export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'a
   const all = await Promise.all(
     reached.map(async ({ name, api }) => ({
       name,
-      read: await readFiring({ ...reading, get: api.get }, null, Infinity),
+      read: await readFiring({ ...reading, get: (request) => api.send(request).then(toHostResult) }, null, Infinity),
     })),
   );
   const lists = new Map(all.flatMap(({ name, read }) => (read.ok ? [[name, read.value] as const] : [])));

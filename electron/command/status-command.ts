@@ -7,6 +7,7 @@ import { areOriginals } from '../contract/originals.ts';
 import { clusterIdOf, type HostState, type LabMember } from '../contract/state.ts';
 import type { Verdict } from '../contract/verdict/verdict.ts';
 import { connectionNames } from '../host/saved-labs.ts';
+import { troubleOnce } from './trouble-once.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
@@ -19,7 +20,6 @@ import { flag, valued } from './options.ts';
 import { firingOn, originalsText } from './originals-text.ts';
 import { refuse } from './output.ts';
 import { accountFacts, accountText, readAccount, timeText } from './status-account.ts';
-import { guardedAccess } from './status-login.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
 
@@ -134,17 +134,12 @@ async function clusterStatus(
   { home, output, interrupted }: Context,
 ): Promise<Verdict | null> {
   const linger = () => Promise.race([pause(watchMs, undefined, { ref: false }), interrupted]);
-  const notes = new Set<string>();
+
   output.progress(watchMs === undefined ? 'Asking the members' : 'Watching the members');
   const watched = await watchCluster(cluster, skipVerify, home, {
     linger: watchMs === undefined ? undefined : linger,
-    accessTo(given, used) {
-      const { access, note } = guardedAccess(given, used);
-      if (note !== undefined) notes.add(note);
-      return access;
-    },
+    influx: { logsInOnlyIfNeeded: true, onTokenWithheld: troubleOnce(output) },
   });
-  for (const note of notes) output.trouble(note);
   if (!watched.ok) {
     refuse(watched.error, output);
     return null;

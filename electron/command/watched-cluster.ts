@@ -4,7 +4,7 @@ import { ReadBudget } from '../connections/read-budget.ts';
 import { RemoteCluster } from '../connections/remote-cluster.ts';
 import { Surveys } from '../connections/surveys.ts';
 import type { HostState } from '../contract/state.ts';
-import { givenInflux, type InfluxAccess, type InfluxSource } from '../deploy/server/influx-access.ts';
+import { givenInflux, type InfluxAccess } from '../deploy/server/influx-access.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
 import type { NamedCluster } from './cluster-argument.ts';
@@ -15,8 +15,8 @@ const reachLimitMs = 30_000;
 interface Watching {
   /** The cluster is watched until this has resolved. */
   readonly linger?: (() => Promise<void>) | undefined;
-  /** Narrows what the environment gives, for the InfluxDB that a server names. */
-  readonly accessTo?: (given: InfluxAccess, used: InfluxSource | null) => InfluxAccess;
+  /** How the environment's login is used for the InfluxDB that a server names. */
+  readonly influx?: Pick<InfluxAccess, 'logsInOnlyIfNeeded' | 'onTokenWithheld'>;
 }
 
 /** Connects as the app does, and waits until each member has answered or failed. The caller must close `remote`. */
@@ -24,7 +24,7 @@ export async function watchCluster(
   cluster: NamedCluster,
   skipVerify: boolean,
   home: string,
-  { linger, accessTo = (given) => given }: Watching = {},
+  { linger, influx }: Watching = {},
 ): Promise<Result<{ readonly remote: RemoteCluster; readonly state: HostState }, string>> {
   const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
   if (!target.ok) return target;
@@ -37,8 +37,8 @@ export async function watchCluster(
   await remote.readNow();
   // Another tool may have set the variable to something else. The servers' own InfluxDB is then asked.
   const given = givenInflux(undefined, process.env);
-  const influx = { address: given.ok ? given.value : undefined, variables: process.env, skipVerify };
-  const surveys = new Surveys({ store, cluster: remote, influxAccess: (used) => accessTo(influx, used) });
+  const access = { ...influx, address: given.ok ? given.value : undefined, variables: process.env, skipVerify };
+  const surveys = new Surveys({ store, cluster: remote, influxAccess: () => access });
   await surveys.readNow();
   if (linger !== undefined) {
     const budgets = new Map(store.state.members.map(({ name }) => [name, new ReadBudget()]));

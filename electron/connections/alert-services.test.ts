@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
-import { copyService, usedIn } from './alert-services.ts';
 import { contentsOf } from '../host/copy-to-lab.ts';
+import { copyService, usedIn } from './alert-services.ts';
 import { readConnection } from './read-connection.ts';
 
 async function memberWith(config: Readonly<Record<string, readonly object[]>> | null) {
@@ -13,7 +13,7 @@ async function memberWith(config: Readonly<Record<string, readonly object[]>> | 
   ]);
   const fake = await fakeKapacitor(config === null ? {} : { '/config': { sections: Object.fromEntries(sections) } });
   onTestFinished(() => fake.close());
-  const [api, setup] = [KapacitorApi.at(fake.url), await readConnection(aConnection({ urls: [fake.url] }), {})];
+  const [api, setup] = [retryingClient(fake.url), await readConnection(aConnection({ urls: [fake.url] }), {})];
   if (!api.ok || !setup.ok) throw new Error('the member was not read');
   const { services } = setup.value;
   return { name: 'a', api: api.value, contents: contentsOf(setup.value), services: usedIn(services) };

@@ -4,6 +4,7 @@
  * named, because the InfluxDB, scraper and autoscaling settings would connect the target to production.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { getConfig, updateConfigElement, updateConfigSection } from '../../member/api/routes/config.ts';
 import { secretNames } from '../../member/base/secret-names.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
@@ -16,10 +17,10 @@ import {
   sections,
   type ShownSections,
 } from '../../member/config/config.ts';
-import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
-import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
-import { namesFile, readSections } from '../deploy/server/overrides.ts';
+import type { ApiClient } from '../../member/api/client.ts';
 import { placeholder } from '../../member/base/find-secrets.ts';
+import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
+import { namesFile, optionsBySection } from '../deploy/server/overrides.ts';
 import { cleanText, placeholderFor } from '../deploy/secrets.ts';
 
 /** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
@@ -51,12 +52,12 @@ const redacted = '[REDACTED]';
 const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
 
 /** With `keepsSecrets`, only the secrets that the API hides become placeholders. */
-export async function readServices(api: KapacitorApi, keepsSecrets = false): Promise<Result<Services, string>> {
-  const answer = await api.call('GET', '/config');
-  const body = answer.ok ? answer.value.body : answer;
-  if (!body.ok) return body;
-  const shown = readSections(body.value);
-  if (shown === null) return err(`${api.shown} does not show its configuration`);
+export async function readServices(api: ApiClient, keepsSecrets = false): Promise<Result<Services, string>> {
+  const config = await api.send(getConfig);
+  if (!config.ok && config.error.code === 'malformed') return err(`${api.shown} does not show its configuration`);
+  if (!config.ok) return err(config.error.message);
+
+  const shown = optionsBySection(config.value);
   return ok({ all: servicesIn(shown, keepsSecrets), others: othersIn(shown) });
 }
 
@@ -161,7 +162,7 @@ export async function copyService(service: AlertService, targets: readonly CopyT
   );
 }
 
-async function copyTo(api: KapacitorApi, { id, section, element, options }: AlertService): Promise<Copied> {
+async function copyTo(api: ApiClient, { id, section, element, options }: AlertService): Promise<Copied> {
   const present = await readServices(api);
   if (!present.ok) return failedCopy(present.error);
   const old = present.value.all.find((service) => service.id === id);
@@ -172,9 +173,11 @@ async function copyTo(api: KapacitorApi, { id, section, element, options }: Aler
       ? { outcome: 'unchanged', reason: null }
       : failedCopy('the target has other settings for it, and keeps them');
   }
-  const answer = await (old === undefined && element.key !== null
-    ? api.call('POST', `/config/${section}`, { json: { add: { ...options, [element.key]: element.name } } })
-    : api.call('POST', `/config/${section}/${encodeURIComponent(element.name)}`, { json: { set: options } }));
-  const body = answer.ok ? answer.value.body : answer;
-  return body.ok ? { outcome: 'copied', reason: null } : failedCopy(body.error);
+
+  const request =
+    old === undefined && element.key !== null
+      ? updateConfigSection(section, { add: { ...options, [element.key]: element.name } })
+      : updateConfigElement(section, element.name, { set: options });
+  const answer = await api.send(request);
+  return answer.ok ? { outcome: 'copied', reason: null } : failedCopy(answer.error.message);
 }

@@ -1,7 +1,9 @@
 /** Connects to every member of a remote cluster, for a command that must not overlook one. */
-import { z } from 'zod';
+import { getMemberAddresses } from '../../member/api/routes/cluster.ts';
+import type { ResponseTo } from '../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Audit } from '../deploy/server/kapacitor-api.ts';
+import type { Audit } from '../../member/api/client.ts';
+import { failureCause } from '../deploy/server/read-failure.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster, type RemoteOptions } from './remote-cluster.ts';
@@ -18,14 +20,8 @@ export interface AllMembers {
 }
 
 const reachLimitMs = 30_000;
-/** A window probes again, but a command has one try. A busy member may need seconds to check a first login. */
+/** A busy member may need seconds to check a first login. */
 const stepLimitMs = 10_000;
-const memberList = z.object({
-  'cluster-id': z.string(),
-  'member-id': z.string(),
-  members: z.array(z.object({ id: z.string(), api: z.string() })),
-  definitions: z.string().optional(),
-});
 
 export async function reachAllMembers(
   options: Pick<RemoteOptions, 'settings' | 'secrets' | 'store'>,
@@ -35,6 +31,13 @@ export async function reachAllMembers(
   const { store } = options;
   const cluster = new RemoteCluster({ ...options, network: realNetwork, stepLimitMs, onNoticed: () => undefined });
   await store.until(() => cluster.isKnown, reachLimitMs);
+
+  // One failed request must not leave a member out.
+  if (store.state.members.some(({ process }) => process === 'unreachable')) {
+    await cluster.probeNow();
+    await store.until(() => cluster.isKnown, reachLimitMs);
+  }
+
   const addressOf = (name: string): string =>
     (store.state.members.find((member) => member.name === name)?.api ?? name).replace(/^https?:\/\//, '');
   const { reached: named, away } = cluster.reached((name) => auditOf(addressOf(name)));
@@ -61,15 +64,13 @@ async function formOneCluster(
   reached: readonly ReachedMember[],
   away: AllMembers['away'],
 ): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits'>, string>> {
-  const lists: z.infer<typeof memberList>[] = [];
+  const lists: ResponseTo<typeof getMemberAddresses>[] = [];
   for (const { name, api } of reached) {
-    const answer = await api.call('GET', '/cluster');
-    if (!answer.ok) return answer;
-    const { status, body } = answer.value;
-    if (status === 404) continue;
-    const { data } = memberList.safeParse(body.ok ? body.value : null);
-    if (data === undefined) return err(`${name} does not list its cluster's members: ${body.ok ? status : body.error}`);
-    lists.push(data);
+    const list = await api.send(getMemberAddresses);
+    if (list.ok) lists.push(list.value);
+    else if (list.error.code === 'unreachable') return err(list.error.message);
+    else if (list.error.code !== 'not-found')
+      return err(`${name} does not list its cluster's members: ${failureCause(list.error)}`);
   }
   const missing = lists
     .flatMap(({ members }) => members)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { changeLog } from './change-log.ts';
 
@@ -13,7 +13,7 @@ it('records the old and the new definition, without secrets', async () => {
   const [folder, member] = [await mkdtemp(join(tmpdir(), 'kl-log-')), await fakeKapacitor({ [path]: handler('#a') })];
   onTestFinished(async () => void (await Promise.all([member.close(), rm(folder, { recursive: true })])));
   const audit = changeLog(join(folder, 'log'), aConnection({ user: 'ops' }), { member: 'one' });
-  await KapacitorApi.at(member.url, { audit }).value.call('PUT', path, { json: handler('#b') });
+  await retryingClient(member.url, { audit }).value.call('PUT', path, { json: handler('#b') });
   expect(JSON.parse(await readFile(join(folder, 'log'), 'utf8'))).toMatchObject({
     login: 'ops',
     kind: 'handler',

@@ -4,9 +4,9 @@ import { hostname, userInfo } from 'node:os';
 import { wholeTasksPath } from '../../member/api/paths.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { isObject } from '../../member/base/shape.ts';
+import type { ApiClient, Audit, Hidden, SentChange } from '../../member/api/client.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
 import { fetchDefinition } from '../deploy/write/writer.ts';
-import type { Audit, Hidden, KapacitorApi, SentChange } from '../deploy/server/kapacitor-api.ts';
 import { cleanText } from '../deploy/secrets.ts';
 import { redactDefinition, isHandler, type Definition } from '../deploy/definition.ts';
 
@@ -67,7 +67,7 @@ function subjectOf({ path: sent, json }: SentChange): DefinitionName | null {
 
 /** Null if the member has no such definition. */
 async function definitionAt(
-  api: KapacitorApi,
+  api: ApiClient,
   name: DefinitionName,
   hidden?: Hidden,
 ): Promise<Definition | 'unknown' | null> {

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { ping } from '../../member/api/routes/server.ts';
 import { ok } from '../../member/base/result.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
@@ -46,7 +47,7 @@ test('a cluster is reached without its entered member, but not through one that 
   ]);
   expect(
     await fromAnyMember(settings, {}, async (api) =>
-      (await api.call('GET', '/ping')).ok ? ok(api.shown) : { ok: false, error: 'down' },
+      (await api.send(ping)).ok ? ok(api.shown) : { ok: false, error: 'down' },
     ),
   ).toEqual(ok(c.url));
 });

@@ -1,14 +1,16 @@
 /**
  * Reads a remote cluster's definitions and alert services from the first member that responds. Sends only GET requests.
  */
+import { getTaskDefinition } from '../../member/api/routes/definitions.ts';
 import type { ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import type { ApiClient } from '../../member/api/client.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 import type { InfluxSections } from '../contract/influx-sections.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
-import { readDefinitions, taskSchema, type Definitions } from '../deploy/server/definitions.ts';
+import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
 import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { MemberClient } from '../watch/member-client.ts';
 import { accessTo, settingsFor } from './access.ts';
@@ -49,29 +51,32 @@ export function readInfluxAddress(
 ): Promise<Result<string, string>> {
   return fromAnyMember(settings, secrets, async (api) => {
     const influx = await fetchInfluxSource(api);
-    if (influx === null) return err(`${api.shown} does not say which InfluxDB it uses`);
-    const { origin, pathname } = new URL(influx.url);
+    if (!influx.ok) return influx;
+    if (influx.value === null) return err(`${api.shown} does not say which InfluxDB it uses`);
+    const { origin, pathname } = new URL(influx.value.url);
     return ok(origin + pathname.replace(/\/$/, ''));
   });
 }
 
-export async function readTaskVersion(api: KapacitorApi, id: string): Promise<Result<ScriptVersion | null, string>> {
-  const answer = await api.call('GET', `/tasks/${encodeURIComponent(id)}`, { query: { 'script-format': 'raw' } });
-  if (!answer.ok) return answer;
-  const { status, body } = answer.value;
-  if (status === 404) return ok(null);
-  if (!body.ok) return err(`${api.shown}: ${id}: ${body.error}`);
-  const { data } = taskSchema.safeParse(body.value);
-  if (data === undefined) return err(`${api.shown} does not respond like a Kapacitor server`);
-  const { script, dbrps, vars } = data;
-  return ok({ task: id, script, dbrps, vars });
+export async function readTaskVersion(api: ApiClient, id: string): Promise<Result<ScriptVersion | null, string>> {
+  const task = await api.send(getTaskDefinition(id));
+  if (task.ok) {
+    const { script, dbrps, vars } = task.value;
+    return ok({ task: id, script, dbrps, vars });
+  }
+
+  const { code, message } = task.error;
+  if (code === 'not-found') return ok(null);
+  if (code === 'unreachable') return err(message);
+  if (code === 'malformed') return err(`${api.shown} does not respond like a Kapacitor server`);
+  return err(`${api.shown}: ${id}: ${message}`);
 }
 
 /** Tries the entered addresses and then the members that were found through them, until `read` succeeds with one. */
 export async function fromAnyMember<T>(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
-  read: (api: KapacitorApi) => Promise<Result<T, string>>,
+  read: (api: ApiClient) => Promise<Result<T, string>>,
 ): Promise<Result<T, string>> {
   const { tunnel: through, urls, found = [] } = settings;
   const entered = urls.map((url) => ({ url, via: url, clusterId: null }));
@@ -82,7 +87,7 @@ export async function fromAnyMember<T>(
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
       const access = accessTo(url, settingsFor(via, settings), secrets, entrance?.value ?? null);
-      const api = KapacitorApi.at(url, access);
+      const api = retryingClient(url, access);
       const view = clusterId === null ? null : await new MemberClient(url, access).cluster();
       if (view === null || (view.ok && view.value['cluster-id'] === clusterId))
         last = api.ok ? await read(api.value) : api;
@@ -95,8 +100,12 @@ export async function fromAnyMember<T>(
   }
 }
 
-async function readSetup(api: KapacitorApi, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {
+async function readSetup(api: ApiClient, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {
   const definitions = await withFluxTasks(await readDefinitions(api, work?.signal, work?.onProgress), api);
   if (!definitions.ok) return definitions;
-  return ok({ ...definitions.value, services: await readServices(api), influx: await readInfluxSections(api) });
+
+  const influx = await readInfluxSections(api);
+  if (!influx.ok) return influx;
+
+  return ok({ ...definitions.value, services: await readServices(api), influx: influx.value });
 }

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { present } from '../../member/base/assert.ts';
 import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
 import { askingInflux } from './recent-data.ts';
 
@@ -28,9 +28,9 @@ beforeEach(async () => {
 afterEach(() => void server.close());
 
 const read = async (detour = null, access = {}) => {
-  const api = KapacitorApi.at(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const api = retryingClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   return askingInflux(
-    await fetchInfluxSource(present(api.ok ? api.value : undefined, 'the address is wrong')),
+    (await fetchInfluxSource(present(api.ok ? api.value : undefined, 'the address is wrong'))).value,
     access,
     async () => ({ ok: true, value: detour }),
     (ask) => recentInInflux(ask, 3_600),

@@ -1,25 +1,22 @@
 /** Reads from the InfluxDB of a remote cluster, by the connection's route. */
 import { err, type Result } from '../../member/base/result.ts';
-import {
-  isInfluxAddress,
-  withInfluxLogin,
-  type InfluxAccess,
-  type InfluxSource,
-} from '../deploy/server/influx-access.ts';
+import { chooseInflux, type InfluxAccess, type InfluxSource } from '../deploy/server/influx-access.ts';
 import { askInflux, withoutLogin, type AskInflux } from '../watch/subscriptions.ts';
 import { agentFor, type Detour } from './access.ts';
 
 /** `used` is what a member says. It reveals only the address, so a login must be among what the user has given. */
 export async function askingInflux<T>(
   used: InfluxSource | null,
-  { address = used?.url, variables = {}, skipVerify = false }: InfluxAccess,
+  access: InfluxAccess,
   detourTo: (url: string) => Promise<Result<Detour, string>>,
   read: (ask: AskInflux) => Promise<Result<T, string>>,
 ): Promise<Result<T, string>> {
-  if (address === undefined) return err('its members do not say which InfluxDB they use');
-  if (!isInfluxAddress(address)) return err('the address of InfluxDB must be an http or https URL');
-  const url = withInfluxLogin(address, variables);
-  if (address === used?.url && used['needs-login'] && new URL(url).password === '')
+  const chosen = chooseInflux(access, used);
+  if (!chosen.ok) return chosen;
+
+  const url = chosen.value;
+  const { address = used?.url, skipVerify = false } = access;
+  if (used !== null && address === used.url && used['needs-login'] && new URL(url).password === '')
     return err(`its InfluxDB at ${address} needs a login, which the members do not reveal`);
   const detour = await detourTo(withoutLogin(url));
   if (!detour.ok) return detour;

@@ -5,6 +5,7 @@
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Audit } from '../../member/api/client.ts';
 import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
 import type { Access } from '../watch/http-call.ts';
 import { MemberClient } from '../watch/member-client.ts';
@@ -19,7 +20,7 @@ import {
   type ProbeReport,
 } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { KapacitorApi, type Audit } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { accessTo, settingsFor, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
@@ -181,7 +182,7 @@ export class RemoteCluster {
     const running = known.filter(({ process }) => process === 'running');
     const reached = [...this.members.values()].flatMap(({ name, url, access }) => {
       const isUp = access !== null && running.some((member) => member.name === name);
-      const api = isUp ? KapacitorApi.at(url, { ...access, audit: auditOf(name) }) : null;
+      const api = isUp ? retryingClient(url, { ...access, audit: auditOf(name) }) : null;
       return api?.ok === true ? [{ name, api: api.value }] : [];
     });
     const away = known.filter(({ name }) => reached.every((member) => member.name !== name)).map(({ name }) => name);

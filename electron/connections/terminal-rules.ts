@@ -3,12 +3,15 @@
  * it is recognised by its ID. This guards against a mistake, and not against a user who unsets the variable.
  */
 import { z } from 'zod';
+import { getCluster } from '../../member/api/routes/cluster.ts';
+import { getDebugVars } from '../../member/api/routes/server.ts';
 import { relayedUrl } from '../../member/api/relay.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
+import { ApiClient } from '../../member/api/client.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 import type { LabMember } from '../contract/state.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { fromAnyMember } from './read-connection.ts';
 
 const variable = 'KAPACITOR_LAB_CONNECTION';
@@ -22,7 +25,7 @@ const terminalRules = z.object({
 });
 
 type Variables = Readonly<Record<string, string | undefined>>;
-type Target = KapacitorApi | { readonly settings: ConnectionSettings; readonly secrets: ConnectionSecrets };
+type Target = ApiClient | { readonly settings: ConnectionSettings; readonly secrets: ConnectionSecrets };
 
 /** What a connection's terminal adds to its environment. */
 export function rulesVariable(
@@ -56,15 +59,15 @@ async function idOfMember({
   url,
   clusterId,
 }: z.infer<typeof terminalRules>['members'][number]): Promise<string | null> {
-  const api = KapacitorApi.at(url);
+  const api = retryingClient(url);
   return (api.ok ? await clusterIdOf(api.value) : null) ?? clusterId;
 }
 
 /** Each address is asked, because each original is a cluster of its own. */
 async function idsOf(target: Target): Promise<readonly (string | null)[]> {
-  if (target instanceof KapacitorApi) return [await clusterIdOf(target)];
+  if (target instanceof ApiClient) return [await clusterIdOf(target)];
   const { settings, secrets } = target;
-  const read = async (api: KapacitorApi): Promise<Result<string, string>> => {
+  const read = async (api: ApiClient): Promise<Result<string, string>> => {
     const id = await clusterIdOf(api);
     return id === null ? err(`${api.shown} does not tell its ID`) : ok(id);
   };
@@ -72,8 +75,10 @@ async function idsOf(target: Target): Promise<readonly (string | null)[]> {
   return ids.map((id) => (id.ok ? id.value : null));
 }
 
-async function clusterIdOf(api: KapacitorApi): Promise<string | null> {
-  const view = await api.read('/cluster', z.object({ 'cluster-id': z.string() }));
-  if (view !== null) return view['cluster-id'];
-  return (await api.read('/debug/vars', z.object({ cluster_id: z.string() })))?.cluster_id ?? null;
+async function clusterIdOf(api: ApiClient): Promise<string | null> {
+  const cluster = await api.send(getCluster(['cluster-id']));
+  if (cluster.ok) return cluster.value['cluster-id'];
+
+  const vars = await api.send(getDebugVars(['cluster_id']));
+  return vars.ok ? vars.value.cluster_id : null;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { stubClient } from '../deploy/testing/stub-client.ts';
 import { comesBack } from '../contract/influx-sections.ts';
 import { readInfluxSections } from './used-influx.ts';
 
@@ -19,7 +20,7 @@ test.for([
   ['lists another database', [section('main', { subscriptions: { other: ['r'] } })], []],
   ['hides its configuration', null, []],
 ])("a copy's writes come back as in a production that %s", async ([, elements, clusters]) => {
-  const sections = await readInfluxSections({ read: async () => elements && { elements } });
+  const { value: sections } = await readInfluxSections(stubClient(() => (elements ? { elements } : 403)));
   expect(['', 'main', 'standby'].filter((name) => comesBack(sections, name, { db: 'd', rp: 'r' }))).toEqual(clusters);
   expect(JSON.stringify(sections)).not.toContain('http');
 });

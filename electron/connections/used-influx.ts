@@ -1,9 +1,12 @@
 /** Reads from a server's `[[influxdb]]` section where its InfluxDB is, and what it subscribes to there. */
 import { z } from 'zod';
+import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
+import { getConfigSection } from '../../member/api/routes/config.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Place } from '../../member/base/dbrp-statement.ts';
+import { couldNotCheck } from '../deploy/server/read-failure.ts';
 import { subscribes, subscriptionOptions, type InfluxSections } from '../contract/influx-sections.ts';
 import { defaultInflux, influxAt, seenFromHere, type InfluxSource } from '../deploy/server/influx-access.ts';
-import type { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
 
 export const influxSection = z.object({
   elements: z.array(z.object({ options: subscriptionOptions.loose() })),
@@ -21,16 +24,18 @@ export function usedInflux({ elements }: z.infer<typeof influxSection>, api: str
 }
 
 /** Empty if the server doesn't show its configuration to this login. A copy's writes then never come back. */
-export async function readInfluxSections(api: Pick<KapacitorApi, 'read'>): Promise<InfluxSections> {
-  const shown = await api.read('/config/influxdb', influxSection);
-  const enabled = (shown?.elements ?? [])
-    .map(({ options }) => options)
-    .filter((options) => options['enabled'] === true);
+export async function readInfluxSections(api: ApiClient): Promise<Result<InfluxSections, string>> {
+  const section = await api.send({ ...getConfigSection('influxdb'), response: influxSection });
+  if (!section.ok && isUnavailable(section.error)) return ok([]);
+  if (!section.ok) return err(couldNotCheck('the subscriptions to InfluxDB', api, section.error));
+
+  const enabled = section.value.elements.map(({ options }) => options).filter((options) => options['enabled'] === true);
   const usual = defaultInflux(enabled);
-  return enabled.map((options) => ({
+  const sections = enabled.map((options) => ({
     ...subscriptionOptions.parse(options),
     clusters: enabled
       .filter((other) => influxAt(other)?.url === influxAt(options)?.url)
       .flatMap((other) => [String(other['name']), ...(other === usual ? [''] : [])]),
   }));
+  return ok(sections);
 }

@@ -2,7 +2,7 @@
  * Reads what is firing from a member's state, never from the events that the app happened to see. Our members list it in
  * one response. Others are asked topic by topic, and again only for the topics that have changed.
  */
-import { type FiringAlert, type RefusedRecoveries } from '../../member/api/firing.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../member/api/firing.ts';
 import { listFiring } from '../../member/api/routes/alerts.ts';
 import { listEvents, listTopics } from '../../member/api/routes/topics.ts';
 import { parseGoDuration } from '../../member/base/duration.ts';
@@ -133,23 +133,6 @@ export interface OpenEvent extends Pick<FiringAlert, 'topic' | 'id' | 'message'>
   readonly level: 'INFO' | 'WARNING' | 'CRITICAL';
   readonly time: string;
   readonly duration: string;
-}
-
-/** For a caller that acts on the result: it fails unless every topic has been read. */
-export async function readOpenEvents(
-  get: Get,
-): Promise<Result<{ topics: readonly string[]; open: readonly OpenEvent[] }, HostError>> {
-  const list = await get(listTopics);
-  if (!list.ok) return list;
-  const topics = list.value.topics.map(({ id }) => id);
-  const each: (readonly OpenEvent[])[] = [];
-  for (const topic of topics) {
-    const events = await openEventsOf(get, topic);
-    if (events.ok) each.push(events.value);
-    // A topic may have been deleted since it was listed.
-    else if (events.error.code !== 'not-found') return events;
-  }
-  return ok({ topics, open: each.flat() });
 }
 
 async function openEventsOf(get: Get, topic: string): Promise<Result<readonly OpenEvent[], HostError>> {

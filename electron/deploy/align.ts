@@ -1,17 +1,17 @@
 /** Compares the members' definitions, and copies tasks and templates from one member to another. */
-import { z } from 'zod';
+import type { ApiClient } from '../../member/api/client.ts';
+import { listTasks } from '../../member/api/routes/tasks.ts';
 import { belongsAt } from '../../member/base/placement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { alertsIn } from '../../member/health/routes/outline.ts';
 import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { compiler } from '../watch/outlines.ts';
-import { copyDefinitions } from './write/copy.ts';
 import { isSameDefinition, keyOfName, flattenDefinitions, nameOfDefinition, taskFacts } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
-import type { KapacitorApi } from './server/kapacitor-api.ts';
 import { withTaskSharing } from './server/task-sharing.ts';
 import { isUnshared, resaveStep } from './shared-writes.ts';
+import { copyDefinitions } from './write/copy.ts';
 import { Writer } from './write/writer.ts';
 
 type Task = Definitions['tasks'][number];
@@ -33,15 +33,12 @@ interface SavedTasks {
   readonly times: ReadonlyMap<string, number>;
 }
 
-const savedList = z.object({ tasks: z.array(z.object({ id: z.string(), modified: z.string() })) });
+/** Asks a member when each task was last saved. Without these times, a comparison calls no version the newest. */
+export async function fetchSaveTimes(api: ApiClient): Promise<SavedTasks> {
+  const list = await api.send(listTasks({ fields: ['modified'] }));
+  const tasks = list.ok ? list.value.tasks : [];
 
-export async function fetchSaveTimes(api: KapacitorApi): Promise<SavedTasks> {
-  const answer = await api.call('GET', '/tasks', { query: { fields: 'modified', limit: '1000000' } });
-  const { data } = savedList.safeParse(answer.ok && answer.value.body.ok ? answer.value.body.value : null);
-  return {
-    api: new URL(api.shown).host,
-    times: new Map(data?.tasks.map(({ id, modified }) => [id, Date.parse(modified)])),
-  };
+  return { api: new URL(api.shown).host, times: new Map(tasks.map(({ id, modified }) => [id, Date.parse(modified)])) };
 }
 
 export interface ReadContent {
@@ -132,7 +129,7 @@ interface Copy {
   readonly own: MemberContent;
   readonly model: MemberContent;
   /** The API client for the member being changed. */
-  readonly api: KapacitorApi;
+  readonly api: ApiClient;
   /** The names of the items that the user has chosen. Empty means all. */
   readonly only: readonly string[];
 }

@@ -1,16 +1,15 @@
 /** What a comparison finds, and what the writer carries out. */
+import type { Hidden } from '../../member/api/client.ts';
 import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
 import { isHandler, keyOfName, nameOfDefinition, textsIn, type Definition } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
-import type { Hidden } from './server/kapacitor-api.ts';
-import type { TaskSharing } from './server/task-sharing.ts';
+import type { SharingState } from './server/task-sharing.ts';
 
-export interface Member {
+/** A member, as a comparison sees it. */
+export interface Member extends SharingState {
   readonly name: string;
   /** Its definitions when it was compared. */
   readonly before: Definitions;
-  /** Set if its saves of tasks and templates reach the other members. */
-  readonly sharing?: TaskSharing | undefined;
 }
 
 /** What happens to one definition on one member. Contains secrets. */
@@ -18,7 +17,7 @@ export interface Step {
   readonly member: string;
   readonly had: Definition | null;
   readonly wanted: Definition | null;
-  /** See `withReplacement`. */
+  /** See `probeReplacement`. */
   readonly canReplace?: boolean;
   /** See `resaved`. */
   readonly isResave?: true;
@@ -42,6 +41,10 @@ export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fing
   readonly shared?: SharedWrite;
 }
 
+/** The results of one kind of check, for the changes that it concerns. */
+export type ChecksByChange = ReadonlyMap<Change, readonly RolloutCheck[]>;
+
+/** An error blocks its change. A warning does so only with `--strict`, and a note never. */
 export const errorCheck = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
 export const noteCheck = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
 export const warningCheck = (text: string): RolloutCheck => ({ ...noteCheck(text), isWarning: true });

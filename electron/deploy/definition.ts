@@ -1,11 +1,10 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
-import { segmentOf, topicPath } from '../../member/api/paths.ts';
 import { declaresDatabases } from '../../member/base/dbrp-statement.ts';
 import { isObject } from '../../member/base/shape.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
-import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';
 import { withoutSecrets } from './secrets.ts';
+import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';
 
 export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
 
@@ -51,12 +50,9 @@ export function affectedTasks(
   return new Set([...wanted.tasks, ...users].map(({ id }) => id));
 }
 
-/** Where a new definition of this name is posted. */
-export function collectionOf({ kind, topic }: DefinitionName): string {
-  return topic === null ? `/${kind}s` : `${topicPath(topic)}/handlers`;
+export function enabledTasks(definitions: readonly (Definition | null)[]): TaskDefinition[] {
+  return definitions.filter(isTask).filter(({ status }) => status === 'enabled');
 }
-
-export const pathOf = (name: DefinitionName): string => `${collectionOf(name)}/${segmentOf(name.id)}`;
 
 export type Body = Readonly<Record<string, unknown>>;
 

@@ -1,14 +1,18 @@
 /** Plans the way from a project folder to a cluster. Only GET requests are sent. */
-import { z } from 'zod';
-import { memberReport } from '../../member/api/member-report.ts';
 import type { ProjectRequest } from '../../member/api/project.ts';
-import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
+import { getCluster, type ClusterBody } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
 import type { Programs } from '../system/programs.ts';
-import type { InfluxAccess } from './server/influx-access.ts';
 import { reportOf } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
-import { checkRollout, loadedBy, readMembers, type CheckedRollout, type FetchedMember } from './checks/run-checks.ts';
+import {
+  checkRollout,
+  fetchLoaded,
+  readMembers,
+  type CheckedRollout,
+  type FetchedMember,
+} from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
 import { resolveDigests } from './folder/digests.ts';
 import { withGuessedDatabases } from './folder/guessed-databases.ts';
@@ -17,8 +21,10 @@ import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project
 import { readProjectOnce } from './folder/project-reader.ts';
 import { Outlines } from './routes/outlines.ts';
 import { cleanText } from './secrets.ts';
+import type { InfluxAccess } from './server/influx-access.ts';
 import type { LongWork, ReachedMember } from './server/reached-member.ts';
-import { sharingDoubts } from './server/script-sharing.ts';
+import { couldNotCheck } from './server/read-failure.ts';
+import { checkDeclaredSharing } from './server/script-sharing.ts';
 
 export interface PlanOrder {
   readonly dir: string;
@@ -27,8 +33,10 @@ export interface PlanOrder {
   readonly prunes: boolean;
 }
 
+/** The checked changes that make a cluster like a project, and what else the user should know. */
 export type Plan = ProjectPlan & CheckedRollout & { readonly sideload: SideloadComparison };
 
+/** Reads the project's files. It fails if one has an error, or if `--prune` would delete too much. */
 export async function readPlanSource(
   { dir, environment, prunes }: PlanOrder,
   request: ProjectRequest,
@@ -36,16 +44,20 @@ export async function readPlanSource(
 ): Promise<Result<PlanSource, string>> {
   const read = await readProjectOnce(programs.scriptFiles, { ...request, dir, environment: environment ?? undefined });
   if (!read.ok) return err(`${dir} can't be read as a project: ${read.error}`);
+
   const project = read.value;
   if (prunes && project.top !== undefined)
     return err(`--prune needs the whole project, and ${dir} is only a part of it; give it ${project.top}`);
+
   const entries = projectEntries(project.files);
   if (!entries.ok) return entries;
   if (prunes && entries.value.length === 0)
     return err(`${dir} has no tasks, templates or handlers, so --prune would delete everything`);
+
   return ok({ dir, project, entries: entries.value, environment, prunes });
 }
 
+/** Compares the project with the members, and checks the changes. */
 export async function preparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
@@ -56,21 +68,25 @@ export async function preparePlan(
   const compared = await comparePlan(source, reached, work);
   if (!compared.ok) return compared;
   const { members, ...plan } = compared.value;
+
   work?.onProgress('Checking the changes');
   const outlines = new Outlines();
   const changes = await withLeftOverTasks(plan.changes, plan.extras, outlines);
-  const { version, requiresTrial: isRequired = false } = source.project;
+
   // The files show what most digests stand for, so routes can be followed with such a login too.
   const revealed = source.isBlind === true ? resolveDigests(source.entries, members).members : members;
-  const read = members.map((member, at) => ({ ...member, before: revealed[at]?.before ?? member.before }));
+  const readable = members.map((member, index) => ({ ...member, before: revealed[index]?.before ?? member.before }));
+
+  const { version, requiresTrial: isRequired = false, sideloads = [], sharesHandlers } = source.project;
   const order = { ...influx, project: source.dir, isRequired, version, skipsFigures: source.skipsFigures === true };
-  const checked = await checkRollout(changes, read, programs, order, outlines);
+  const checked = await checkRollout(changes, readable, programs, order, outlines);
   if (!checked.ok) return checked;
-  const sideload = await compareSideloads(source.project.sideloads ?? [], reached);
-  const warnings = [
-    ...(await sharingDoubts(source.project.sharesHandlers, reached)),
-    ...(await fetchMemberWarnings(reached)),
-  ];
+
+  const sideload = await compareSideloads(sideloads, reached);
+  const sharingWarnings = await checkDeclaredSharing(sharesHandlers, reached);
+  const memberWarnings = await fetchMemberWarnings(reached);
+  const warnings = [...sharingWarnings, ...memberWarnings];
+
   return ok({
     ...plan,
     ...checked.value,
@@ -81,7 +97,7 @@ export async function preparePlan(
   });
 }
 
-/** A plan without its checks. */
+/** Compares the project with the members. The result is a plan without its checks. */
 export async function comparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
@@ -89,17 +105,22 @@ export async function comparePlan(
 ): Promise<Result<ProjectPlan & { readonly members: readonly FetchedMember[] }, string>> {
   const members = await readMembers(reached, work, source.isBlind);
   if (!members.ok) return members;
-  const loaded = (await Promise.all(members.value.map(loadedBy))).flatMap((own) => own ?? []);
+
+  // `--prune` must spare what a member's `[load]` folder owns.
+  const { byMember, failure } = await fetchLoaded(members.value);
+  if (failure !== null && source.prunes) return err(failure);
+
+  const loaded = [...byMember.values()].flatMap((definitions) => definitions ?? []);
   return ok({ ...projectPlan(source, members.value, loaded), members: members.value });
 }
-
-const warningList = z.object({ warnings: z.array(z.string()), report: memberReport.optional() });
 
 /**
  * The members compare their tasks only every few seconds, so just after `apply` they still see a difference. A plan has
  * read each member's tasks itself.
  */
 const aboutUnlikeTasks: readonly string[] = ['task-on-too-few', 'tasks-differ'];
+
+/** A handler's error may quote its URL, or a receiver that echoes it, so only the summary of these is printed. */
 const aboutHandlers: readonly string[] = [
   'handler-behind',
   'handler-gave-up',
@@ -112,21 +133,29 @@ const aboutHandlers: readonly string[] = [
 const isPassing = (code: string): boolean =>
   code === 'data-overdue' || (isWarningCode(code) && warningKinds[code].isQuiet === true);
 
-/** A handler's error may quote its URL, or a receiver that echoes it, so only its summary is printed. */
-function warningLines(answer: z.infer<typeof warningList> | null | undefined): readonly string[] {
-  const { warnings } = reportOf(answer ?? {}, null, 0);
+function warningLines(cluster: Pick<ClusterBody, 'warnings' | 'report'>): readonly string[] {
+  const { warnings } = reportOf(cluster, null, 0);
   return warnings
     .filter(({ code }) => !aboutUnlikeTasks.includes(code) && !isPassing(code))
     .map(({ code, summary, detail }) => cleanText(detail === '' || aboutHandlers.includes(code) ? summary : detail));
 }
 
-/** What the members warn of by themselves. Originals have no warnings. */
-export async function fetchMemberWarnings(
-  reached: readonly Pick<ReachedMember, 'name' | 'api'>[],
-): Promise<readonly string[]> {
-  const namesOf = new Map<string, string[]>();
-  for (const { name, api } of reached)
-    for (const text of warningLines(await api.read('/cluster', warningList)))
-      namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
-  return [...namesOf].map(([text, names]) => `Warning from ${names.join(', ')}: ${text}`);
+/** Fetches what the members warn of by themselves. Originals have no warnings. */
+export async function fetchMemberWarnings(reached: readonly ReachedMember[]): Promise<readonly string[]> {
+  const membersByText = new Map<string, string[]>();
+  const unchecked: string[] = [];
+
+  for (const { name, api } of reached) {
+    const cluster = await api.send(getCluster(['warnings', 'report']));
+
+    if (cluster.ok) {
+      for (const text of warningLines(cluster.value))
+        membersByText.set(text, [...(membersByText.get(text) ?? []), name]);
+    } else if (cluster.error.code !== 'not-found') {
+      unchecked.push(`The plan ${couldNotCheck('for warnings', api, cluster.error)}`);
+    }
+  }
+
+  const warnings = Array.from(membersByText, ([text, names]) => `Warning from ${names.join(', ')}: ${text}`);
+  return [...warnings, ...unchecked];
 }

@@ -3,6 +3,8 @@
  * alerts to its own inbox.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Outline } from '../../member/health/routes/outline.ts';
+import { isFromChronograf, ruleNameOf } from '../../member/base/rule-name.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
 import { withSharing } from '../contract/script-sharing.ts';
 import type { LabPlan } from '../contract/state.ts';
@@ -10,17 +12,15 @@ import type { TaskDefinition } from '../deploy/server/definitions.ts';
 import { samplePlace } from '../contract/lab-series.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import { readPlan } from '../lab/storage/lab-files.ts';
-import { connectControl } from './control/control-client.ts';
 import { copyDefinitions, type CopyTarget } from '../deploy/write/copy.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
 import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { copyService, leftBehind, usedIn, type AlertService } from '../connections/alert-services.ts';
 import type { ClusterSetup } from '../connections/read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';
 import { compiler, inTurns } from '../watch/outlines.ts';
-import type { Outline } from '../../member/health/routes/outline.ts';
-import { isFromChronograf, ruleNameOf } from '../../member/base/rule-name.ts';
+import { connectControl } from './control/control-client.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
 const configName = (id: string): CopyName => ({ kind: 'config', id, topic: null });
@@ -120,7 +120,7 @@ export async function copyIntoLab(
   if (!prepared.ok) return err(prepared.error.message);
   const targets: CopyTarget[] = [];
   for (const { name, api } of prepared.value.members) {
-    const reached = KapacitorApi.at(api);
+    const reached = retryingClient(api);
     if (!reached.ok) return reached;
     targets.push({ name, api: reached.value });
   }

@@ -2,13 +2,14 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
 import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
+import { getConfig } from '../../member/api/routes/config.ts';
 import { writeWhole } from '../system/write-whole.ts';
-import { jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { configCommand } from '../contract/config-command.ts';
 import type { AppliedConfig, ConfigCheck, MemberConfigFile } from '../contract/configuration.ts';
+import { optionsBySection } from '../deploy/server/overrides.ts';
+import { hasSharedTasks } from '../contract/script-sharing.ts';
 import { labFiles, savePlan } from './storage/lab-files.ts';
-import { readSections } from '../deploy/server/overrides.ts';
 import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { lockedValues } from './provisioning/member-config.ts';
@@ -16,7 +17,6 @@ import { planSchema, type Plan, type PlannedMember } from './provisioning/plan.t
 import { readEnvironment } from './processes/member-environment.ts';
 import { readMemberConfig } from './processes/member-processes.ts';
 import type { RunningLab } from './running-lab.ts';
-import { hasSharedTasks } from '../contract/script-sharing.ts';
 import { withTaskSharing } from './provisioning/member-setting.ts';
 
 const aliveLimitMs = 30_000;
@@ -41,9 +41,8 @@ export async function readConfig(
 
 /** Reads the member's configuration overrides. Empty if the member is down or does not allow overrides. */
 async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameters<typeof withOverrides>[1]> {
-  const answer = await clientOf(plan, member).request('/config', { timeoutMs: 2_000 });
-  const json = answer.ok ? jsonOf(answer.value) : answer;
-  return readSections(json.ok ? json.value : null) ?? {};
+  const config = await clientOf(plan, member).send(getConfig, { timeoutMs: 2_000 });
+  return config.ok ? optionsBySection(config.value) : {};
 }
 
 /** Validates the text as the member would. Also rejects changes to options that the lab sets itself. */

@@ -7,14 +7,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
-import { KapacitorApi } from '../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../watch/api-transport.ts';
 import { fetchCheckTarget } from '../deploy/server/script-sharing.ts';
-import { readSamples, type Samples } from './data/samples.ts';
 import { withoutShortTimes } from '../deploy/lab/short-times.ts';
-import { ownerUrl } from './lab-context.ts';
-import { readPlan } from './storage/lab-files.ts';
-import type { LabFolder } from './storage/lab-folder.ts';
-import { inboxUrl } from './provisioning/member-config.ts';
 import type { Programs } from '../system/programs.ts';
 import { readCopy, recordRollout, type CopyRecord } from '../deploy/lab/copy-record.ts';
 import {
@@ -36,6 +31,11 @@ import { namesOf, type ProjectReview } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { preparePlan, readPlanSource } from '../deploy/plan.ts';
+import { readSamples, type Samples } from './data/samples.ts';
+import { ownerUrl } from './lab-context.ts';
+import { readPlan } from './storage/lab-files.ts';
+import type { LabFolder } from './storage/lab-folder.ts';
+import { inboxUrl } from './provisioning/member-config.ts';
 import { readProjectRecord } from './project/project-record.ts';
 
 interface Prepared extends Omit<CheckedRollout, 'alerts' | 'routes'>, Pick<RolloutOptions, 'alerts' | 'routes'> {
@@ -94,14 +94,17 @@ async function prepareProject(
   const { version, environments } = read.value;
   const isOldRollout = isCommand && version === 1;
   const check = await fetchCheckTarget(source.isCluster && reached.length > 1, reached);
+  if (!check.ok) return check;
   // A folder from anybody must not read this computer's variables.
   const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
-  const files = await readPlanSource({ dir, environment, prunes }, { ...request, check }, programs);
+  const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
   if (!files.ok) {
     const project = { environments, problem: files.error, left: [], remarks: [], warnings: [] };
     return isCommand ? files : ok({ members: [], changes: [], record: async () => ok(undefined), project });
   }
-  const influx = isTrusted ? { address: files.value.project.influx, variables: process.env } : {};
+  const loginNotes: string[] = [];
+  const onTokenWithheld = (note: string) => loginNotes.push(note);
+  const influx = isTrusted ? { address: files.value.project.influx, variables: process.env, onTokenWithheld } : {};
   const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
   const { members, changes, alerts, routes, remarks, uncompared, extras, sideload } = plan.value;
@@ -124,7 +127,7 @@ async function prepareProject(
       problem: null,
       left,
       warnings: plan.value.warnings,
-      remarks: [...remarks, ...uncompared, ...sideload.unchecked, ...windows, ...others],
+      remarks: [...remarks, ...loginNotes, ...uncompared, ...sideload.unchecked, ...windows, ...others],
     },
   });
 }
@@ -174,7 +177,7 @@ async function labDefinitions(
   if (!plan.ok) return plan;
   let all: Result<Definitions, string> | null = null;
   for (const { api: port } of plan.value?.members ?? []) {
-    const api = plan.value === null ? null : KapacitorApi.at(ownerUrl(plan.value, port));
+    const api = plan.value === null ? null : retryingClient(ownerUrl(plan.value, port));
     if (api?.ok === true) all = await readMember({ name: lab.name, api: api.value }, work);
     if (all?.ok === true) break;
   }

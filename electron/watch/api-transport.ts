@@ -60,7 +60,7 @@ const retryPausesMs = [100, 500];
 const retryLimitMs = 20_000;
 
 /** Only reads are retried, because a change may have been made although its response was lost. */
-export function retryingTransport(server: URL, access: ApiAccess): Transport {
+function retryingTransport(server: URL, access: ApiAccess): Transport {
   const send = httpTransport(server, { timeoutMs: patientTimeoutMs, ...access });
 
   return async (request, options) => {

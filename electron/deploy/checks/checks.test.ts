@@ -44,5 +44,4 @@ test('statistics list the databases and retention policies that received points,
   });
   const kapacitor = { a: ingress('main', 'telegraf'), b: ingress('replay', 'old'), c: { name: 'nodes', tags: {} } };
   expect(receivedPoints({ kapacitor })).toEqual(new Map([['telegraf.autogen', 7]]));
-  expect(receivedPoints({ error: 'not allowed' })).toBeNull();
 });

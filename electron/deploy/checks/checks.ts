@@ -3,14 +3,15 @@
  * uses the databases that they read. It changes nothing in the cluster and has no side effects.
  */
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
+import type { DebugVars } from '../../../member/api/routes/server.ts';
 import { isSameName, type RolloutCheck } from '../../contract/connections.ts';
 import { countsIn } from '../../contract/member-counts.ts';
-import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import type { Change, Member, Step } from '../change.ts';
 import { withoutSecrets } from '../secrets.ts';
-import type { Change, Step } from '../change.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 
 /** One entry in the input of the `check-scripts` program, which compiles each script. */
-interface ScriptToCheck {
+export interface ScriptToCheck {
   readonly script: string;
   readonly vars: object;
   readonly isTemplate: boolean;
@@ -22,6 +23,7 @@ interface ScriptToCheck {
  */
 export function scriptToCheck({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;
+
   const { script } = wanted;
   const { templates, tasks } = withoutSecrets({
     templates: [{ id: '', type: '', script }],
@@ -43,9 +45,11 @@ export function databaseChecks(
   received: ReadonlySet<string> | null,
 ): readonly RolloutCheck[] {
   if (wanted === null || !('dbrps' in wanted)) return [];
-  return placesOf(wanted).map((place) => {
+
+  return databaseNames(wanted).map((place) => {
     if (read.has(place) || received?.has(place) === true)
       return { of: 'database', result: 'good', text: `The cluster already reads ${place}.` };
+
     const points =
       received === null ? 'the members do not show what they receive' : 'its members receive no points for it';
     return {
@@ -68,31 +72,48 @@ export function loadChecks(
   const owning = holders.filter((member) => loaded.get(member)?.some((one) => isSameName(one, change)));
   const silent = holders.filter((member) => loaded.get(member) === null);
   const effect = 'the next reload or restart undoes this change. Change the file there too.';
-  if (owning.length > 0)
-    return [
-      { of: 'load', result: 'note', text: `It comes from the [load] folder on ${owning.join(', ')}, so ${effect}` },
-    ];
-  if (silent.length === 0) return [];
-  const text = `It is unknown whether it comes from the [load] folder on ${silent.join(', ')}. If it does, ${effect}`;
-  return [{ of: 'load', result: 'unknown', text }];
+
+  if (owning.length > 0) {
+    const text = `It comes from the [load] folder on ${owning.join(', ')}, so ${effect}`;
+    return [{ of: 'load', result: 'note', text }];
+  }
+
+  if (silent.length > 0) {
+    const text = `It is unknown whether it comes from the [load] folder on ${silent.join(', ')}. If it does, ${effect}`;
+    return [{ of: 'load', result: 'unknown', text }];
+  }
+
+  return [];
 }
 
-const placesOf = ({ dbrps }: TaskDefinition): readonly string[] => dbrps.map(({ db, rp }) => `${db}.${rp}`);
+/** Says so if it could not be checked whether the change of a task or template reaches all members at once. */
+export function sharingChecks({ kind }: Change, members: readonly Member[]): readonly RolloutCheck[] {
+  const names = members.filter(({ isSharingHidden }) => isSharingHidden).map(({ name }) => name);
+  if (kind === 'handler' || members.length < 2 || names.length === 0) return [];
 
+  const text = `It is unknown whether it changes everywhere at once, because this login may not ask ${names.join(', ')}.`;
+  return [{ of: 'merge', result: 'unknown', text }];
+}
+
+/** What a task reads, written like `telegraf.autogen`. */
+export function databaseNames({ dbrps }: Pick<TaskDefinition, 'dbrps'>): readonly string[] {
+  return dbrps.map(({ db, rp }) => `${db}.${rp}`);
+}
+
+/** The `databaseNames` of all enabled tasks. */
 export function placesReadBy(cluster: readonly Definitions[]): ReadonlySet<string> {
   const enabled = cluster.flatMap(({ tasks }) => tasks).filter(({ status }) => status === 'enabled');
-  return new Set(enabled.flatMap(placesOf));
+  return new Set(enabled.flatMap(databaseNames));
 }
 
-/**
- * Parses a `/debug/vars` response. Returns how many points each database and retention policy has received. They are
- * written like `telegraf.autogen`. Null if the response has an unexpected format.
- */
-export function receivedPoints(answer: unknown): ReadonlyMap<string, number> | null {
-  const counts = countsIn(answer);
-  if (counts === null) return null;
-  const points = new Map<string, number>();
-  for (const { db, rp, points: more } of counts.arrivals)
-    points.set(`${db}.${rp}`, (points.get(`${db}.${rp}`) ?? 0) + more);
-  return points;
+/** How many points a member has received for each database, which is written like `telegraf.autogen`. */
+export function receivedPoints(statistics: Pick<DebugVars, 'kapacitor'>): ReadonlyMap<string, number> {
+  const totals = new Map<string, number>();
+
+  for (const { db, rp, points } of countsIn(statistics)?.arrivals ?? []) {
+    const place = `${db}.${rp}`;
+    totals.set(place, (totals.get(place) ?? 0) + points);
+  }
+
+  return totals;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Outlines } from '../routes/outlines.ts';
+import { stubClient } from '../testing/stub-client.ts';
 import { checkGoneSeries } from './gone-checks.ts';
 
 const [asking, plain] = ['', '// '].map((start) => ({
@@ -18,10 +19,6 @@ test.each([
   ['members that name no release', { members: [{}] }, [asking]],
   ['a new cluster', { members: [{ release: '0.6.0' }, { release: '0.10.0' }] }, []],
 ])('a plan for %s says whether gone series stay open', async (_, view, noted) => {
-  const checks = await checkGoneSeries(
-    [asking, plain],
-    [{ api: { read: () => Promise.resolve(view) } }],
-    new Outlines(),
-  );
+  const checks = await checkGoneSeries([asking, plain], [{ api: stubClient(() => view ?? 404) }], new Outlines());
   expect([...checks.keys()]).toEqual(noted);
 });

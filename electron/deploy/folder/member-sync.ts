@@ -1,8 +1,9 @@
 /** Gives one member the definitions of a project, and remembers what it has, so that only changes are sent. */
+import type { ApiClient } from '../../../member/api/client.ts';
 import type { ProjectDefinition } from '../../../member/api/project.ts';
+import { groupDefinitions, keyOfName, type Definition } from '../definition.ts';
 import { copyDefinitions } from '../write/copy.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { groupDefinitions, keyOfName, pathOf, type Definition } from '../definition.ts';
+import { deleteDefinition } from '../write/requests.ts';
 
 export const projectDefinitionKey = ({ name }: ProjectDefinition): string => keyOfName(name);
 
@@ -33,11 +34,7 @@ export class MemberSync {
   }
 
   /** `earlier` is the last version that worked. It is put back if the member can't run the new one. */
-  async define(
-    api: KapacitorApi,
-    definition: ProjectDefinition,
-    earlier: ProjectDefinition | undefined,
-  ): Promise<void> {
+  async define(api: ApiClient, definition: ProjectDefinition, earlier: ProjectDefinition | undefined): Promise<void> {
     if (this.errorOf(definition) !== undefined) return;
     const text = JSON.stringify(definition);
     this.removed.delete(projectDefinitionKey(definition));
@@ -52,17 +49,17 @@ export class MemberSync {
     });
   }
 
-  async remove(api: KapacitorApi, definition: ProjectDefinition): Promise<void> {
+  async remove(api: ApiClient, definition: ProjectDefinition): Promise<void> {
     if (this.lacks(definition)) return;
     this.sent.delete(projectDefinitionKey(definition));
-    const answer = await api.call('DELETE', pathOf(definition.name));
-    if (answer.ok && (answer.value.body.ok || answer.value.status === 404))
-      this.removed.add(projectDefinitionKey(definition));
+
+    const deleted = await api.send(deleteDefinition(definition.name));
+    if (deleted.ok || deleted.error.code === 'not-found') this.removed.add(projectDefinitionKey(definition));
   }
 }
 
 /** Returns why the member does not have the definition, or null. */
-async function send(api: KapacitorApi, definition: ProjectDefinition): Promise<string | null> {
+async function send(api: ApiClient, definition: ProjectDefinition): Promise<string | null> {
   let refusal: string | null = null;
   const copied = await copyDefinitions(groupDefinitions([toDefinition(definition)]), {
     targets: [{ name: '', api }],

@@ -2,11 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { KapacitorApi } from '../server/kapacitor-api.ts';
-import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
-import { readCopy, recordCopy, type CopyRecord } from './copy-record.ts';
-import { groupDefinitions, nameOfDefinition, pathOf, flattenDefinitions, type Definition } from '../definition.ts';
 import { withoutLabsOwn } from '../../lab/prepare-rollout.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
+import { groupDefinitions, nameOfDefinition, flattenDefinitions, type Definition } from '../definition.ts';
+import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
+import { deleteDefinition } from '../write/requests.ts';
+import { readCopy, recordCopy, type CopyRecord } from './copy-record.ts';
 
 const task = (id: string, script = 'stream') => ({
   id,
@@ -22,9 +23,11 @@ const samples = { tasks: [task('cpu_high')], handlers: [post('http://127.0.0.1:9
 
 async function recorded(own: readonly Definition[], ...copies: readonly Definition[][]): Promise<CopyRecord> {
   const dir = await mkdtemp(join(tmpdir(), 'copy-record-'));
-  const lab = await fakeKapacitor(Object.fromEntries(own.map((one) => [pathOf(nameOfDefinition(one)), one])));
+  const lab = await fakeKapacitor(
+    Object.fromEntries(own.map((one) => [deleteDefinition(nameOfDefinition(one)).path, one])),
+  );
   onTestFinished(() => lab.close().then(() => rm(dir, { recursive: true })));
-  const api = KapacitorApi.at(lab.url);
+  const api = retryingClient(lab.url);
   if (!api.ok) throw new Error(api.error);
   for (const sent of copies) await recordCopy(dir, 'prod', groupDefinitions(sent), api.value);
   const record = await readCopy(dir, 'prod');

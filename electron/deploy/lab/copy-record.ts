@@ -4,13 +4,14 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { ApiClient } from '../../../member/api/client.ts';
+import { handlerSchema, taskSchema, templateSchema } from '../../../member/api/routes/definitions.ts';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSameName } from '../../contract/connections.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
-import { handlerSchema, readDefinitions, taskSchema, templateSchema, type Definitions } from '../server/definitions.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import type { Change } from '../change.ts';
 import {
   redactDefinition,
   groupDefinitions,
@@ -21,7 +22,7 @@ import {
   nameOfDefinition,
   type Definition,
 } from '../definition.ts';
-import type { Change } from '../change.ts';
+import { readDefinitions, type Definitions } from '../server/definitions.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
 const handler = z.object({ ...handlerSchema.shape, topic: z.string() });
@@ -63,7 +64,7 @@ export async function recordCopy(
   dir: string,
   connection: string,
   sent: Definitions,
-  lab: KapacitorApi,
+  lab: ApiClient,
 ): Promise<Result<void, string>> {
   const read = await readDefinitions(lab);
   if (!read.ok) return read;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { taskSchema } from '../server/definitions.ts';
+import { taskSchema } from '../../../member/api/routes/definitions.ts';
 import { withoutShortTimes, withOwnTimes, withShortTimes } from './short-times.ts';
 
 const own = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../../member/base/result.ts';
 import { groupDefinitions, nameOfDefinition } from '../definition.ts';
+import { stubClient } from '../testing/stub-client.ts';
 import { Outlines } from './outlines.ts';
 import { RouteChanges } from './route-changes.ts';
 
@@ -20,11 +20,7 @@ const inScript = (outlet) => [rule(outlet)];
 
 /** A member with Slack switched off. */
 function apiWith(globals) {
-  const problemOf = (kind) => (kind === 'slack' ? 'Slack is off' : null);
-  return {
-    read: async () => ({ globals }),
-    call: async (_method, _path, { query }) => ok({ status: 200, body: ok({ problem: problemOf(query.kind) }) }),
-  };
+  return stubClient(({ path }) => ({ globals, problem: path.includes('kind=slack') ? 'Slack is off' : null }));
 }
 
 async function planned(before, after, version = 5, globals = []) {
@@ -40,10 +36,10 @@ async function planned(before, after, version = 5, globals = []) {
     [{ name: 'a', before: groupDefinitions(before), api: apiWith(globals) }],
     new Outlines(),
   );
-  const said = [...(await routes.checks(changes, version))].flatMap(([{ id }, checks]) =>
+  const said = [...(await routes.checks(changes, version)).value].flatMap(([{ id }, checks]) =>
     checks.map(({ isWarning, text }) => `${id}: ${isWarning ? 'Warning' : 'Note'}: ${text}`),
   );
-  const losses = (await routes.losses(changes)).get('a') ?? [];
+  const losses = (await routes.losses(changes)).value.get('a') ?? [];
   return [...said, ...losses.map(({ task, left }) => `${task} keeps ${left.count} ${left.role}`)];
 }
 

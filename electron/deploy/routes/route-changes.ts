@@ -1,27 +1,37 @@
 /** What changes do to the routes of all tasks, also of those that they don't touch. Only GET requests are sent. */
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
+import { everyWayVersion } from '../../../member/base/format-version.ts';
 import { grouped } from '../../../member/base/grouped.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
+import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import type { Loss } from '../../../member/health/routes/reach.ts';
 import { receiverName } from '../../../member/health/routes/route.ts';
-import { everyWayVersion } from '../../../member/base/format-version.ts';
-import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { noteCheck, warningCheck, type Change, type Member, type Step } from '../change.ts';
-import { Configuration, type Asked } from '../checks/sending-checks.ts';
+import { noteCheck, warningCheck, type Change, type ChecksByChange, type Member, type Step } from '../change.ts';
 import { tasksAfter } from '../checks/stranded.ts';
-import { affectedTasks, groupDefinitions, keyOfName, nameOfDefinition, textsIn } from '../definition.ts';
+import { affectedTasks, enabledTasks, groupDefinitions, keyOfName, nameOfDefinition, textsIn } from '../definition.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
+import { MemberServices } from '../server/member-services.ts';
+import type { ReachedMember } from '../server/reached-member.ts';
 import { wiringFor, type Outlines } from './outlines.ts';
 import { lossText, routeDifference, type RouteDifference, type RoutedTask } from './route-difference.ts';
 
 /** Whoever agrees to a loss should see which rules it concerns. */
 const mostNamed = 50;
 
-interface Found {
-  readonly member: string;
+/** The outlines of a rule before and after the changes. `had` is null if it did not run. */
+interface RuleVersions {
   /** The task afterwards. */
+  readonly task: TaskDefinition;
+  readonly had: Outline | null;
+  readonly wanted: Outline;
+}
+
+/** How the routes of one task change on one member. */
+interface TaskComparison {
+  readonly member: string;
   readonly task: TaskDefinition;
   readonly difference: RouteDifference;
   /** False if its old version is hidden, so that it only seems to be new. */
@@ -29,154 +39,214 @@ interface Found {
   readonly knowsGlobals: boolean;
 }
 
+/** A finding about one task or member. Remarks with the same text are joined, and `say` names all their subjects. */
 interface Remark {
   readonly change: Change;
-  /** The remarks with the same text are joined, and `say` names their subjects. */
   readonly subject: string;
   readonly say: (subjects: readonly string[]) => string;
   readonly isWarning: boolean;
 }
 
+type ChangesByName = ReadonlyMap<string, Change>;
+type RoutedMember = Member & { readonly services: MemberServices };
+
 export class RouteChanges {
-  readonly #members: readonly (Member & { readonly configuration: Configuration })[];
+  readonly #members: readonly RoutedMember[];
   readonly #outlines: Outlines;
 
-  constructor(members: readonly (Member & Asked)[], outlines: Outlines) {
-    this.#members = members.map(({ name, before, api }) => ({ name, before, configuration: new Configuration(api) }));
+  constructor(members: readonly (Member & ReachedMember)[], outlines: Outlines) {
+    this.#members = members.map(({ name, before, api }) => ({ name, before, services: new MemberServices(api) }));
     this.#outlines = outlines;
   }
 
   /** For each member's name, what these changes take away from its tasks. */
-  async losses(changes: readonly Change[]): Promise<ReadonlyMap<string, readonly Loss[]>> {
-    const all = (await this.#compare(changes)).filter(({ difference }) => difference.losses.length > 0);
-    const byMember = grouped(all, ({ member }) => member);
-    return new Map(Array.from(byMember, ([name, own]) => [name, own.flatMap(({ difference }) => difference.losses)]));
+  async losses(changes: readonly Change[]): Promise<Result<ReadonlyMap<string, readonly Loss[]>, string>> {
+    const comparisons = await this.#compare(changes);
+    if (!comparisons.ok) return comparisons;
+
+    const byMember = new Map<string, readonly Loss[]>();
+    for (const [name, ofMember] of grouped(comparisons.value, ({ member }) => member)) {
+      const losses = ofMember.flatMap(({ difference }) => difference.losses);
+      if (losses.length > 0) byMember.set(name, losses);
+    }
+    return ok(byMember);
   }
 
-  /** Before version 5 of a project, only a rule that is left without its best receiver gets a warning. */
-  async checks(changes: readonly Change[], version: number): Promise<ReadonlyMap<Change, readonly RolloutCheck[]>> {
+  /**
+   * Reports lost receivers, topics without handlers, and handlers that can't send. Before version 5 of a project, only a
+   * rule that is left without its best receiver gets a warning.
+   */
+  async checks(changes: readonly Change[], version: number): Promise<Result<ChecksByChange, string>> {
+    const comparisons = await this.#compare(changes);
+    if (!comparisons.ok) return comparisons;
+
     const byName = new Map(changes.map((change) => [keyOfName(change), change]));
-    const remarks = (await this.#compare(changes)).flatMap((found) =>
-      remarksOn(found, byName, version >= everyWayVersion),
-    );
-    const checksOf = (own: readonly Remark[]): readonly RolloutCheck[] =>
-      [...grouped(own, ({ say, isWarning }) => `${isWarning} ${say([])}`).values()].flatMap((same) => {
-        const subjects = [...new Set(same.map(({ subject }) => subject))];
-        return same.slice(0, 1).map(({ say, isWarning }) => (isWarning ? warningCheck : noteCheck)(say(subjects)));
+    const isLatest = version >= everyWayVersion;
+    const remarks = comparisons.value.flatMap((comparison) => [
+      ...lossRemarks(comparison, byName),
+      ...deadEndRemarks(comparison, byName, isLatest),
+      ...unusableRemarks(comparison, byName, isLatest),
+    ]);
+
+    const checks = new Map<Change, readonly RolloutCheck[]>();
+    for (const [change, ofChange] of grouped(remarks, (remark) => remark.change)) {
+      checks.set(change, joinRemarks(ofChange));
+    }
+    return ok(checks);
+  }
+
+  async #compare(changes: readonly Change[]): Promise<Result<readonly TaskComparison[], string>> {
+    const steps = changes.flatMap((change) => change.steps);
+    const comparisons: TaskComparison[] = [];
+
+    for (const member of this.#members) {
+      const memberSteps = steps.filter((step) => step.member === member.name);
+      const compared = await this.#compareOn(member, memberSteps);
+      if (!compared.ok) return compared;
+      comparisons.push(...compared.value);
+    }
+
+    return ok(comparisons);
+  }
+
+  async #compareOn(member: RoutedMember, steps: readonly Step[]): Promise<Result<TaskComparison[], string>> {
+    const { name, before } = member;
+    const rules = await this.#outlineAffectedRules(before, steps);
+    if (rules.length === 0) return ok([]);
+
+    const newHandlers = handlersAfter(before, steps);
+    const unreadTopics = before.unreadable.map(({ topic }) => topic);
+
+    return member.services.evaluate((services: Services, knowsGlobals) => {
+      const oldWiring = wiringFor(before.handlers, services, unreadTopics);
+      const newWiring = wiringFor(newHandlers, services, unreadTopics);
+
+      return rules.flatMap(({ task, had, wanted }) => {
+        const after = withRoutes(wanted, newWiring);
+        if (after === null) return [];
+
+        const difference = routeDifference(withRoutes(had, oldWiring), after);
+        return { member: name, task, difference, isCompared: had?.known !== 'nothing', knowsGlobals };
       });
-    return new Map(
-      Array.from(
-        grouped(remarks, ({ change }) => change),
-        ([change, own]) => [change, checksOf(own)],
-      ),
-    );
+    });
   }
 
-  async #compare(changes: readonly Change[]): Promise<readonly Found[]> {
-    const steps = grouped(
-      changes.flatMap((change) => change.steps),
-      ({ member }) => member,
-    );
-    const found: Found[] = [];
-    for (const { name, before, configuration } of this.#members) {
-      const own = steps.get(name) ?? [];
-      const pairs = await this.#versions(before, own);
-      if (pairs.length === 0) continue;
-      const handlers = handlersAfter(before, own);
-      const unread = before.unreadable.map(({ topic }) => topic);
-      const globals = await configuration.globals();
-      const compare = (services: Services): readonly Found[] => {
-        const [old, fresh] = [wiringFor(before.handlers, services, unread), wiringFor(handlers, services, unread)];
-        return pairs.flatMap(({ task, had, wanted }) => {
-          const after = routed(wanted, fresh);
-          if (after === null) return [];
-          const difference = routeDifference(had && routed(had, old), after);
-          return {
-            member: name,
-            task,
-            difference,
-            isCompared: had?.known !== 'nothing',
-            knowsGlobals: globals !== null,
-          };
-        });
-      };
-      found.push(...(await configuration.withServices(compare)));
-    }
-    return found;
-  }
-
-  /** The rules that run afterwards, and whose routes may differ then. */
-  async #versions(before: Definitions, steps: readonly Step[]) {
-    const touchesAll = steps.some(({ had, wanted }) => 'topic' in (had ?? wanted ?? {}));
+  /** Outlines the rules that run afterwards, and whose routes may differ then. */
+  async #outlineAffectedRules(before: Definitions, steps: readonly Step[]): Promise<RuleVersions[]> {
+    const changesHandlers = steps.some(({ had, wanted }) => 'topic' in (had ?? wanted ?? {}));
     const affected = affectedTasks(steps, before);
-    const running = new Map(before.tasks.filter(({ status }) => status === 'enabled').map((task) => [task.id, task]));
-    const pairs: { task: TaskDefinition; had: Outline | null; wanted: Outline }[] = [];
-    for (const task of tasksAfter(before, steps)) {
-      if (task.status !== 'enabled' || !(touchesAll || affected.has(task.id))) continue;
-      const [old, wanted] = [running.get(task.id), await this.#outlines.of(task)];
-      if (wanted.known !== 'nothing' && wanted.alerts.length > 0)
-        pairs.push({ task, had: old === undefined ? null : await this.#outlines.of(old), wanted });
+    const running = new Map(enabledTasks(before.tasks).map((task) => [task.id, task]));
+
+    const rules: RuleVersions[] = [];
+    for (const task of enabledTasks(tasksAfter(before, steps))) {
+      if (!changesHandlers && !affected.has(task.id)) continue;
+
+      const wanted = await this.#outlines.of(task);
+      if (wanted.known === 'nothing' || wanted.alerts.length === 0) continue;
+
+      const old = running.get(task.id);
+      const had = old === undefined ? null : await this.#outlines.of(old);
+      rules.push({ task, had, wanted });
     }
-    return pairs;
+
+    return rules;
   }
 }
 
-const routed = (outline: Outline, wiring: Wiring): RoutedTask | null =>
-  outline.known === 'nothing' ? null : { outline, routes: routesOf(outline, wiring) };
+function withRoutes(outline: Outline | null, wiring: Wiring): RoutedTask | null {
+  if (outline === null || outline.known === 'nothing') return null;
+  return { outline, routes: routesOf(outline, wiring) };
+}
 
 function handlersAfter({ handlers }: Definitions, steps: readonly Step[]): readonly HandlerDefinition[] {
-  const replaced = new Set(steps.flatMap(({ had }) => (had === null ? [] : keyOfName(nameOfDefinition(had)))));
-  return [
-    ...handlers.filter((one) => !replaced.has(keyOfName(nameOfDefinition(one)))),
-    ...groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers,
-  ];
+  const oldVersions = steps.flatMap(({ had }) => had ?? []);
+  const replaced = new Set(oldVersions.map((definition) => keyOfName(nameOfDefinition(definition))));
+
+  const kept = handlers.filter((handler) => !replaced.has(keyOfName(nameOfDefinition(handler))));
+  const written = groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers;
+  return [...kept, ...written];
 }
 
-function remarksOn(found: Found, changes: ReadonlyMap<string, Change>, isLatest: boolean): readonly Remark[] {
-  const { member, task, difference, isCompared, knowsGlobals } = found;
-  const changeOf = (kind: Change['kind'], id: string, topic: string | null = null) =>
-    changes.get(keyOfName({ kind, id, topic }));
-  const own = changeOf('task', task.id) ?? changeOf('template', task['template-id']);
-  const warns = (rule: string, isWarning: boolean): boolean =>
-    isWarning && !ignoredRules({ text: task.script }).includes(rule);
-  const onWay = difference.lost.flatMap(({ via }) =>
-    via.flatMap(({ topic, handler }) => changeOf('handler', handler, topic) ?? []),
-  );
-  const cause = onWay[0] ?? own;
-  const remarks: Remark[] = [];
-  if (cause !== undefined && difference.lost.length > 0) {
-    const text = lossText(difference, knowsGlobals);
-    const isWarning = warns('lost-receiver', difference.losesBest);
-    remarks.push({
-      change: cause,
-      subject: task.id,
-      say: (tasks) => `${fewNames(tasks, mostNamed)} ${text}`,
-      isWarning,
-    });
+function joinRemarks(remarks: readonly Remark[]): RolloutCheck[] {
+  const checks: RolloutCheck[] = [];
+
+  for (const alike of grouped(remarks, ({ say, isWarning }) => `${isWarning} ${say([])}`).values()) {
+    const [first] = alike;
+    if (first === undefined) continue;
+
+    const subjects = new Set(alike.map(({ subject }) => subject));
+    const text = first.say([...subjects]);
+    checks.push(first.isWarning ? warningCheck(text) : noteCheck(text));
   }
-  for (const topic of isCompared ? difference.deadEnds : []) {
-    const change =
-      own ?? [...changes.values()].find((one) => one.topic !== null && textsIn(one.steps[0]?.wanted).includes(topic));
+
+  return checks;
+}
+
+/** The change of the task itself, or else that of its template. */
+function findTaskChange(task: TaskDefinition, changes: ChangesByName): Change | undefined {
+  const taskKey = keyOfName({ kind: 'task', id: task.id, topic: null });
+  const templateKey = keyOfName({ kind: 'template', id: task['template-id'], topic: null });
+  return changes.get(taskKey) ?? changes.get(templateKey);
+}
+
+function findHandlerChange(hop: { topic: string; handler: string }, changes: ChangesByName): Change | undefined {
+  return changes.get(keyOfName({ kind: 'handler', id: hop.handler, topic: hop.topic }));
+}
+
+const ignoresRule = (task: TaskDefinition, rule: string): boolean => ignoredRules({ text: task.script }).includes(rule);
+
+function lossRemarks({ task, difference, knowsGlobals }: TaskComparison, changes: ChangesByName): Remark[] {
+  if (difference.lost.length === 0) return [];
+
+  const hops = difference.lost.flatMap(({ via }) => via);
+  const [changeOnRoute] = hops.flatMap((hop) => findHandlerChange(hop, changes) ?? []);
+  const change = changeOnRoute ?? findTaskChange(task, changes);
+  if (change === undefined) return [];
+
+  const text = lossText(difference, knowsGlobals);
+  const say = (tasks: readonly string[]): string => `${fewNames(tasks, mostNamed)} ${text}`;
+  const isWarning = difference.losesBest && !ignoresRule(task, 'lost-receiver');
+  return [{ change, subject: task.id, say, isWarning }];
+}
+
+function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName, isLatest: boolean): Remark[] {
+  const { task, difference, isCompared } = comparison;
+  if (!isCompared) return [];
+
+  const remarks: Remark[] = [];
+  for (const topic of difference.deadEnds) {
+    const forwardsThere = ({ kind, steps }: Change): boolean =>
+      kind === 'handler' && textsIn(steps[0]?.wanted).includes(topic);
+    const change = findTaskChange(task, changes) ?? [...changes.values()].find(forwardsThere);
+    if (change === undefined) continue;
+
     // `check` has said so, if the project has any handlers.
-    if (change === undefined || change.checks.some(({ text }) => text.includes(`the topic ${topic} has no handlers`)))
-      continue;
+    if (change.checks.some(({ text }) => text.includes(`the topic ${topic} has no handlers`))) continue;
+
     const say = (tasks: readonly string[]): string =>
       `The alerts of ${fewNames(tasks)} go to the topic ${topic}, which has no handlers.`;
-    remarks.push({ change, subject: task.id, say, isWarning: warns('unhandled-topic', isLatest) });
+    remarks.push({ change, subject: task.id, say, isWarning: isLatest && !ignoresRule(task, 'unhandled-topic') });
   }
-  if (own === undefined) return remarks;
+
+  return remarks;
+}
+
+function unusableRemarks(comparison: TaskComparison, changes: ChangesByName, isLatest: boolean): Remark[] {
+  const { member, task, difference, isCompared } = comparison;
+  const change = findTaskChange(task, changes);
+  if (change === undefined) return [];
+
+  const remarks: Remark[] = [];
   for (const { route, isNewBest } of difference.unusable) {
-    const last = route.via.at(-1);
     // A handler that changes has its own warning.
-    if (last === undefined || changeOf('handler', last.handler, last.topic) !== undefined) continue;
+    const lastHop = route.via.at(-1);
+    if (lastHop === undefined || findHandlerChange(lastHop, changes) !== undefined) continue;
+
     const say = (members: readonly string[]): string =>
       `The handler ${receiverName(route)} can't send on ${members.join(', ')}, because ${route.end.obstacle}.`;
-    remarks.push({
-      change: own,
-      subject: member,
-      say,
-      isWarning: warns('cannot-send', isLatest || (isNewBest && isCompared)),
-    });
+    const isSerious = isLatest || (isNewBest && isCompared);
+    remarks.push({ change, subject: member, say, isWarning: isSerious && !ignoresRule(task, 'cannot-send') });
   }
+
   return remarks;
 }

@@ -1,37 +1,21 @@
 /** Reads the templates, tasks and topic handlers from a running Kapacitor. Sends only GET requests. */
-import { z } from 'zod';
-import { topicPath } from '../../../member/api/paths.ts';
+import type { z } from 'zod';
+import type { ApiClient, ApiError, ApiResult } from '../../../member/api/client.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
+import {
+  getTaskDefinition,
+  getTemplateDefinition,
+  handlerSchema,
+  listDefinitions,
+  listHandlerDefinitions,
+  taskSchema,
+  templateSchema,
+} from '../../../member/api/routes/definitions.ts';
+import type { ReadRequest } from '../../../member/api/routes/route.ts';
+import type { TaskBody } from '../../../member/api/routes/tasks.ts';
+import { listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { KapacitorApi, Query } from './kapacitor-api.ts';
-
-const vars = z
-  .record(z.string(), z.looseObject({ type: z.string() }))
-  .nullish()
-  .transform((given) => given ?? {});
-
-export const templateSchema = z.object({ id: z.string(), type: z.string(), script: z.string() });
-export const taskSchema = z.object({
-  id: z.string(),
-  /** The template's ID, or empty if the task has its own script. If set, `script` contains the template's script. */
-  'template-id': z.string().default(''),
-  type: z.string(),
-  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
-  script: z.string(),
-  status: z.enum(['enabled', 'disabled']),
-  vars,
-  /** Patterns for the members on which the task is meant to run. Left out if that is all of them. */
-  members: z.array(z.string()).optional(),
-});
-export const handlerSchema = z.object({
-  id: z.string(),
-  kind: z.string(),
-  match: z.string().default(''),
-  options: z
-    .record(z.string(), z.unknown())
-    .nullish()
-    .transform((given) => given ?? null),
-});
+import { failureCause } from './read-failure.ts';
 
 export type TemplateDefinition = z.infer<typeof templateSchema>;
 export type TaskDefinition = z.infer<typeof taskSchema>;
@@ -49,6 +33,7 @@ export interface ItemName {
   readonly topic: string | null;
 }
 
+/** All definitions of one server, lab or project. */
 export interface Definitions {
   readonly templates: readonly TemplateDefinition[];
   readonly tasks: readonly TaskDefinition[];
@@ -59,148 +44,177 @@ export interface Definitions {
   readonly ignoresMembers?: true;
 }
 
+/** How to read all tasks, or all templates. */
+interface Collection<T> {
+  readonly kind: 'task' | 'template';
+  readonly schema: z.ZodType<T>;
+  readonly getById: (id: string) => ReadRequest<T>;
+}
+
+type Fields = readonly (keyof TaskBody)[];
+
+const templateCollection = { kind: 'template', schema: templateSchema, getById: getTemplateDefinition } as const;
+const taskCollection = { kind: 'task', schema: taskSchema, getById: getTaskDefinition } as const;
+
+const templateFields: Fields = ['type', 'script'];
+const olderTaskFields: Fields = ['type', 'script', 'template-id', 'dbrps', 'status', 'vars'];
+const taskFields: Fields = [...olderTaskFields, 'members'];
+
 const pageSize = 100;
-const listFields = {
-  templates: ['type', 'script'],
-  tasks: ['type', 'script', 'template-id', 'dbrps', 'status', 'vars'],
-};
 /** How many definitions are fetched at once, if each needs a request of its own. */
 const concurrency = 4;
 
 /**
- * Returns a one-line error if the source is unreachable, stops responding or rejects a list request. There is no
- * partial result. Only each request has a time limit, because a large cluster takes minutes.
+ * Reads all of a server's definitions. If it is unreachable, stops responding or rejects a list, the result is a
+ * one-line error. Only each request has a time limit, because a large cluster takes minutes.
  */
 export async function readDefinitions(
-  source: KapacitorApi,
+  source: ApiClient,
   signal: AbortSignal = new AbortController().signal,
   onProgress: (text: string) => void = () => undefined,
 ): Promise<Result<Definitions, string>> {
-  const reader = new Reader(source, signal, onProgress);
   try {
-    const templates = await reader.all('templates', 'template', templateSchema);
-    const tasks = await reader.all('tasks', 'task', taskSchema);
-    const handlers = await reader.handlers();
-    return ok({
-      templates,
-      tasks,
-      handlers,
-      unreadable: reader.unreadable,
-      ...(reader.ignoresMembers ? { ignoresMembers: true } : {}),
-    });
+    return ok(await new DefinitionReader(source, signal, onProgress).readAll());
   } catch (error) {
     if (error instanceof SourceFailure) return err(error.message);
     throw error;
   }
 }
 
-/** Thrown if the server being imported from can't be used at all. The message says why. */
+/** Thrown if the server can't be used at all. The message says why. */
 class SourceFailure extends Error {}
 
-class Reader {
-  readonly unreadable: (ItemName & { reason: string })[] = [];
-  ignoresMembers = false;
-  private readonly source: KapacitorApi;
+class DefinitionReader {
+  private readonly unreadable: (ItemName & { reason: string })[] = [];
+  private readonly source: ApiClient;
   private readonly signal: AbortSignal;
   private readonly onProgress: (text: string) => void;
 
-  constructor(source: KapacitorApi, signal: AbortSignal, onProgress: (text: string) => void) {
+  constructor(source: ApiClient, signal: AbortSignal, onProgress: (text: string) => void) {
     this.source = source;
     this.signal = signal;
     this.onProgress = onProgress;
   }
 
-  async all<T>(list: 'templates' | 'tasks', kind: ItemName['kind'], schema: z.ZodType<T>): Promise<T[]> {
-    const found = new Map<string, T>();
-    const page = z.object({ [list]: z.array(z.looseObject({ id: z.string() })) });
-    const fields = await this.knownFields(list);
-    for (let offset = 0; ; offset += pageSize) {
-      const query = { fields, 'script-format': 'raw', offset: String(offset), limit: String(pageSize) };
-      const items = (await this.list(`/${list}`, query, page))[list] ?? [];
-      for (let at = 0; at < items.length; at += concurrency) {
-        const read = items.slice(at, at + concurrency).map(async (item) => {
-          const one = schema.safeParse(item).data ?? (await this.one(list, kind, item.id, schema));
-          return [item.id, one] as const;
-        });
-        for (const [id, one] of await Promise.all(read)) if (one !== null) found.set(id, one);
-      }
-      this.onProgress(`Read ${found.size} ${list}`);
-      if (items.length < pageSize) return [...found.values()];
-    }
+  async readAll(): Promise<Definitions> {
+    const usableTemplateFields = await this.chooseFields('template', [templateFields]);
+    const templates = await this.readCollection(templateCollection, usableTemplateFields);
+
+    const usableTaskFields = await this.chooseFields('task', [taskFields, olderTaskFields]);
+    const tasks = await this.readCollection(taskCollection, usableTaskFields);
+
+    const handlers = await this.readHandlers();
+
+    const definitions = { templates, tasks, handlers, unreadable: this.unreadable };
+    return usableTaskFields.includes('members') ? definitions : { ...definitions, ignoresMembers: true };
   }
 
-  private async knownFields(list: keyof typeof listFields): Promise<string[]> {
-    const knows = async (fields: string[]): Promise<boolean> =>
-      (await this.get(`/${list}`, { fields, limit: '1' })).body.ok;
-    if (list === 'tasks') {
-      const latest = [...listFields.tasks, 'members'];
-      if (await knows(latest)) return latest;
-      this.ignoresMembers = true;
+  /** Finds the first of these choices that the server's lists have. */
+  private async chooseFields(kind: 'task' | 'template', choices: readonly Fields[]): Promise<Fields> {
+    for (const fields of choices) {
+      const request = listDefinitions(kind, { fields, limit: 1 });
+      const page = await this.send(request);
+      if (page.ok) return fields;
+
+      // Status 500 is what a server answers if it can't show the first definition.
+      const lacksFields = page.error.status === 400 || page.error.status === 500;
+      if (!lacksFields) throw this.failure(request, page.error);
     }
+
     // The lists of 1.5.4 don't say which template a task uses, so each of its tasks is fetched separately.
-    return (await knows(listFields[list])) ? listFields[list] : ['link'];
+    return ['link'];
   }
 
-  private async one<T>(list: string, kind: ItemName['kind'], id: string, schema: z.ZodType<T>): Promise<T | null> {
-    const { status, body } = await this.get(`/${list}/${encodeURIComponent(id)}`, { 'script-format': 'raw' });
-    // The definition was deleted after it had been listed.
-    if (status === 404) return null;
-    const parsed = schema.safeParse(body.ok ? body.value : null);
-    if (parsed.success) return parsed.data;
-    this.unreadable.push({ kind, id, topic: null, reason: body.ok ? describeSchemaIssue(parsed.error) : body.error });
+  private async readCollection<T extends { id: string }>(collection: Collection<T>, fields: Fields): Promise<T[]> {
+    const byId = new Map<string, T>();
+
+    for (let offset = 0; ; offset += pageSize) {
+      const items = await this.readList(listDefinitions(collection.kind, { fields, offset, limit: pageSize }));
+
+      for (let start = 0; start < items.length; start += concurrency) {
+        const batch = items.slice(start, start + concurrency);
+        const definitions = await Promise.all(batch.map((item) => this.completeItem(collection, item)));
+        for (const definition of definitions) {
+          if (definition !== null) byId.set(definition.id, definition);
+        }
+      }
+
+      this.onProgress(`Read ${byId.size} ${collection.kind}s`);
+      if (items.length < pageSize) return [...byId.values()];
+    }
+  }
+
+  /** Turns a list's item into a definition, and fetches it if the list lacks fields. Null if it is gone or unreadable. */
+  private async completeItem<T>({ kind, schema, getById }: Collection<T>, item: { id: string }): Promise<T | null> {
+    const listed = schema.safeParse(item);
+    if (listed.success) return listed.data;
+
+    const request = getById(item.id);
+    const fetched = await this.send(request);
+    if (fetched.ok) return fetched.value;
+
+    const { code, status, details, message } = fetched.error;
+    if (code === 'not-found') return null;
+
+    const isProxyFailure = status !== null && (status > 500 || status === 408 || status === 429);
+    if (code === 'unreachable' || isProxyFailure) throw this.failure(request, fetched.error);
+
+    this.unreadable.push({ kind, id: item.id, topic: null, reason: details ?? message });
     return null;
   }
 
-  async handlers(): Promise<HandlerDefinition[]> {
-    const topics = z.object({ topics: z.array(z.object({ id: z.string() })) });
-    const found: HandlerDefinition[] = [];
-    const all = (await this.list('/alerts/topics', {}, topics)).topics;
-    for (const [index, { id: topic }] of all.entries()) {
-      this.onProgress(`Read the handlers of ${index} of ${all.length} topics`);
-      const path = `${topicPath(topic)}/handlers`;
-      const { handlers } = await this.list(path, {}, z.object({ handlers: z.array(z.unknown()) }));
-      for (const handler of handlers) {
-        const parsed = handlerSchema.safeParse(handler);
-        if (parsed.success) found.push({ ...parsed.data, topic });
+  private async readHandlers(): Promise<HandlerDefinition[]> {
+    const { topics } = await this.readList(listTopics);
+    const handlers: HandlerDefinition[] = [];
+
+    for (const [index, { id: topic }] of topics.entries()) {
+      this.onProgress(`Read the handlers of ${index} of ${topics.length} topics`);
+
+      for (const item of await this.readList(listHandlerDefinitions(topic))) {
+        const parsed = handlerSchema.safeParse(item);
+        if (parsed.success) handlers.push({ ...parsed.data, topic });
         else this.unreadable.push({ kind: 'handler', id: '?', topic, reason: describeSchemaIssue(parsed.error) });
       }
     }
-    return found;
+
+    return handlers;
   }
 
-  private async list<T>(path: string, query: Query, schema: z.ZodType<T>): Promise<T> {
-    const { status, body } = await this.get(path, query);
-    if (!body.ok) throw new SourceFailure(`${this.source.shown} refused to list ${path}: ${body.error} (${status})`);
-    const parsed = schema.safeParse(body.value);
-    if (parsed.success) return parsed.data;
-    throw new SourceFailure(
-      `${this.source.shown} does not respond like a Kapacitor server: ${path}: ${describeSchemaIssue(parsed.error)}`,
-    );
+  private async readList<T>(request: ReadRequest<T>): Promise<T> {
+    const list = await this.send(request);
+    if (!list.ok) throw this.failure(request, list.error);
+    return list.value;
   }
 
-  private async get(path: string, query: Query) {
+  private send<T>(request: ReadRequest<T>): Promise<ApiResult<T>> {
     if (this.signal.aborted) throw new SourceFailure('interrupted; nothing has been copied');
-    const answer = await this.source.call('GET', path, { query });
-    if (answer.ok) return answer.value;
-    throw new SourceFailure(answer.error);
+    return this.source.send(request);
+  }
+
+  private failure(request: ReadRequest, error: ApiError): SourceFailure {
+    if (error.code === 'unreachable') return new SourceFailure(error.message);
+
+    const { shown } = this.source;
+    const [path] = request.path.split('?');
+    if (error.code === 'malformed')
+      return new SourceFailure(`${shown} does not respond like a Kapacitor server: ${path}: ${error.details}`);
+
+    return new SourceFailure(`${shown} refused to list ${path}: ${failureCause(error)} (${error.status})`);
   }
 }
 
+/** Names the first field that a schema has rejected, and says why. `whole` is what to call the value itself. */
 export function describeSchemaIssue({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
   return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
 }
 
-/** Reads what a server has answered for one definition. Undefined if the answer has another form. */
-export function definitionIn(answer: unknown, { kind, topic }: ItemName) {
-  if (topic === null) return (kind === 'task' ? taskSchema : templateSchema).safeParse(answer).data;
-  return handlerSchema.transform((handler): HandlerDefinition => ({ ...handler, topic })).safeParse(answer).data;
-}
-
-/** Why these are not the real definitions, if the login gets something else in their place. Otherwise null. */
+/** The refusal for a limited login, which gets placeholders or digests instead of the real definitions. Otherwise null. */
 export function hiddenRefusal({ templates, tasks, handlers }: Definitions, takesDigests = false): string | null {
   const text = JSON.stringify([templates, tasks, handlers]);
   if (text.includes(hiddenText)) return onlyReads;
-  return takesDigests || text.search(digests) < 0 ? null : onlyPlans;
+
+  const hasDigests = text.search(digests) >= 0;
+  return hasDigests && !takesDigests ? onlyPlans : null;
 }
 
 export const onlyReads =

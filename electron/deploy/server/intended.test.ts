@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { err, ok } from '../../../member/base/result.ts';
+import { stubClient } from '../testing/stub-client.ts';
 import { fetchSilencedTasks, tellLosses, tellSilenced } from './intended.ts';
 
 function memberTaking(field, tasks = []) {
   const taken = [];
-  const call = async (method, _path, { json } = {}) => {
-    if (method === 'GET') return ok({ status: 200, body: ok({ report: { tasks: { states: {} } } }) });
-    if (!(field in json)) return ok({ status: 400, body: err('unknown field') });
+  const api = stubClient(({ method, json }) => {
+    if (method === 'GET') return { report: { tasks: { states: {} } }, tasks };
+    if (!(field in json)) return 400;
     taken.push(json);
-    return ok({ status: 200, body: ok({ unknown: [] }) });
-  };
-  return { name: 'a', taken, api: { call, read: async () => ({ tasks }) } };
+    return { unknown: [] };
+  });
+  return { name: 'a', taken, api };
 }
 
 const losses = ['x', 'y'].map((key) => ({ task: 'disk', left: { key, role: 'chat', count: 1 } }));
@@ -24,7 +24,7 @@ test.each([
 });
 
 test('excuses only the tasks that the planned silences have muted', async () => {
-  const judged = (id, cause) => ({ id, health: [{ cause }] });
+  const judged = (id, cause) => ({ id, health: [{ cause, state: 'cut', text: '' }] });
   const tasks = [judged('earlier', 'long-silence'), judged('cut', 'receiver-lost')];
   const member = memberTaking('tasks', tasks);
   const before = await fetchSilencedTasks(member);

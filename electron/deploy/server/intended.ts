@@ -1,61 +1,79 @@
 /** Tells members that what some tasks lack is meant to be missing. */
-import { intendedPath } from '../../../member/api/paths.ts';
-import { intentionAnswer, taskFindings, type Intention, type TaskFindings } from '../../../member/api/task-health.ts';
+import { isUnavailable } from '../../../member/api/client.ts';
+import { declareIntended, getTaskStateCounts } from '../../../member/api/routes/cluster.ts';
+import { listTasks } from '../../../member/api/routes/tasks.ts';
+import type { Intention } from '../../../member/api/task-health.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Loss } from '../../../member/health/routes/reach.ts';
-import { z } from 'zod';
 import type { ReachedMember } from './reached-member.ts';
-
-const judging = z.object({ report: z.object({ tasks: z.object({ states: z.object({}) }) }) });
-
-const judgedTasks = z.object({ tasks: z.array(z.object({ id: z.string(), health: taskFindings.nullish() })) });
+import { couldNotCheck } from './read-failure.ts';
 
 /**
- * Returns the tasks that the member lacks. Null for an original or a member before 0.7.0, which have nothing to forget.
- * `older` is sent to a member that doesn't understand `json`.
+ * Sends an intention to a member, and returns the tasks that the member lacks. Null for an original or a member before
+ * 0.7.0, which don't judge their tasks. `fallback` is sent to a member that doesn't understand `intention`.
  */
 export async function tellIntended(
-  { name, api }: Pick<ReachedMember, 'name' | 'api'>,
-  json: Intention,
-  older?: Intention,
+  { name, api }: ReachedMember,
+  intention: Intention,
+  fallback?: Intention,
 ): Promise<Result<readonly string[] | null, string>> {
-  const cluster = await api.call('GET', '/cluster');
-  if (!cluster.ok) return cluster;
-  const { status, body } = cluster.value;
-  if (body.ok ? !judging.safeParse(body.value).success : status === 404) return ok(null);
-  const answer = await api.call('POST', intendedPath, { json });
-  if (!answer.ok) return answer;
-  if (answer.value.status === 400 && older !== undefined) return tellIntended({ name, api }, older);
-  if (!answer.value.body.ok) return err(`${name} has refused it: ${answer.value.body.error}`);
-  const { data } = intentionAnswer.safeParse(answer.value.body.value);
-  return data === undefined ? err(`the answer of ${name} is unexpected`) : ok(data.unknown);
+  const cluster = await api.send(getTaskStateCounts);
+  if (!cluster.ok && cluster.error.code === 'unreachable') return err(cluster.error.message);
+
+  const isTooOld = cluster.ok ? cluster.value.report?.tasks.states === undefined : cluster.error.code === 'not-found';
+  if (isTooOld) return ok(null);
+
+  const answer = await api.send(declareIntended(intention));
+  if (answer.ok) return ok(answer.value.unknown);
+
+  const { code, status, message } = answer.error;
+  if (status === 400 && fallback !== undefined) return tellIntended({ name, api }, fallback);
+  if (code === 'unreachable') return err(message);
+  if (code === 'malformed') return err(`the answer of ${name} is unexpected`);
+  return err(`${name} has refused it: ${message}`);
 }
 
 /**
- * A task that loses receivers through a plan that somebody has agreed to is not cut off by accident. A member before
- * 0.8.0 refuses `losses`, and takes all that their tasks lack as intended. Returns the trouble, or null.
+ * Tells a member which receivers its tasks lose through a plan, so that it doesn't report an accident. A member before
+ * 0.8.0 refuses `losses`, and takes all that their tasks lack as intended. Returns a warning if that fails, or null.
  */
-export async function tellLosses(
-  member: Pick<ReachedMember, 'name' | 'api'>,
-  losses: readonly Loss[],
-): Promise<string | null> {
+export async function tellLosses(member: ReachedMember, losses: readonly Loss[]): Promise<string | null> {
   const tasks = [...new Set(losses.map(({ task }) => task))];
-  return troubleOf(member, await tellIntended(member, { losses }, { tasks }));
+  const told = await tellIntended(member, { losses }, { tasks });
+  return told.ok ? null : untoldWarning(member, told.error);
 }
 
-/** The tasks all of whose alerts the member holds back. An original has no silences. */
-export async function fetchSilencedTasks({ api }: Pick<ReachedMember, 'api'>): Promise<readonly string[]> {
-  const list = await api.read('/tasks', judgedTasks, { fields: 'health', limit: '1000000' });
-  const isSilenced = ({ cause }: TaskFindings[number]): boolean => cause === 'silenced' || cause === 'long-silence';
-  return (list?.tasks ?? []).filter(({ health }) => health?.some(isSilenced)).map(({ id }) => id);
+type SilencedTasks = Result<readonly string[], string>;
+
+/** Lists the tasks all of whose alerts the member holds back. */
+export async function fetchSilencedTasks({ api }: Pick<ReachedMember, 'api'>): Promise<SilencedTasks> {
+  const list = await api.send(listTasks({ fields: ['health'] }));
+  if (!list.ok) {
+    // A server that doesn't judge its tasks refuses the field.
+    const hasNoHealth = list.error.status === 400 || isUnavailable(list.error);
+    return hasNoHealth ? ok([]) : err(couldNotCheck('which tasks are silenced', api, list.error));
+  }
+
+  const silenced = list.value.tasks.filter(({ health }) =>
+    health.some(({ cause }) => cause === 'silenced' || cause === 'long-silence'),
+  );
+  return ok(silenced.map(({ id }) => id));
 }
 
-/** The same for a plan's silences. `before` is what `silencedTasks` gave before they were made. */
-export async function tellSilenced(member: ReachedMember, before: readonly string[]): Promise<string | null> {
-  const tasks = (await fetchSilencedTasks(member)).filter((id) => !before.includes(id));
-  return tasks.length === 0 ? null : troubleOf(member, await tellIntended(member, { tasks }));
+/** Like `tellLosses`, for the tasks that a plan's silences have muted. `before` was fetched before they were made. */
+export async function tellSilenced(member: ReachedMember, before: SilencedTasks): Promise<string | null> {
+  if (!before.ok) return untoldWarning(member, before.error);
+
+  const after = await fetchSilencedTasks(member);
+  if (!after.ok) return untoldWarning(member, after.error);
+
+  const tasks = after.value.filter((id) => !before.value.includes(id));
+  if (tasks.length === 0) return null;
+
+  const told = await tellIntended(member, { tasks });
+  return told.ok ? null : untoldWarning(member, told.error);
 }
 
-function troubleOf({ name }: Pick<ReachedMember, 'name'>, told: Result<unknown, string>): string | null {
-  return told.ok ? null : `${name} may report a task as cut off, although that is intended: ${told.error}`;
+function untoldWarning({ name }: ReachedMember, cause: string): string {
+  return `${name} may report a task as cut off, although that is intended: ${cause}`;
 }

@@ -1,24 +1,17 @@
 /** Reads and changes options through a member's `/config` route, which Kapacitor 1.5.4 also provides. */
 import toml from '@iarna/toml';
-import { z } from 'zod';
+import type { ApiClient } from '../../../member/api/client.ts';
+import { updateConfigElement, type ConfigBody } from '../../../member/api/routes/config.ts';
 import { optionAt, sections, type ShownSections } from '../../../member/config/config.ts';
 import type { ConfigValue } from '../../contract/configuration.ts';
-import type { KapacitorApi } from './kapacitor-api.ts';
 
-const shownSections = z.object({
-  sections: z.record(
-    z.string(),
-    z.object({ elements: z.array(z.object({ options: z.record(z.string(), z.json()) })) }),
-  ),
-});
-
-/** Parses a `GET /config` response. Returns null if it has the wrong shape. */
-export function readSections(answer: unknown): ShownSections | null {
-  const shown = shownSections.safeParse(answer);
-  if (!shown.success) return null;
-  return Object.fromEntries(
-    Object.entries(shown.data.sections).map(([name, { elements }]) => [name, elements.map(({ options }) => options)]),
-  );
+/** The options of each element, by the name of its section. */
+export function optionsBySection(config: ConfigBody): ShownSections {
+  const entries = Object.entries(config.sections).map(([name, { elements }]) => [
+    name,
+    elements.map(({ options }) => options),
+  ]);
+  return Object.fromEntries(entries);
 }
 
 /** Whether this alert service option holds a file path. Such a file won't exist on other computers. */
@@ -26,7 +19,7 @@ export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file
 
 /** Overrides an option, or restores its value from the config file. Returns an error message, or null on success. */
 export async function setOverride(
-  api: KapacitorApi,
+  api: ApiClient,
   path: string,
   /** The new value in TOML syntax. Null removes the override. */
   text: string | null,
@@ -35,16 +28,20 @@ export async function setOverride(
 ): Promise<string | null> {
   const option = optionAt(path);
   if (option === undefined || option.section === '') return `${path} can't be changed`;
+
   const { section, key } = option;
   const { elementKey } = sections[section];
-  const name = elementKey === null ? '' : nameIn(values[`${path.split('.', 2).join('.')}.${elementKey}`]);
-  const json = text === null ? { delete: [key] } : { set: { [key]: toml.parse(`value = ${text}`)['value'] } };
-  const changed = await api.call('POST', `/config/${section}/${encodeURIComponent(name)}`, { json });
-  if (!changed.ok) return changed.error;
-  return changed.value.body.ok ? null : changed.value.body.error;
+  const elementPath = path.split('.', 2).join('.');
+  const element = elementKey === null ? '' : elementName(values[`${elementPath}.${elementKey}`]);
+
+  const update = text === null ? { delete: [key] } : { set: { [key]: parseTomlValue(text) } };
+  const changed = await api.send(updateConfigElement(section, element, update));
+  return changed.ok ? null : changed.error.message;
 }
 
-function nameIn(value: ConfigValue | undefined): string {
-  const name = value === undefined ? '' : toml.parse(`value = ${value.text}`)['value'];
+const parseTomlValue = (text: string): unknown => toml.parse(`value = ${text}`)['value'];
+
+function elementName(value: ConfigValue | undefined): string {
+  const name = value === undefined ? '' : parseTomlValue(value.text);
   return typeof name === 'string' ? name : '';
 }

@@ -1,10 +1,11 @@
+import type { ApiClient } from '../../../member/api/client.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { readDefinitions, type Definitions } from './definitions.ts';
-import type { KapacitorApi } from './kapacitor-api.ts';
 
+/** A member that responds, with the client for its API. */
 export interface ReachedMember {
   readonly name: string;
-  readonly api: KapacitorApi;
+  readonly api: ApiClient;
 }
 
 /** Long work reports how far it has got, and stops when it is cancelled. */

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest';
-import { pagesText, readSharing, sharingDoubts } from './script-sharing.ts';
+import { stubClient } from '../testing/stub-client.ts';
+import { pagesText, readSharing, checkDeclaredSharing } from './script-sharing.ts';
 
 const membersWith = (options: readonly boolean[], size = 3) =>
   options.map((isOn, at) => ({
     name: `m${at}`,
-    api: {
-      read: async () => ({
-        members: Array.from({ length: size }),
-        ...(isOn && { 'shared-script-handlers': { except: ['log'] } }),
-      }),
-    },
+    api: stubClient(() => ({
+      members: Array.from({ length: size }, () => ({})),
+      ...(isOn && { 'shared-script-handlers': { except: ['log'] } }),
+    })),
   }));
 
 test.each([
@@ -19,13 +18,13 @@ test.each([
   [[false], 3, /page 3 times/],
   [[false], 1, /page once. Before you add members/],
 ])('with the option %j, in a cluster of %i, an import says %s', async (options, size, text) => {
-  expect(pagesText(await readSharing(membersWith(options, size)), ['cpu'])).toMatch(text);
+  expect(pagesText((await readSharing(membersWith(options, size))).value, ['cpu'])).toMatch(text);
 });
 
 test('a plan names the members that differ from what the project declares', async () => {
   const members = membersWith([true, true, false]);
-  expect(await sharingDoubts(undefined, members)).toEqual([]);
-  expect(await sharingDoubts(true, members.slice(0, 2))).toEqual([]);
-  expect(await sharingDoubts(true, members)).toEqual([expect.stringContaining('not in force on m2.')]);
-  expect(await sharingDoubts(false, members)).toEqual([expect.stringContaining('is set on m0, m1.')]);
+  expect(await checkDeclaredSharing(undefined, members)).toEqual([]);
+  expect(await checkDeclaredSharing(true, members.slice(0, 2))).toEqual([]);
+  expect(await checkDeclaredSharing(true, members)).toEqual([expect.stringContaining('not in force on m2.')]);
+  expect(await checkDeclaredSharing(false, members)).toEqual([expect.stringContaining('is set on m0, m1.')]);
 });

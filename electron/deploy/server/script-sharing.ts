@@ -1,7 +1,10 @@
 /** Asks members whether they share the handlers in scripts, and says what follows from that. */
-import { scriptSharing } from '../../../member/api/script-sharing.ts';
+import { isUnavailable } from '../../../member/api/client.ts';
+import { getMemberAbilities } from '../../../member/api/routes/cluster.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import { sharingOption } from '../../../member/base/script-topic.ts';
 import type { ReachedMember } from './reached-member.ts';
+import { couldNotCheck } from './read-failure.ts';
 
 export interface HandlerSharing {
   /** The asked members that send for themselves. */
@@ -12,27 +15,58 @@ export interface HandlerSharing {
   readonly perMember: readonly string[];
 }
 
-export async function readSharing(members: readonly ReachedMember[]): Promise<HandlerSharing> {
-  const answers = await Promise.all(members.map(({ api }) => api.read('/cluster', scriptSharing)));
-  const each = answers.map((answer) => answer?.['shared-script-handlers']);
-  const alone = members.filter((_, at) => each[at] === undefined).map(({ name }) => name);
-  const unasked = Math.max(0, (answers[0]?.members.length ?? 0) - members.length);
-  const pages = alone.length + (each[0] === undefined ? unasked : 0) + (alone.length < members.length ? 1 : 0);
-  return { alone, pages, perMember: [...new Set(each.flatMap((one) => one?.except ?? []))] };
+export async function readSharing(members: readonly ReachedMember[]): Promise<Result<HandlerSharing, string>> {
+  const answers = await Promise.all(
+    members.map(async (member) => ({ ...member, cluster: await member.api.send(getMemberAbilities) })),
+  );
+
+  const alone: string[] = [];
+  const perMember = new Set<string>();
+  for (const { name, api, cluster } of answers) {
+    if (!cluster.ok && !isUnavailable(cluster.error))
+      return err(couldNotCheck('whether the handlers in scripts are shared', api, cluster.error));
+
+    const sharing = cluster.ok ? cluster.value['shared-script-handlers'] : undefined;
+    if (sharing === undefined) alone.push(name);
+    for (const kind of sharing?.except ?? []) perMember.add(kind);
+  }
+
+  let pages = alone.length;
+  if (alone.length < members.length) pages += 1;
+
+  const [first] = answers;
+  if (first?.cluster.ok === true && alone.includes(first.name)) {
+    const unasked = first.cluster.value.members.length - members.length;
+    pages += Math.max(0, unasked);
+  }
+
+  return ok({ alone, pages, perMember: [...perMember] });
 }
 
-/** How a plan checks the scripts: for the members as they are, whatever the project says. */
-export async function fetchCheckTarget(isCluster: boolean, members: readonly ReachedMember[]) {
-  return { isCluster, sharesHandlers: isCluster && (await readSharing(members)).alone.length === 0 };
+/** Finds out how a plan must check the scripts: for the members as they are, whatever the project says. */
+export async function fetchCheckTarget(
+  isCluster: boolean,
+  members: readonly ReachedMember[],
+): Promise<Result<{ isCluster: boolean; sharesHandlers: boolean }, string>> {
+  if (!isCluster) return ok({ isCluster, sharesHandlers: false });
+
+  const sharing = await readSharing(members);
+  if (!sharing.ok) return sharing;
+
+  return ok({ isCluster, sharesHandlers: sharing.value.alone.length === 0 });
 }
 
-/** `tasks` are those that have handlers in their scripts. */
+/** Says how often each alert will page. `tasks` are those that have handlers in their scripts. */
 export function pagesText({ alone, pages, perMember }: HandlerSharing, tasks: readonly string[]): string {
   if (tasks.length === 0) return 'Each alert will page once.';
   if (pages === 1 && alone.length > 0)
     return `Each alert will page once. Before you add members, set ${sharingOption}, or each member will send those of handlers in scripts.`;
-  const except = perMember.length === 0 ? '' : ` Only their ${perMember.join(' and ')} handlers run on every member.`;
-  if (pages === 1) return `Each alert will page once, also from handlers in scripts.${except}`;
+
+  if (pages === 1) {
+    const except = perMember.length === 0 ? '' : ` Only their ${perMember.join(' and ')} handlers run on every member.`;
+    return `Each alert will page once, also from handlers in scripts.${except}`;
+  }
+
   return (
     `These tasks have handlers in their scripts, so each of their alerts will page ${pages} times:\n  ${tasks.join(' ')}\n` +
     `To make that once, set ${sharingOption} on every member, and restart it. All members need 0.7.0 or later.\n` +
@@ -40,18 +74,23 @@ export function pagesText({ alone, pages, perMember }: HandlerSharing, tasks: re
   );
 }
 
-/** What a plan says if the project declares the option, and members differ from that. */
-export async function sharingDoubts(
+/** Warns of the members that differ from what the project declares about the option. */
+export async function checkDeclaredSharing(
   isDeclared: boolean | undefined,
   members: readonly ReachedMember[],
 ): Promise<readonly string[]> {
   if (isDeclared === undefined) return [];
-  const { alone } = await readSharing(members);
+
+  const sharing = await readSharing(members);
+  if (!sharing.ok) return [`The plan ${sharing.error}`];
+
+  const { alone } = sharing.value;
   const others = members
     .map(({ name }) => name)
     .filter((name) => alone.includes(name) === isDeclared)
     .join(', ');
   if (others === '') return [];
+
   return [
     isDeclared
       ? `the project expects ${sharingOption}, but that is not in force on ${others}. Each such member sends the alerts of handlers in scripts itself.`

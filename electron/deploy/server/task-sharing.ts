@@ -1,42 +1,61 @@
 /** Asks members whether a task or template that is saved on one of them reaches the others (`[cluster] share-tasks`). */
-import { z } from 'zod';
-import { sharedTasksPath } from '../../../member/api/paths.ts';
-import { sharedTasksView, type SharedTasksView } from '../../../member/api/shared-tasks.ts';
+import { isUnavailable } from '../../../member/api/client.ts';
+import { getCluster, getSharedTasks } from '../../../member/api/routes/cluster.ts';
+import type { SharedTasksView } from '../../../member/api/shared-tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { KapacitorApi } from './kapacitor-api.ts';
+import type { ReachedMember } from './reached-member.ts';
+import { failureCause } from './read-failure.ts';
 
 type Ids = Readonly<Record<'tasks' | 'templates', ReadonlySet<string>>>;
+
+/** What a member has from the cluster, and what stays local because it comes from the `[load]` folder. */
 export type TaskSharing = Readonly<Record<'shared' | 'loaded', Ids>>;
 
-/** Undefined unless the answer comes from a member whose saves reach the others. */
-export function taskSharingIn(answer: unknown): TaskSharing | undefined {
-  const { data } = sharedTasksView.safeParse(answer);
-  const sets = ({ tasks, templates }: SharedTasksView['shared']): Ids => ({
-    tasks: new Set(tasks),
-    templates: new Set(templates),
-  });
-  return data?.active === true ? { shared: sets(data.shared), loaded: sets(data.loaded) } : undefined;
+export interface SharingState {
+  /** Set if the member's saves of tasks and templates reach the other members. */
+  readonly sharing?: TaskSharing | undefined;
+  /** True if this caller may not ask. The member is then taken not to share. */
+  readonly isSharingHidden?: boolean;
 }
 
-/** Fails if a member can't say, because a write that is meant for one member might then change all. */
-export async function withTaskSharing<M extends { readonly name: string; readonly api: KapacitorApi }>(
+/** Adds to each member how it shares. Fails if that is unknown, because a write for one member might then change all. */
+export async function withTaskSharing<M extends ReachedMember>(
   members: readonly M[],
-): Promise<Result<readonly (M & { readonly sharing?: TaskSharing | undefined })[], string>> {
-  const read: (M & { readonly sharing: TaskSharing | undefined })[] = [];
+): Promise<Result<readonly (M & SharingState)[], string>> {
+  const asked: (M & SharingState)[] = [];
   for (const member of members) {
-    const answer = await member.api.call('GET', sharedTasksPath);
-    if (!answer.ok) return answer;
-    const { status, body } = answer.value;
-    if (!body.ok && status >= 500) return err(`${member.name} does not say whether it shares tasks: ${body.error}`);
-    read.push({ ...member, sharing: taskSharingIn(body.ok && body.value) });
+    const state = await fetchSharingState(member);
+    if (!state.ok) return state;
+    asked.push({ ...member, ...state.value });
   }
-  const sharers = read.filter(({ sharing }) => sharing !== undefined);
-  if (sharers.length < 2) return ok(read);
-  const views = await Promise.all(sharers.map(({ api }) => api.read('/cluster', clusterView)));
-  const silent = sharers.find((_, at) => views[at] === null);
-  if (silent !== undefined) return err(`${silent.name} does not say which cluster it belongs to`);
+
+  const sharers = asked.filter(({ sharing }) => sharing !== undefined);
+  if (sharers.length < 2) return ok(asked);
+
+  const clusterIds = new Set<string>();
+  for (const { name, api } of sharers) {
+    const cluster = await api.send(getCluster(['cluster-id']));
+    if (!cluster.ok) return err(`${name} does not say which cluster it belongs to`);
+    clusterIds.add(cluster.value['cluster-id']);
+  }
+
   // Servers that were named together need not be one cluster. Each then needs its own write.
-  return ok(new Set(views.map((view) => view?.['cluster-id'])).size === 1 ? read : members);
+  return ok(clusterIds.size === 1 ? asked : members);
 }
 
-const clusterView = z.object({ 'cluster-id': z.string() });
+async function fetchSharingState({ name, api }: ReachedMember): Promise<Result<SharingState, string>> {
+  const view = await api.send(getSharedTasks);
+  if (view.ok) {
+    const { active, shared, loaded } = view.value;
+    return ok({ sharing: active ? { shared: toSets(shared), loaded: toSets(loaded) } : undefined });
+  }
+
+  const { error } = view;
+  if (isUnavailable(error)) return ok({ isSharingHidden: error.code === 'forbidden' });
+  if (error.code === 'unreachable') return err(error.message);
+  return err(`${name} does not say whether it shares tasks: ${failureCause(error)}`);
+}
+
+function toSets({ tasks, templates }: SharedTasksView['shared']): Ids {
+  return { tasks: new Set(tasks), templates: new Set(templates) };
+}

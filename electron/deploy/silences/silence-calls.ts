@@ -1,78 +1,100 @@
 /** Reads the members' silences, and carries out the steps of a plan for them. */
-import { segmentOf, silencesPath } from '../../../member/api/paths.ts';
-import { silenceList, type SilenceView } from '../../../member/api/silences.ts';
+import type { ApiClient } from '../../../member/api/client.ts';
+import { createSilence, endSilence, listSilences } from '../../../member/api/routes/alerts.ts';
+import type { ChangeRequest } from '../../../member/api/routes/route.ts';
+import type { SilenceView } from '../../../member/api/silences.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { ApiAnswer, KapacitorApi } from '../server/kapacitor-api.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
+import { failureCause } from '../server/read-failure.ts';
 import type { SilenceGroup, SilenceStep } from './silence-plan.ts';
 
-/** Null if the server has no silences. */
-async function readSilences(api: KapacitorApi): Promise<Result<readonly SilenceView[] | null, string>> {
-  const answer = await api.call('GET', silencesPath);
-  if (!answer.ok) return answer;
-  const { status, body } = answer.value;
-  if (status === 404) return ok(null);
-  const { data } = silenceList.safeParse(body.ok ? body.value : null);
-  return data ? ok(data.silences) : err(`${api.shown} does not list its silences: ${body.ok ? status : body.error}`);
+/** Lists a server's silences. Null if it doesn't support any, like an original. */
+async function fetchSilences(api: ApiClient): Promise<Result<readonly SilenceView[] | null, string>> {
+  const list = await api.send(listSilences);
+  if (list.ok) return ok(list.value.silences);
+
+  const { error } = list;
+  if (error.code === 'not-found') return ok(null);
+  if (error.code === 'unreachable') return err(error.message);
+  return err(`${api.shown} does not list its silences: ${failureCause(error)}`);
 }
 
+/** Fetches a server's silences, and adds them to what has been read from it. */
 export async function withSilences<T extends object>(
   read: Result<T, string>,
-  api: KapacitorApi,
+  api: ApiClient,
 ): Promise<Result<T & { readonly silences: readonly SilenceView[] }, string>> {
   if (!read.ok) return read;
-  const silences = await readSilences(api);
+
+  const silences = await fetchSilences(api);
   return silences.ok ? ok({ ...read.value, silences: silences.value ?? [] }) : silences;
 }
 
+/** Fetches the silences of all members: one group for a cluster, and otherwise one for each server. */
 export async function fetchSilenceGroups(
   reached: readonly ReachedMember[],
   isCluster: boolean,
 ): Promise<Result<readonly SilenceGroup[], string>> {
-  const each: SilenceGroup[] = [];
+  const groups: SilenceGroup[] = [];
+
   for (const { name, api } of reached) {
-    const read = await readSilences(api);
-    if (!read.ok) return read;
-    each.push({ members: [name], silences: read.value });
+    const silences = await fetchSilences(api);
+    if (!silences.ok) return silences;
+    groups.push({ members: [name], silences: silences.value });
   }
-  if (!isCluster) return ok(each);
-  // A member may not have heard of a change yet. A silence that one has ended is ended.
-  const merged = new Map<string, SilenceView>();
-  for (const one of each.flatMap(({ silences }) => silences ?? []))
-    if (merged.get(one.id)?.status !== 'ended') merged.set(one.id, one);
-  const silences = each.some((one) => one.silences === null) ? null : [...merged.values()];
-  return ok([{ members: reached.map(({ name }) => name), silences }]);
+
+  return ok(isCluster ? [mergeGroups(groups)] : groups);
 }
 
+function mergeGroups(groups: readonly SilenceGroup[]): SilenceGroup {
+  const members = groups.flatMap((group) => group.members);
+  if (groups.some(({ silences }) => silences === null)) return { members, silences: null };
+
+  // A member may not have heard of a change yet. A silence that any member has ended is ended.
+  const byId = new Map<string, SilenceView>();
+  for (const silence of groups.flatMap(({ silences }) => silences ?? [])) {
+    if (byId.get(silence.id)?.status !== 'ended') byId.set(silence.id, silence);
+  }
+
+  return { members, silences: [...byId.values()] };
+}
+
+/** Makes the step's new silence, if it has one, and ends the old ones. */
 export async function takeSilenceStep(
   { author, members, had, wanted }: SilenceStep,
   reached: readonly ReachedMember[],
 ): Promise<Result<void, string>> {
-  const apis = reached.filter((member) => members.includes(member.name)).map(({ api }) => api);
+  const apis = reached.filter(({ name }) => members.includes(name)).map(({ api }) => api);
+
   if (wanted !== null) {
-    const { name: _name, ...request } = wanted;
-    const json = { ...request, author, replaces: had[0]?.id };
-    const made = await onMemberThatKnows(apis, (api) => api.call('POST', silencesPath, { json }));
+    const { name: _name, ...silence } = wanted;
+    const made = await sendToMemberThatKnows(apis, createSilence({ ...silence, author, replaces: had[0]?.id }));
     if (!made.ok) return made;
   }
-  for (const { id, author: own } of had.slice(wanted === null ? 0 : 1)) {
-    const path = `${silencesPath}/${segmentOf(id)}`;
-    const ended = await onMemberThatKnows(apis, (api) => api.call('DELETE', path, { query: { author: own } }));
+
+  const unreplaced = wanted === null ? had : had.slice(1);
+  for (const silence of unreplaced) {
+    const ended = await sendToMemberThatKnows(apis, endSilence(silence.id, silence.author));
     if (!ended.ok) return ended;
   }
+
   return ok(undefined);
 }
 
-/** A member that has not heard of a silence yet answers 404, and changes nothing. */
-async function onMemberThatKnows(
-  apis: readonly KapacitorApi[],
-  call: (api: KapacitorApi) => Promise<Result<ApiAnswer, string>>,
-): Promise<Result<unknown, string>> {
-  let last: Result<unknown, string> = err('no member is responding');
+/** Tries the members in turn. One that has not heard of a silence yet answers 404, and changes nothing. */
+async function sendToMemberThatKnows(
+  apis: readonly ApiClient[],
+  request: ChangeRequest,
+): Promise<Result<void, string>> {
+  let problem = 'no member is responding';
+
   for (const api of apis) {
-    const answer = await call(api);
-    last = answer.ok ? answer.value.body : answer;
-    if (!answer.ok || answer.value.status !== 404) break;
+    const answer = await api.send(request);
+    if (answer.ok) return ok(undefined);
+
+    problem = answer.error.message;
+    if (answer.error.code !== 'not-found') break;
   }
-  return last;
+
+  return err(problem);
 }

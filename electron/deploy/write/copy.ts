@@ -2,11 +2,13 @@
  * Copies definitions into a lab's members, or into a single remote member. Existing definitions are kept unless the
  * user asks to replace them, so an interrupted copy can be completed by running it again.
  */
-import { z } from 'zod';
+import type { ApiClient } from '../../../member/api/client.ts';
+import { listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { nameOfStep, type Member, type Step } from '../change.ts';
 import { compareDefinition, type MemberVersion, type Policy, type Wanted } from '../compare.ts';
 import {
+  enabledTasks,
   groupDefinitions,
   isHandler,
   isSameDefinition,
@@ -15,14 +17,13 @@ import {
   type Definition,
 } from '../definition.ts';
 import { hiddenRefusal, type Definitions, type ItemName } from '../server/definitions.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { withTaskSharing } from '../server/task-sharing.ts';
 import { spreads, withSharedWrite } from '../shared-writes.ts';
-import { fetchDefinition, withReplacement, Writer } from './writer.ts';
+import { fetchDefinition, probeReplacement, Writer } from './writer.ts';
 
 export interface CopyTarget {
   readonly name: string;
-  readonly api: KapacitorApi;
+  readonly api: ApiClient;
 }
 
 export interface CopyOptions {
@@ -55,72 +56,75 @@ export type CopiedItem = ItemName & Copied;
 type Sharer = CopyTarget & Pick<Member, 'sharing'>;
 type CopyAt = Copied & { readonly target: string };
 
-/** Returns an error if copying had to stop early. By then, every item processed so far has been passed to `onItem`. */
+/** Copies the definitions, and passes each outcome to `onItem`. Returns an error if copying had to stop early. */
 export async function copyDefinitions(definitions: Definitions, options: CopyOptions): Promise<Result<void, string>> {
   const { isLab, signal, onItem } = options;
   const [first] = options.targets;
+
   const refusal = hiddenRefusal(definitions);
   if (refusal !== null) return err(refusal);
-  const busy = isLab ? ok(new Set<string>()) : await busyTopics(first.api);
-  if (!busy.ok) return busy;
+
+  const busyTopics = isLab ? ok(new Set<string>()) : await fetchBusyTopics(first.api);
+  if (!busyTopics.ok) return busyTopics;
+
   const targets = options.targets.length === 1 ? ok([first]) : await withTaskSharing(options.targets);
   if (!targets.ok) return targets;
+
   for (const { reason, ...name } of definitions.unreadable) onItem({ ...name, outcome: 'failed', reason });
-  const policy = copyPolicy(options, busy.value);
+
   // Handlers come before tasks, so that they already exist when a task sends its first alert.
-  for (const one of [...definitions.templates, ...definitions.handlers, ...definitions.tasks]) {
+  const policy = copyPolicy(options, busyTopics.value);
+  for (const definition of [...definitions.templates, ...definitions.handlers, ...definitions.tasks]) {
     if (signal.aborted) return err('interrupted');
-    const where: readonly Sharer[] = isHandler(one) ? [first] : targets.value;
-    // Members that share it get one write between them, because their writes and undos would overwrite each other.
-    const sharers = where.filter((target) => spreads(one, target));
-    const groups = [sharers, ...where.filter((target) => !sharers.includes(target)).map((target) => [target])];
-    const copies = await Promise.all(
-      groups.filter(({ length }) => length > 0).map((group) => copyOne(one, group, policy)),
-    );
-    const copied: CopyAt[] = [];
-    for (const copy of copies) {
-      if (!copy.ok) return copy;
-      copied.push(...copy.value);
-    }
-    onItem({ ...nameOfDefinition(one), ...combineCopies(copied) });
+
+    const copied = await copyToTargets(definition, isHandler(definition) ? [first] : targets.value, policy);
+    if (!copied.ok) return copied;
+
+    onItem({ ...nameOfDefinition(definition), ...copied.value });
   }
+
   return ok(undefined);
 }
 
-const inUse = (): string =>
+const topicInUse = (): string =>
   'this topic already receives alerts, and they would go to this handler too; define it by hand if you want that';
-const taken = (): string => 'the target has a different one with this name; use --replace to replace it';
+const nameTaken = (): string => 'the target has a different one with this name; use --replace to replace it';
 
-function copyPolicy({ replaces, isLab }: CopyOptions, busy: ReadonlySet<string | null>): Policy<Wanted> {
+function copyPolicy({ replaces, isLab }: CopyOptions, busyTopics: ReadonlySet<string | null>): Policy<Wanted> {
   return {
     repairs: false,
-    resolve({ name, own }, { had }, all) {
-      const isEqual = (one: Definition | null): boolean =>
-        isSameDefinition(one, isTask(one) && isTask(own) ? { ...own, status: one.status } : own);
+    resolve({ name, own: source }, { had }, versions) {
+      if (had === null && busyTopics.has(name.topic)) return err(topicInUse);
+      if (replaces && isLab) return ok(source);
+      if (had !== null && isSameButForStatus(had, source)) return ok(had);
+      if (had !== null && !replaces) return err(nameTaken);
+
       // Among members that share it, a disabled copy would switch off the task that already runs on one of them.
-      const equal = all.map((place) => place.had).filter(isEqual);
-      const kept =
-        replaces && isLab ? undefined : (equal.find((one) => isTask(one) && one.status === 'enabled') ?? equal[0]);
-      const wanted = kept ?? (isTask(own) && !isLab ? { ...own, status: 'disabled' as const } : own);
-      if (had === null) return busy.has(name.topic) ? err(inUse) : ok(wanted);
-      if (replaces && isLab) return ok(wanted);
-      if (isEqual(had)) return ok(had);
-      return replaces ? ok(wanted) : err(taken);
+      const equal = versions.map((version) => version.had).filter((other) => isSameButForStatus(other, source));
+      const existing = enabledTasks(equal)[0] ?? equal[0];
+      if (existing) return ok(existing);
+
+      return ok(isTask(source) && !isLab ? { ...source, status: 'disabled' as const } : source);
     },
   };
 }
 
-/** The topics on the destination Kapacitor that have already received events. */
-async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>, string>> {
-  const answer = await api.call('GET', '/alerts/topics');
-  if (!answer.ok) return answer;
-  const { body } = answer.value;
-  if (!body.ok) return err(`${api.shown} refused to list its topics: ${body.error}`);
-  const listed = z
-    .object({ topics: z.array(z.object({ id: z.string(), collected: z.number() })) })
-    .safeParse(body.value);
-  if (!listed.success) return err(`${api.shown} does not respond like a Kapacitor server`);
-  return ok(new Set(listed.data.topics.filter(({ collected }) => collected > 0).map(({ id }) => id)));
+function isSameButForStatus(a: Definition | null, b: Definition | null): boolean {
+  return isSameDefinition(a, isTask(a) && isTask(b) ? { ...b, status: a.status } : b);
+}
+
+/** Lists the target's topics that have already received events. */
+async function fetchBusyTopics(api: ApiClient): Promise<Result<ReadonlySet<string>, string>> {
+  const list = await api.send(listTopics);
+  if (list.ok) {
+    const busy = list.value.topics.filter(({ collected }) => collected > 0);
+    return ok(new Set(busy.map(({ id }) => id)));
+  }
+
+  const { code, message } = list.error;
+  if (code === 'unreachable') return err(message);
+  if (code === 'malformed') return err(`${api.shown} does not respond like a Kapacitor server`);
+  return err(`${api.shown} refused to list its topics: ${message}`);
 }
 
 /**
@@ -128,60 +132,100 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
  * member that failed, unless all members failed in the same way.
  */
 export function combineCopies(copies: readonly CopyAt[]): Copied {
-  const failed = copies.filter(({ outcome }) => outcome === 'failed');
-  const [worst] = failed;
-  if (worst !== undefined) {
-    const isEverywhere = failed.length === copies.length && failed.every(({ reason }) => reason === worst.reason);
-    return { outcome: 'failed', reason: isEverywhere ? worst.reason : `${worst.target}: ${worst.reason}` };
+  const failure = copies.find(({ outcome }) => outcome === 'failed');
+  if (failure !== undefined) {
+    const isEverywhere = copies.every(({ outcome, reason }) => outcome === 'failed' && reason === failure.reason);
+    return { outcome: 'failed', reason: isEverywhere ? failure.reason : `${failure.target}: ${failure.reason}` };
   }
-  const outcome = copies.find((copy) => copy.outcome !== 'unchanged')?.outcome ?? 'unchanged';
-  return { outcome, reason: null };
+
+  const changed = copies.find(({ outcome }) => outcome !== 'unchanged');
+  return { outcome: changed?.outcome ?? 'unchanged', reason: null };
 }
 
 export const failedCopy = (reason: string): Copied => ({ outcome: 'failed', reason });
+
+async function copyToTargets(
+  definition: Definition,
+  targets: readonly Sharer[],
+  policy: Policy<Wanted>,
+): Promise<Result<Copied, string>> {
+  // Members that share it get one write between them, because their writes and undos would overwrite each other.
+  const sharers = targets.filter((target) => spreads(definition, target));
+  const groups = targets.filter((target) => !sharers.includes(target)).map((target) => [target]);
+  if (sharers.length > 0) groups.unshift(sharers);
+
+  const results = await Promise.all(
+    groups.map(async (group) => ({ group, copied: await copyToGroup(definition, group, policy) })),
+  );
+
+  const copies: CopyAt[] = [];
+  for (const { group, copied } of results) {
+    if (!copied.ok) return copied;
+    for (const { name } of group) copies.push({ ...copied.value, target: name });
+  }
+  return ok(combineCopies(copies));
+}
 
 /**
  * Copies to one target, or to several that share tasks. Connection problems are returned as errors. A rejection by a
  * target is returned as a normal outcome.
  */
-async function copyOne(
-  own: Definition,
+async function copyToGroup(
+  definition: Definition,
   group: readonly Sharer[],
   policy: Policy<Wanted>,
-): Promise<Result<readonly CopyAt[], string>> {
-  const onAll = (copied: Copied) => ok(group.map(({ name }) => ({ ...copied, target: name })));
-  const places: MemberVersion[] = [];
+): Promise<Result<Copied, string>> {
+  const name = nameOfDefinition(definition);
+
+  const versions: MemberVersion[] = [];
   for (const { api, ...member } of group) {
-    const had = await fetchDefinition(api, nameOfDefinition(own));
-    if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : onAll(failedCopy(had.error.text));
-    places.push({ member: { ...member, before: groupDefinitions([]) }, had: had.value });
+    const had = await fetchDefinition(api, name);
+    if (!had.ok) return had.error.refused === undefined ? err(had.error.text) : ok(failedCopy(had.error.text));
+
+    versions.push({ member: { ...member, before: groupDefinitions([]) }, had: had.value });
   }
-  const found = compareDefinition({ name: nameOfDefinition(own), own }, places, policy);
-  if (found === null) return onAll({ outcome: 'unchanged', reason: null });
-  const { steps, shared, checks } = withSharedWrite(found, places);
+
+  const change = compareDefinition({ name, own: definition }, versions, policy);
+  if (change === null) return ok({ outcome: 'unchanged', reason: null });
+
+  const { steps, shared, checks } = withSharedWrite(change, versions);
   const conflict = checks.find(({ result }) => result === 'error');
-  if (conflict !== undefined) return onAll(failedCopy(conflict.text));
-  const rest = steps.filter(({ member }) => shared?.members.includes(member) !== true);
-  for (const step of shared === undefined ? rest : new Set([shared.step, ...shared.joining, ...rest])) {
-    const target = group.find(({ name }) => name === step.member);
-    const refusal = target === undefined ? ok(null) : await write(target.api, step);
+  if (conflict !== undefined) return ok(failedCopy(conflict.text));
+
+  const sharedSteps = shared === undefined ? [] : [shared.step, ...shared.joining];
+  const localSteps = steps.filter(({ member }) => shared?.members.includes(member) !== true);
+  for (const step of new Set([...sharedSteps, ...localSteps])) {
+    const target = group.find((member) => member.name === step.member);
+    if (target === undefined) continue;
+
+    const refusal = await writeStep(target.api, step);
     if (!refusal.ok) return refusal;
-    if (refusal.value !== null) return onAll(failedCopy(refusal.value));
+    if (refusal.value !== null) return ok(failedCopy(refusal.value));
   }
-  return onAll({ outcome: steps.every(({ had }) => had === null) ? 'copied' : 'replaced', reason: null });
+
+  const isNew = steps.every(({ had }) => had === null);
+  return ok({ outcome: isNew ? 'copied' : 'replaced', reason: null });
 }
 
-/** Returns why the target has refused the step, or null. */
-async function write(api: KapacitorApi, step: Step): Promise<Result<string | null, string>> {
+/** Writes one step, and takes it back if the target refuses it. Returns the reason for that refusal, or null. */
+async function writeStep(api: ApiClient, step: Step): Promise<Result<string | null, string>> {
+  const probed = await probeReplacement(api, step);
+  if (!probed.ok) return probed;
+
   const writer = new Writer(() => api);
-  const written = await writer.write([await withReplacement(api, step)]);
+  const written = await writer.write([probed.value]);
   if (written.ok) return ok(null);
+
   const { text, refused, isStored, isNotCreated } = written.error;
   if (refused === undefined) return err(text);
   if (isStored === true) return ok(`copied, but it does not run: ${text}`);
+
   // A lab gives a project's files to each member, and another member may have shared this one a moment ago.
-  const now = isNotCreated === true ? await fetchDefinition(api, nameOfStep(step)) : null;
-  if (now?.ok === true && isSameDefinition(now.value, step.wanted)) return ok(null);
+  if (isNotCreated === true) {
+    const current = await fetchDefinition(api, nameOfStep(step));
+    if (current.ok && isSameDefinition(current.value, step.wanted)) return ok(null);
+  }
+
   const { stuck } = await writer.undo();
   return ok(stuck.length === 0 ? text : `${text}; the old one could not be restored`);
 }

@@ -1,36 +1,65 @@
 /** Checks whether a member is still healthy after a change. Only the tasks that the change affects are read. */
-import { z } from 'zod';
+import {
+  isUnavailable,
+  type ApiClient,
+  type ApiError,
+  type ApiResult,
+  type SendOptions,
+} from '../../../member/api/client.ts';
+import { getDebugVars } from '../../../member/api/routes/server.ts';
+import { getTask, listTasks, type TaskBody } from '../../../member/api/routes/tasks.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import { countsIn } from '../../contract/member-counts.ts';
-import { taskCounts, taskStats } from '../../contract/task-counts.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { receivedPoints } from '../checks/checks.ts';
+import { taskCounts } from '../../contract/task-counts.ts';
+import { databaseNames, receivedPoints } from '../checks/checks.ts';
+import { couldNotCheck, failureCause } from '../server/read-failure.ts';
 import type { MemberCounts } from './figures.ts';
 import {
   isUnproven,
+  judgeTask,
+  mayBeStarved,
   noPast,
   summarizePast,
-  judgeTask,
   type TaskPast,
   type TaskReading,
   type Traffic,
 } from './judge.ts';
 
+/** The counters of some tasks at one moment, by their IDs. */
 export type Readings = ReadonlyMap<string, TaskReading>;
 
-/** `unproven` has the tasks that have had no work, so that their health is unknown. */
 export type Judgement =
+  /** `unproven` has the tasks that have had no work by which they could be judged. */
   | { readonly kind: 'fine'; readonly unproven: readonly string[] }
-  | { readonly kind: 'silent' }
+  /** A read has failed, so the judge must be asked again. If that goes on, it becomes a problem. */
+  | { readonly kind: 'unknown' }
   | { readonly kind: 'problem'; readonly text: string };
 
+/** Judges what has happened since the change. Only with `isOver` does it notice a task that gets no input. */
+export type Judge = (isOver: boolean) => Promise<Judgement>;
+
+/** Reads how one member is doing. */
 export interface HealthProbe {
-  /** The tasks with these IDs that the member has. Null if it does not respond. */
-  readonly tasks: (ids: ReadonlySet<string>) => Promise<Readings | null>;
-  /** Call this just before the change. The function that it returns judges what has happened since. */
-  readonly watch: (ids: ReadonlySet<string>, earlier: Readings) => Promise<(isOver: boolean) => Promise<Judgement>>;
-  /** Null if the member does not respond or does not expose its statistics. */
+  /** Reads the tasks with these IDs that the member has. */
+  readonly tasks: (ids: ReadonlySet<string>) => Promise<ApiResult<Readings>>;
+  /** Begins to watch these tasks. Call it just before the change. Those in `written` must exist afterwards. */
+  readonly watch: (
+    ids: ReadonlySet<string>,
+    earlier: Readings,
+    written?: readonly string[],
+  ) => Promise<Result<Judge, string>>;
+  /** Reads the member's load, which is only displayed. Null if there is none to display. */
   readonly counts: () => Promise<MemberCounts | null>;
+}
+
+interface Probed {
+  readonly name: string;
+  readonly api: ApiClient;
+  /** The wall-clock time in milliseconds. */
+  readonly now: () => number;
+  /** The new versions of the tasks, by their IDs. */
+  readonly outlines: ReadonlyMap<string, Outline>;
 }
 
 /** How many points each database of a member has received so far. */
@@ -39,88 +68,191 @@ interface Received {
   readonly points: ReadonlyMap<string, number>;
 }
 
-const listedTask = z.object({
-  id: z.string(),
-  error: z.string().default(''),
-  stats: taskStats,
-  dbrps: z.array(z.object({ db: z.string(), rp: z.string() })).nullish(),
-  'last-enabled': z.string().default(''),
-  'last-errors': z.record(z.string(), z.object({ error: z.string() })).nullish(),
-});
-const taskList = z.object({ tasks: z.array(listedTask) });
+const listedFields = ['error', 'stats', 'last-enabled', 'dbrps'] as const;
+type TaskState = Pick<TaskBody, 'id' | 'last-errors' | (typeof listedFields)[number]>;
 
-const silentLimitMs = 10_000;
+/** How long reads may fail before the change counts as failed. */
+const unknownLimitMs = 10_000;
 /** With more changed tasks than this, one list of all tasks is cheaper than a request for each. */
 const mostSingleReads = 10;
-const everything = '1000000';
+/** A watch asks every second anyway. */
+const polled: SendOptions = { once: true };
 
-/** `now` returns the wall-clock time in milliseconds. `outlines` has the new versions of the tasks. */
 export function createHealthProbe(
   name: string,
-  api: KapacitorApi,
-  now: () => number,
-  outlines: ReadonlyMap<string, Outline> = new Map(),
+  api: ApiClient,
+  now: Probed['now'],
+  outlines: Probed['outlines'] = new Map(),
 ): HealthProbe {
-  const listed = async (ids: ReadonlySet<string>): Promise<readonly z.infer<typeof listedTask>[] | null> => {
-    const isLong = ids.size > mostSingleReads;
-    // The short list only shows that the member responds.
-    const query = isLong
-      ? { fields: ['error', 'stats', 'last-enabled', 'dbrps'], limit: everything }
-      : { fields: 'id', limit: '1' };
-    const list = await api.read('/tasks', taskList, query);
-    if (list === null || isLong) return list?.tasks.filter(({ id }) => ids.has(id)) ?? null;
-    const each = await Promise.all(Array.from(ids, (id) => api.read(`/tasks/${encodeURIComponent(id)}`, listedTask)));
-    return each.filter((task) => task !== null);
+  const readTasks: HealthProbe['tasks'] = async (ids) => {
+    const tasks = await fetchTaskStates(api, ids);
+    if (!tasks.ok) return tasks;
+
+    return ok(new Map(tasks.value.map((task) => [task.id, toReading(task, now())])));
   };
-  const tasks = async (ids: ReadonlySet<string>, spared?: (id: string) => Outline | undefined) => {
-    const all = await listed(ids);
-    return all && new Map(all.map((task) => [task.id, readingOf(task, now(), spared?.(task.id))]));
-  };
-  const received = async (): Promise<Received | null> => {
-    const points = receivedPoints(await api.read('/debug/vars', z.unknown()));
-    return points && { at: now(), points };
-  };
+
   return {
-    tasks,
-    async watch(ids, earlier) {
+    tasks: readTasks,
+    counts: () => fetchCounts(api, now),
+
+    async watch(ids, earlier, written = []) {
+      const readings = await readTasks(ids);
+      if (!readings.ok) return err(couldNotCheck('how the tasks are doing', api, readings.error));
+
       const pasts = new Map<string, TaskPast>();
-      for (const [id, last] of (await tasks(ids)) ?? []) pasts.set(id, summarizePast(earlier.get(id), last));
-      const startedAt = now();
-      let answeredAt = startedAt;
-      let first: Received | null = null;
-      return async (isOver) => {
-        // A task can only have missed points that came after its change and before it is read, however long a step takes.
-        const last = isOver && first !== null ? await received() : null;
-        // A plan has warned of a rule whose output fails. That undoes only a change that has broken a working one.
-        const readings = await tasks(ids, (id) =>
-          (pasts.get(id)?.inputPerMs ?? 0) > 0 ? undefined : outlines.get(id),
-        );
-        if (readings === null)
-          return now() - answeredAt < silentLimitMs
-            ? { kind: 'silent' }
-            : { kind: 'problem', text: `${name} has not responded for ${silentLimitMs / 1_000} s.` };
-        answeredAt = now();
-        const unproven = [...readings].flatMap(([id, reading]) => (isUnproven(reading) ? [id] : []));
-        if (!isOver && unproven.length > 0) first ??= await received();
-        for (const [id, reading] of readings) {
-          const traffic = first && last && trafficBetween(first, last, reading.places);
-          const problem = judgeTask(id, pasts.get(id) ?? noPast, reading, { ms: answeredAt - startedAt, traffic });
-          if (problem !== null) return { kind: 'problem', text: `${name} ${problem}.` };
-        }
-        return { kind: 'fine', unproven };
-      };
-    },
-    async counts() {
-      const [list, statistics] = await Promise.all([
-        api.read('/tasks', taskList, { fields: 'error', limit: everything }),
-        api.read('/debug/vars', z.unknown()),
-      ]);
-      const counts = countsIn(statistics);
-      if (list === null || counts === null) return null;
-      const { points, alerts } = counts;
-      return { at: now(), points, alerts, failingTasks: list.tasks.filter(({ error }) => error !== '').length };
+      for (const [id, reading] of readings.value) pasts.set(id, summarizePast(earlier.get(id), reading));
+
+      const watch = new HealthWatch({ name, api, now, outlines }, { ids, written, pasts });
+      return ok((isOver) => watch.judge(isOver));
     },
   };
+}
+
+interface WatchedTasks {
+  readonly ids: ReadonlySet<string>;
+  readonly written: readonly string[];
+  readonly pasts: ReadonlyMap<string, TaskPast>;
+}
+
+/** Compares a member's changed tasks with their past, again and again. */
+class HealthWatch {
+  private readonly member: Probed;
+  private readonly tasks: WatchedTasks;
+  private readonly startedAt: number;
+  /** When the first of the latest failed attempts began. Null after a judgement. */
+  private failingSince: number | null = null;
+  /** The statistics from when a task was first seen without work. */
+  private firstReceived: ApiResult<Received> | null = null;
+
+  constructor(member: Probed, tasks: WatchedTasks) {
+    this.member = member;
+    this.tasks = tasks;
+    this.startedAt = member.now();
+  }
+
+  async judge(isOver: boolean): Promise<Judgement> {
+    const { name, now } = this.member;
+    const askedAt = now();
+
+    const judgement = await this.readAndJudge(isOver);
+    if (judgement.ok) {
+      this.failingSince = null;
+      return judgement.value;
+    }
+
+    // One timeout lasts longer than the limit, and must be retried too.
+    const isFirstFailure = this.failingSince === null;
+    this.failingSince ??= askedAt;
+    if (isFirstFailure || now() - this.failingSince < unknownLimitMs) return { kind: 'unknown' };
+
+    const cause = failureCause(judgement.error);
+    return {
+      kind: 'problem',
+      text: `${name} has not responded for ${unknownLimitMs / 1_000} s, so its health is unknown: ${cause}.`,
+    };
+  }
+
+  private async readAndJudge(isOver: boolean): Promise<ApiResult<Judgement>> {
+    const { name, now } = this.member;
+
+    // A task can only have missed points that came after its change and before it is read, however long a step takes.
+    const first = isOver ? this.firstReceived : null;
+    const last = first?.ok === true ? await this.fetchReceived() : first;
+
+    const readings = await this.readTasks();
+    if (!readings.ok) return readings;
+
+    const missing = this.tasks.written.find((id) => !readings.value.has(id));
+    if (missing !== undefined)
+      return ok({ kind: 'problem', text: `${name} does not show the task ${missing}, which it has just got.` });
+
+    const ms = now() - this.startedAt;
+    const unproven: string[] = [];
+    let needsTraffic = false;
+
+    for (const [id, reading] of readings.value) {
+      const past = this.tasks.pasts.get(id) ?? noPast;
+      const traffic = first?.ok && last?.ok ? trafficBetween(first.value, last.value, reading.places) : null;
+
+      const problem = judgeTask(id, past, reading, { ms, traffic });
+      if (problem !== null) return ok({ kind: 'problem', text: `${name} ${problem}.` });
+
+      if (isUnproven(reading)) unproven.push(id);
+      needsTraffic ||= mayBeStarved(past, reading, ms);
+    }
+
+    if (needsTraffic && last?.ok === false && !hidesStatistics(last.error)) return last;
+
+    const lacksFirst = !isOver && unproven.length > 0 && this.firstReceived?.ok !== true;
+    if (lacksFirst) this.firstReceived = await this.fetchReceived();
+
+    return ok({ kind: 'fine', unproven });
+  }
+
+  private async readTasks(): Promise<ApiResult<Readings>> {
+    const { api, now, outlines } = this.member;
+    const tasks = await fetchTaskStates(api, this.tasks.ids, polled);
+    if (!tasks.ok) return tasks;
+
+    const readings = new Map<string, TaskReading>();
+    for (const task of tasks.value) {
+      // A plan has warned of a rule whose output fails. That undoes only a change that has broken a working one.
+      const hasWorked = (this.tasks.pasts.get(task.id)?.inputPerMs ?? 0) > 0;
+      readings.set(task.id, toReading(task, now(), hasWorked ? undefined : outlines.get(task.id)));
+    }
+    return ok(readings);
+  }
+
+  private async fetchReceived(): Promise<ApiResult<Received>> {
+    const statistics = await this.member.api.send(getDebugVars(['kapacitor']), polled);
+    if (!statistics.ok) return statistics;
+
+    return ok({ at: this.member.now(), points: receivedPoints(statistics.value) });
+  }
+}
+
+/** Whether the server has no statistics that this caller can use. A task without input is then reported as unproven. */
+const hidesStatistics = (error: ApiError): boolean => isUnavailable(error) || error.code === 'malformed';
+
+/** Fetches the tasks with these IDs. Those that the member lacks are left out, and any other failure fails the whole. */
+async function fetchTaskStates(
+  api: ApiClient,
+  ids: ReadonlySet<string>,
+  options?: SendOptions,
+): Promise<ApiResult<TaskState[]>> {
+  const fetchFromList = async (): Promise<ApiResult<TaskState[]>> => {
+    const list = await api.send(listTasks({ fields: listedFields }), options);
+    return list.ok ? ok(list.value.tasks.filter(({ id }) => ids.has(id))) : list;
+  };
+  if (ids.size > mostSingleReads) return fetchFromList();
+
+  // The short list shows that the member responds, also if there is no task to read.
+  const shortList = await api.send(listTasks({ fields: ['id'], limit: 1 }), options);
+  if (!shortList.ok) return shortList;
+
+  const requests = Array.from(ids, (id) => getTask(id, ['id', 'last-errors', ...listedFields]));
+  const answers = await Promise.all(requests.map((request) => api.send(request, options)));
+
+  const tasks: TaskState[] = [];
+  for (const answer of answers) {
+    if (answer.ok) tasks.push(answer.value);
+    else if (answer.error.code === 'forbidden') return fetchFromList();
+    else if (answer.error.code !== 'not-found') return answer;
+  }
+  return ok(tasks);
+}
+
+async function fetchCounts(api: ApiClient, now: () => number): Promise<MemberCounts | null> {
+  const [list, statistics] = await Promise.all([
+    api.send(listTasks({ fields: ['error'] }), polled),
+    api.send(getDebugVars(['kapacitor']), polled),
+  ]);
+
+  const counts = statistics.ok ? countsIn(statistics.value) : null;
+  if (!list.ok || counts === null) return null;
+
+  const failing = list.value.tasks.filter(({ error }) => error !== '');
+  return { at: now(), points: counts.points, alerts: counts.alerts, failingTasks: failing.length };
 }
 
 function trafficBetween(first: Received, last: Received, places: readonly string[]): Traffic {
@@ -128,14 +260,17 @@ function trafficBetween(first: Received, last: Received, places: readonly string
   return { ms: last.at - first.at, points: total(last) - total(first) };
 }
 
-/** With an outline, the errors of a rule's nodes that feed no alert don't count. */
-function readingOf(task: z.infer<typeof listedTask>, at: number, outline: Outline | undefined): TaskReading {
+/** Sums up a task's state. With an outline, the errors of a rule's nodes that feed no alert don't count. */
+function toReading(task: TaskState, at: number, outline?: Outline): TaskReading {
   const nodes = { ...task.stats?.['node-stats'] };
-  if (outline !== undefined && outline.known !== 'nothing' && outline.alerts.length > 0)
-    for (const { name, feedsAlert } of outline.nodes)
+  if (outline !== undefined && outline.known !== 'nothing' && outline.alerts.length > 0) {
+    for (const { name, feedsAlert } of outline.nodes) {
       if (!feedsAlert && name in nodes) nodes[name] = { ...nodes[name], errors: 0 };
+    }
+  }
+
   const counts = taskCounts({ 'node-stats': nodes });
   const lastError = task['last-errors']?.[counts?.worstNode ?? '']?.error ?? null;
-  const places = (task.dbrps ?? []).map(({ db, rp }) => `${db}.${rp}`);
-  return { at, places, error: task.error, enabledAt: Date.parse(task['last-enabled']) || 0, counts, lastError };
+  const enabledAt = Date.parse(task['last-enabled']) || 0;
+  return { at, places: databaseNames(task), error: task.error, enabledAt, counts, lastError };
 }

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { OpenAlerts } from '../checks/open-alerts.ts';
-import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
 import { carryAlerts } from './import-alerts.ts';
 
@@ -14,7 +14,7 @@ async function original() {
   ];
   const fake = await fakeKapacitor({ '/alerts/topics/disk/events': { events } });
   onTestFinished(() => fake.close());
-  const api = KapacitorApi.at(fake.url).value;
+  const api = retryingClient(fake.url).value;
   return { fake, carry: () => carryAlerts(api, api, ['disk']), plan: () => new OpenAlerts([{ api }], '').read() };
 }
 
@@ -23,12 +23,12 @@ test('an import and a plan find an open alert, whatever the level of its topic',
   await carry();
   const open = [{ topic: 'disk', id: 'web', ...state('CRITICAL') }];
   expect(fake.asked.at(-1).body.alerts).toEqual(open);
-  expect(await plan()).toMatchObject(open);
+  expect(await plan()).toMatchObject({ alerts: open, isComplete: true });
 });
 
 test("a topic that can't be read does not pass for one without alerts", async () => {
   const { fake, carry, plan } = await original();
   fake.onRequest = (_method, path) => (path.endsWith('/events') ? 'busy' : null);
   expect((await carry()).error).toContain('did not list /alerts/topics/disk/events: busy');
-  expect(await plan()).toBeNull();
+  expect(await plan()).toMatchObject({ isComplete: false, failure: expect.stringContaining('busy') });
 });

@@ -1,13 +1,14 @@
 /** The part of `kapacitor-lab import --to` that carries the open alerts across, so that they don't page again. */
-import { z } from 'zod';
-import type { CarriedAlert } from '../../../member/api/carried-alerts.ts';
-import { carriedAlertsPath, firingPath } from '../../../member/api/paths.ts';
-import { read } from '../../../member/api/routes/route.ts';
+import { isUnavailable, type ApiClient } from '../../../member/api/client.ts';
+import { listFiring } from '../../../member/api/routes/alerts.ts';
+import { putCarriedAlerts } from '../../../member/api/routes/cluster.ts';
+import { listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { readOpenEvents } from '../../contract/firing.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
+import { fetchOpenEvents } from '../server/open-events.ts';
+import { didNotList, failureCause } from '../server/read-failure.ts';
 
+/** What has become of the source's open alerts. */
 export interface Carried {
   /** An alert counts once for each of its topics. */
   readonly open: number;
@@ -19,74 +20,78 @@ export interface Carried {
   readonly inline: readonly string[];
 }
 
-const carryResult = z.object({ running: z.array(z.string()) });
+/** Lists the running tasks that have handlers in their scripts, or get them from a service with `global = true`. */
+export async function fetchInlineTasks(from: ApiClient): Promise<Result<readonly string[], string>> {
+  const list = await from.send(listTopics);
+  if (!list.ok) return err(didNotList(listTopics.path, from, list.error));
 
-const firingList = z.object({
-  alerts: z.array(
-    z.object({ topic: z.string(), id: z.string(), delivery: z.string(), silence: z.unknown().optional() }),
-  ),
-});
-
-const topicList = z.object({ topics: z.array(z.object({ id: z.string() })) });
-
-/** The running tasks that have handlers in their scripts, or get them from a service with `global = true`. */
-export async function fetchInlineTasks(from: KapacitorApi): Promise<Result<readonly string[], string>> {
-  const listed = await from.get(read('/alerts/topics', topicList));
-  if (!listed.ok) return err(listed.error.message);
-  return ok([...new Set(listed.value.topics.flatMap(({ id }) => taskOfTopic(id) ?? []))]);
+  const tasks = list.value.topics.flatMap(({ id }) => taskOfTopic(id) ?? []);
+  return ok([...new Set(tasks)]);
 }
 
-/** `tasks` are those that the target now has. */
+/** Gives one server's open alerts to another. `tasks` are those that the target now has. */
 export async function carryAlerts(
-  from: KapacitorApi,
-  to: KapacitorApi,
+  from: ApiClient,
+  to: ApiClient,
   tasks: readonly string[],
 ): Promise<Result<Carried, string>> {
-  const listed = await readOpenEvents(from.get);
-  if (!listed.ok) return err(listed.error.message);
-  const { topics, open: events } = listed.value;
-  const untold = await untoldAlerts(from);
-  const withOwnTopic = new Set(topics.filter((id) => id.startsWith('main:')).map(taskOfTopic));
+  const events = await fetchOpenEvents(from);
+  if (!events.ok) return err(events.error.message);
+
+  const untold = await fetchUntoldAlerts(from);
+  if (!untold.ok) return untold;
+
   // The target fills its script topics from the tasks' own topics.
-  const scriptTopics = new Set([...withOwnTopic].map((task) => `script:${task}`));
-  const alerts: readonly CarriedAlert[] = events.filter(
-    (one) => !scriptTopics.has(one.topic) && !untold.has(keyOf(one)),
+  const withOwnTopic = new Set(events.value.topics.filter((id) => id.startsWith('main:')).map(taskOfTopic));
+  const scriptTopics = new Set(Array.from(withOwnTopic, (task) => `script:${task}`));
+  const alerts = events.value.open.filter(
+    (alert) => !scriptTopics.has(alert.topic) && !untold.value.has(alertKey(alert)),
   );
-  const found = { open: alerts.length, inline: tasks.filter((id) => withOwnTopic.has(id)) };
-  const answer = await to.call('PUT', carriedAlertsPath, { json: { tasks, alerts } });
-  if (!answer.ok) return answer;
-  const { status, body } = answer.value;
-  if (status === 404) return ok({ ...found, isTaken: false, running: [] });
-  const { data } = carryResult.safeParse(body.ok ? body.value : null);
-  if (data === undefined)
-    return err(`${to.shown} refused them: ${body.ok ? 'its response is unexpected' : body.error}`);
-  const open = data.running.length === tasks.length ? 0 : found.open;
-  return ok({ ...found, open, isTaken: true, running: data.running });
+  const inline = tasks.filter((id) => withOwnTopic.has(id));
+
+  const answer = await to.send(putCarriedAlerts({ tasks, alerts }));
+  if (answer.ok) {
+    const { running } = answer.value;
+    const open = running.length === tasks.length ? 0 : alerts.length;
+    return ok({ open, inline, isTaken: true, running });
+  }
+
+  const { error } = answer;
+  if (error.code === 'not-found') return ok({ open: alerts.length, inline, isTaken: false, running: [] });
+  if (error.code === 'unreachable') return err(error.message);
+  return err(`${to.shown} refused them: ${failureCause(error)}`);
 }
 
-/** Our members also show alerts that nobody may have been told of. Those must still page. An original has no such list. */
-async function untoldAlerts(from: KapacitorApi): Promise<ReadonlySet<string>> {
-  const firing = await from.get(read(firingPath, firingList));
-  const untold = (firing.ok ? firing.value.alerts : []).filter(
+/** The keys of the alerts that nobody may have been told of, and that must still page. An original has no such list. */
+async function fetchUntoldAlerts(from: ApiClient): Promise<Result<ReadonlySet<string>, string>> {
+  const firing = await from.send(listFiring);
+  if (!firing.ok && isUnavailable(firing.error)) return ok(new Set());
+  if (!firing.ok) return err(didNotList(listFiring.path, from, firing.error));
+
+  const untold = firing.value.alerts.filter(
     ({ delivery, silence }) => silence !== undefined || delivery === 'waiting' || delivery === 'failing',
   );
-  return new Set(untold.map(keyOf));
+  return ok(new Set(untold.map(alertKey)));
 }
 
-/** A task's own topics have the same alerts as its script topic, which says what has become of them. */
-function keyOf({ topic, id }: { readonly topic: string; readonly id: string }): string {
+/** Identifies an alert. A task's own topics have the same alerts as its script topic, so they get the same keys. */
+function alertKey({ topic, id }: { readonly topic: string; readonly id: string }): string {
   const task = taskOfTopic(topic);
   return JSON.stringify([task === undefined ? topic : { task }, id]);
 }
 
+/** Tells the user the outcome. Empty if there is nothing to say. */
 export function carriedText({ open, isTaken, running }: Carried): string {
-  const alerts = `${open} open ${open === 1 ? 'alert' : 'alerts'}`;
-  const outcome = isTaken
-    ? `Carried ${alerts}. Enable the tasks within ten minutes, or import again.`
-    : `The target can't take over the ${alerts}. Each will page again, and one that ends meanwhile gets no OK.`;
-  const list = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : [`\n${title}:\n  ${ids.join(' ')}`]);
-  return [
-    ...(open > 0 ? [`\n${outcome}`] : []),
-    ...list('These tasks already run on the target, and keep their own levels', running),
-  ].join('\n');
+  const alerts = open === 1 ? '1 open alert' : `${open} open alerts`;
+  const paragraphs: string[] = [];
+
+  if (open > 0 && isTaken) paragraphs.push(`Carried ${alerts}. Enable the tasks within ten minutes, or import again.`);
+  if (open > 0 && !isTaken)
+    paragraphs.push(
+      `The target can't take over the ${alerts}. Each will page again, and one that ends meanwhile gets no OK.`,
+    );
+  if (running.length > 0)
+    paragraphs.push(`These tasks already run on the target, and keep their own levels:\n  ${running.join(' ')}`);
+
+  return paragraphs.map((paragraph) => `\n${paragraph}`).join('\n');
 }

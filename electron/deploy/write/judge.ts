@@ -1,6 +1,7 @@
 /** Judges a changed task by its own past. This module has no side effects. */
 import type { TaskCounts } from '../../contract/task-counts.ts';
 
+/** A task's state and counters at one moment. */
 export interface TaskReading {
   readonly at: number;
   /** The error that has stopped the task, or an empty string. */
@@ -14,6 +15,7 @@ export interface TaskReading {
   readonly places: readonly string[];
 }
 
+/** How a task usually did before its change. */
 export interface TaskPast {
   readonly hadError: boolean;
   readonly errorShare: number;
@@ -24,16 +26,20 @@ export interface TaskPast {
 /** A new or disabled task has no past. */
 export const noPast: TaskPast = { hadError: false, errorShare: 0, inputPerMs: 0, alertsPerMs: 0 };
 
-/** `earlier` was read when the lab was compared, and `last` just before the change. */
+/** Works out a task's usual rates. `earlier` was read when the lab was compared, and `last` just before the change. */
 export function summarizePast(earlier: TaskReading | undefined, last: TaskReading): TaskPast {
   const { counts, at, enabledAt, error } = last;
   if (counts === null) return { ...noPast, hadError: error !== '' };
+
   // The average since the task was enabled is too low if the member has restarted since, or if a flood began recently.
   const rate = (key: 'input' | 'alerts'): number => {
-    const recentMs = at - (earlier?.at ?? at);
-    const recent = recentMs < 1_000 ? 0 : (counts[key] - (earlier?.counts?.[key] ?? counts[key])) / recentMs;
-    return Math.max(recent, counts[key] / Math.max(1_000, at - enabledAt));
+    const average = counts[key] / Math.max(1_000, at - enabledAt);
+    if (!earlier?.counts || at - earlier.at < 1_000) return average;
+
+    const recent = (counts[key] - earlier.counts[key]) / (at - earlier.at);
+    return Math.max(recent, average);
   };
+
   const errorShare = counts.errors / Math.max(1, counts.input);
   return { hadError: error !== '', errorShare, inputPerMs: rate('input'), alertsPerMs: rate('alerts') };
 }
@@ -55,24 +61,47 @@ interface Watch {
 export function judgeTask(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
   if (now.error !== '') return past.hadError ? null : `reports an error in the task ${id}: ${now.error}`;
   if (now.counts === null) return null;
-  const { input, errors, alerts, worstNode, alwaysFails } = now.counts;
-  // A task that has always failed on some points is judged only once there are enough errors to tell.
-  const isClear = errors >= (past.errorShare === 0 ? 1 : 10);
-  const allowedShare =
-    0.01 + (past.errorShare < 1 ? Math.min(2 * past.errorShare, (1 + past.errorShare) / 2) : 2 * past.errorShare);
-  const isBroken = alwaysFails === true && past.errorShare === 0;
-  if (isBroken || (isClear && errors / Math.max(1, input) > allowedShare)) {
+
+  const { input, errors, alerts, worstNode } = now.counts;
+  if (hasMoreErrors(past, now.counts)) {
     const cause = now.lastError === null ? '' : `: ${now.lastError}`;
     return `reports more errors in the task ${id} than before (${errors} for ${input} points, in ${worstNode})${cause}`;
   }
+
   const usualAlerts = past.alertsPerMs * Math.max(ms, 60_000);
-  if (alerts > 20 * Math.max(1, ms / 60_000) + 3 * usualAlerts)
-    return `has raised ${alerts} alerts in the task ${id}, which raised about ${Math.round(past.alertsPerMs * 60_000)} a minute before`;
+  const allowedAlerts = 20 * Math.max(1, ms / 60_000) + 3 * usualAlerts;
+  if (alerts > allowedAlerts) {
+    const usualPerMinute = Math.round(past.alertsPerMs * 60_000);
+    return `has raised ${alerts} alerts in the task ${id}, which raised about ${usualPerMinute} a minute before`;
+  }
+
   // Time alone proves nothing, because a busy machine holds up the writers too.
   const usualInput = traffic === null ? 0 : Math.min(Math.round(past.inputPerMs * traffic.ms), traffic.points);
-  return input === 0 && usualInput >= 5
-    ? `passes no points to the task ${id}, which would normally have got about ${usualInput}`
-    : null;
+  if (input === 0 && usualInput >= fewestMissedPoints)
+    return `passes no points to the task ${id}, which would normally have got about ${usualInput}`;
+
+  return null;
+}
+
+/** A task without input counts as broken once it has missed this many points. */
+const fewestMissedPoints = 5;
+
+function hasMoreErrors({ errorShare }: TaskPast, { input, errors, alwaysFails }: TaskCounts): boolean {
+  if (errorShare === 0 && alwaysFails === true) return true;
+
+  // A task that has always failed on some points is judged only once there are enough errors to tell.
+  const fewestErrors = errorShare === 0 ? 1 : 10;
+  if (errors < fewestErrors) return false;
+
+  const doubled = 2 * errorShare;
+  const halfwayToAll = (1 + errorShare) / 2;
+  const allowedShare = errorShare < 1 ? Math.min(doubled, halfwayToAll) : doubled;
+  return errors / Math.max(1, input) > allowedShare + 0.01;
+}
+
+/** Whether a task has lacked input for so long that only its databases' traffic can tell if the change is to blame. */
+export function mayBeStarved(past: TaskPast, { counts }: TaskReading, ms: number): boolean {
+  return counts?.input === 0 && past.inputPerMs * ms >= fewestMissedPoints;
 }
 
 /** Whether a running task has had no work by which it could be judged. */

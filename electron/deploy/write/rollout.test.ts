@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { ApiClient } from '../../../member/api/client.ts';
 import { ok } from '../../../member/base/result.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { RolloutState } from '../../contract/connections.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
+import { mergeLabChanges } from '../lab/merge.ts';
 import { readDefinitions, type Definitions, type TaskDefinition } from '../server/definitions.ts';
-import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../testing/fake-kapacitor.ts';
 import { createHealthProbe } from './health.ts';
-import { mergeLabChanges } from '../lab/merge.ts';
 import { Rollout, type RolloutMember } from './rollout.ts';
 
 const script = 'stream\n    |from()\n    |alert()\n        .topic("cpu")\n';
@@ -27,8 +28,8 @@ beforeEach(async () => {
 });
 afterEach(() => Promise.all(cluster.map((member) => member.close())));
 
-async function definitionsOf(member: FakeKapacitor): Promise<{ api: KapacitorApi; before: Definitions }> {
-  const api = KapacitorApi.at(member.url);
+async function definitionsOf(member: FakeKapacitor): Promise<{ api: ApiClient; before: Definitions }> {
+  const api = retryingClient(member.url);
   if (!api.ok) throw new Error(api.error);
   const before = await readDefinitions(api.value, new AbortController().signal);
   if (!before.ok) throw new Error(before.error);
@@ -94,10 +95,12 @@ describe('a rollout', () => {
     for (const { definitions } of cluster) definitions.set('/cluster', { report: { tasks: { states: {} } } });
     const routes = {
       losses: async () =>
-        new Map([
-          ['kapacitor-1', losses],
-          ['kapacitor-3', losses],
-        ]),
+        ok(
+          new Map([
+            ['kapacitor-1', losses],
+            ['kapacitor-3', losses],
+          ]),
+        ),
     };
     const told = () => cluster.map(({ asked }) => asked.filter(({ path }) => path === '/cluster/intended'));
     const counts = [];
@@ -129,7 +132,7 @@ describe('a rollout', () => {
     );
     const stats = { 'node-stats': { from1: { emitted: 9 }, [node]: { collected: 9, errors: 9 } } };
     cluster[0].definitions.set('/tasks/cpu', { ...task(script), stats });
-    expect((await judge(true)).kind).toBe(kind);
+    expect((await judge.value(true)).kind).toBe(kind);
   });
 
   it("shows each member's load before and after the changes", async () => {
@@ -209,9 +212,37 @@ describe('a rollout', () => {
     expect(await rolledOut(atSecond)).toMatchObject({ status: 'done', reason: null });
   });
 
-  it('does not take a change back because a member is too busy to give its statistics', async () => {
-    cluster[0].onRequest = (_, path) => (path === '/debug/vars' && now >= 5_000 ? 'too busy' : null);
+  it('does not take a change back because a member is briefly too busy to give its statistics', async () => {
+    cluster[0].onRequest = (_, path) => (path === '/debug/vars' && now >= 5_000 && now < 12_000 ? 'too busy' : null);
     expect(await rolledOut(starve(() => 0))).toMatchObject({ status: 'done', reason: null });
+  });
+
+  it('needs no statistics while no task lacks its usual input', async () => {
+    cluster[0].onRequest = (_, path) => (path === '/debug/vars' ? 'too busy' : null);
+    expect(await rolledOut(() => undefined)).toMatchObject({ status: 'done', reason: null });
+  });
+
+  it.each(['/debug/vars', '/tasks/cpu'])(
+    'rolls back, and changes no other member, if %s stays unread',
+    async (failing) => {
+      cluster[0].onRequest = (method, path) => (method === 'GET' && path === failing && now >= 2_000 ? 'busy' : null);
+      const state = await rolledOut(starve(() => 0));
+
+      expect(state).toMatchObject({
+        status: 'rolled-back',
+        reason: expect.stringContaining('health is unknown: busy'),
+      });
+      expect(state.members.map((member) => member.state)).toEqual(['restored', 'waiting', 'waiting']);
+      expect(scripts()).toEqual([script, script, script]);
+    },
+  );
+
+  it('fails if a task disappears after it was written', async () => {
+    const state = await rolledOut(() => cluster[0].definitions.delete('/tasks/cpu'));
+    expect(state).toMatchObject({
+      status: 'rolled-back',
+      reason: expect.stringContaining('does not show the task cpu'),
+    });
   });
 
   it('creates a handler before the tasks, and deletes it again in a rollback', async () => {

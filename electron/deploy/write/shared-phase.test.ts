@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { readMembers } from '../checks/run-checks.ts';
 import { compare } from '../compare.ts';
 import { groupDefinitions, nameOfDefinition } from '../definition.ts';
 import { planLike } from '../like-member.ts';
-import { KapacitorApi } from '../server/kapacitor-api.ts';
 import { withSharedWrites } from '../shared-writes.ts';
 import { fakeKapacitor, shareTasks } from '../testing/fake-kapacitor.ts';
 import { copyDefinitions } from './copy.ts';
@@ -30,7 +30,7 @@ afterEach(() => Promise.all(cluster.map((member) => member.close())));
 
 const give = (...scripts) =>
   scripts.forEach((script, at) => script && cluster[at].definitions.set('/tasks/cpu', task(script)));
-const reached = () => cluster.map(({ url }, at) => ({ name: 'abc'[at], api: KapacitorApi.at(url).value }));
+const reached = () => cluster.map(({ url }, at) => ({ name: 'abc'[at], api: retryingClient(url).value }));
 const scripts = () => cluster.map(({ definitions }) => definitions.get('/tasks/cpu')?.script ?? null);
 const writes = () => cluster.map(({ asked }) => asked.filter(({ method }) => method !== 'GET').length);
 const texts = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));

@@ -1,9 +1,9 @@
 /** The part of a rollout that changes all members at once, because they share their tasks. */
+import type { ApiClient } from '../../../member/api/client.ts';
 import { changeName } from '../../contract/connections.ts';
 import { nameOfStep, type Change, type Step } from '../change.ts';
 import { isSameDefinition, isTask, type Definition } from '../definition.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
 import { failureText, fetchDefinition, type Undone, type Writer } from './writer.ts';
 
 export interface SharedPhase {
@@ -17,32 +17,37 @@ export interface SharedPhase {
   readonly joining: readonly Step[];
 }
 
-/** A task that stays local changes together with its shared template, because it may not run with only one of the two. */
+/** Picks from the changes what is written for all members at once. */
 export function sharedPhase(changes: readonly Change[]): SharedPhase {
-  const templates = new Map(
-    changes.flatMap(({ kind, id, shared }) => (kind === 'template' && shared ? [[id, shared]] : [])),
-  );
-  const isTied = ({ member, had, wanted }: Step): boolean =>
-    [had, wanted].some((one) => isTask(one) && templates.get(one['template-id'])?.members.includes(member) === true);
-  const [covered, reach] = [new Map<Step, readonly Step[]>(), new Map<Step, readonly string[]>()];
+  const sharersByTemplate = new Map<string, readonly string[]>();
+  for (const { kind, id, shared } of changes) {
+    if (kind === 'template' && shared !== undefined) sharersByTemplate.set(id, shared.members);
+  }
+
+  // A task that stays local changes together with its shared template, because it may not run with only one of the two.
+  const usesSharedTemplate = ({ member, had, wanted }: Step): boolean =>
+    [had, wanted].filter(isTask).some((task) => sharersByTemplate.get(task['template-id'])?.includes(member));
+
+  const covered = new Map<Step, readonly Step[]>();
+  const reach = new Map<Step, readonly string[]>();
+
   for (const { shared, steps } of changes) {
-    const own = steps.filter(({ member }) => shared?.members.includes(member) === true);
-    const joining = shared?.joining ?? [];
+    const { members: sharers = [], joining = [] } = shared ?? {};
+
     if (shared !== undefined) {
-      covered.set(
-        shared.step,
-        own.filter((step) => !joining.includes(step)),
-      );
-      reach.set(
-        shared.step,
-        shared.members.filter((name) => joining.every(({ member }) => member !== name)),
-      );
+      const replacedSteps = steps.filter((step) => sharers.includes(step.member) && !joining.includes(step));
+      const receivers = sharers.filter((name) => joining.every(({ member }) => member !== name));
+      covered.set(shared.step, replacedSteps);
+      reach.set(shared.step, receivers);
     }
-    for (const step of [...joining, ...steps.filter((one) => !own.includes(one) && isTied(one))]) {
+
+    const tied = steps.filter((step) => !sharers.includes(step.member) && usesSharedTemplate(step));
+    for (const step of [...joining, ...tied]) {
       covered.set(step, [step]);
       reach.set(step, [step.member]);
     }
   }
+
   return {
     writes: [...covered.keys()],
     covered,
@@ -58,22 +63,27 @@ export function sharedPhase(changes: readonly Change[]): SharedPhase {
 export async function undoShared(
   { joining, reach }: SharedPhase,
   writer: Writer,
-  apiOf: (member: string) => KapacitorApi,
+  clientNamed: (member: string) => ApiClient,
   silent: readonly string[],
 ): Promise<Undone> {
-  const first = await writer.undo({ steps: joining });
-  const unsafe = new Set([...first.stuck, ...first.kept].map((step) => nameOfStep(step).id));
+  const local = await writer.undo({ steps: joining });
+
+  const stillShared = new Set([...local.stuck, ...local.kept].map((step) => nameOfStep(step).id));
   const rest = writer.steps.filter((step) => !joining.includes(step));
-  const spared = rest.filter((step) => step.had === null && isTask(step.wanted) && unsafe.has(step.wanted.id));
-  const second = await writer.undo({
-    steps: rest.filter((step) => !spared.includes(step)),
-    apiOf: (step) =>
-      apiOf([step.member, ...(reach.get(step) ?? [])].find((name) => !silent.includes(name)) ?? step.member),
-  });
+  const spared = rest.filter(({ had, wanted }) => had === null && isTask(wanted) && stillShared.has(wanted.id));
+
+  const clientFor = (step: Step): ApiClient => {
+    const candidates = [step.member, ...(reach.get(step) ?? [])];
+    const responding = candidates.find((name) => !silent.includes(name));
+    return clientNamed(responding ?? step.member);
+  };
+  const shared = await writer.undo({ steps: rest.filter((step) => !spared.includes(step)), clientFor });
+
   return {
-    kept: [...first.kept, ...second.kept],
-    stuck: [...first.stuck, ...spared, ...second.stuck],
-    errors: [...first.errors, ...second.errors],
+    kept: [...local.kept, ...shared.kept],
+    unread: [...local.unread, ...shared.unread],
+    stuck: [...local.stuck, ...spared, ...shared.stuck],
+    errors: [...local.errors, ...shared.errors],
   };
 }
 
@@ -93,13 +103,22 @@ export async function awaitArrival(
   versions: readonly { readonly step: Step; readonly stored: Definition | null }[],
   { now, wait, isCancelled }: Waiting,
 ): Promise<string | null> {
-  for (const { step, stored } of versions)
-    for (const deadline = now() + arrivalLimitMs; !isCancelled(); await wait(lookEveryMs)) {
-      const held = await fetchDefinition(api, nameOfStep(step));
-      if (held.ok && isSameDefinition(held.value, stored)) break;
-      const cause = held.ok ? '' : `: ${failureText(held.error)}`;
-      if (now() >= deadline)
-        return `${name} has not got the change of the ${changeName(nameOfStep(step))} within ${arrivalLimitMs / 1_000} s${cause}.`;
+  for (const { step, stored } of versions) {
+    const definitionName = nameOfStep(step);
+    const deadline = now() + arrivalLimitMs;
+
+    while (!isCancelled()) {
+      const current = await fetchDefinition(api, definitionName);
+      if (current.ok && isSameDefinition(current.value, stored)) break;
+
+      if (now() >= deadline) {
+        const cause = current.ok ? '' : `: ${failureText(current.error)}`;
+        return `${name} has not got the change of the ${changeName(definitionName)} within ${arrivalLimitMs / 1_000} s${cause}.`;
+      }
+
+      await wait(lookEveryMs);
     }
+  }
+
   return null;
 }

@@ -1,13 +1,20 @@
 /** The one writer. It sends steps to their members, and remembers what it has written, so that it can take that back. */
+import { isUnavailable, type ApiClient, type ApiResult } from '../../../member/api/client.ts';
+import {
+  getHandlerDefinition,
+  getTaskDefinition,
+  getTemplateDefinition,
+} from '../../../member/api/routes/definitions.ts';
+import { listTasks, probeTaskReplacement } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
-import { isBeyondPatch, wholeTaskPath } from '../../contract/task-requests.ts';
+import { isBeyondPatch } from '../../contract/task-requests.ts';
 import { hiddenIn, nameOfStep, type Step } from '../change.ts';
-import { isHandler, isSameDefinition, isTask, pathOf, type Definition } from '../definition.ts';
-import { definitionIn } from '../server/definitions.ts';
-import type { KapacitorApi } from '../server/kapacitor-api.ts';
-import { orderedRequests } from './requests.ts';
+import { isHandler, isSameDefinition, isTask, type Definition } from '../definition.ts';
+import { couldNotCheck, failureCause } from '../server/read-failure.ts';
+import { orderedRequests, type OrderedRequest } from './requests.ts';
 
+/** Why a definition could not be read or written. */
 export interface StepFailure {
   readonly text: string;
   /** The ID of the definition for which the member has refused a request. Missing if it has not answered. */
@@ -16,51 +23,81 @@ export interface StepFailure {
   readonly isStored?: boolean;
   /** True if the member has refused to create it, so that it has stored nothing. */
   readonly isNotCreated?: boolean;
+  /** True if the member has accepted the write, but doesn't show the result. */
+  readonly isUnconfirmed?: boolean;
 }
 
-export const failureText = ({ text, refused }: StepFailure): string =>
-  refused === undefined ? text : `${refused}: ${text}`;
-
-/** The member's version of a definition. Null if it has none. */
-export async function fetchDefinition(
-  api: KapacitorApi,
-  name: DefinitionName,
-): Promise<Result<Definition | null, StepFailure>> {
-  const answer = await api.call('GET', pathOf(name), { query: { 'script-format': 'raw' } });
-  if (!answer.ok) return err({ text: answer.error });
-  const { status, body } = answer.value;
-  if (status === 404) return ok(null);
-  if (!body.ok) return err({ text: body.error, refused: name.id });
-  const definition = definitionIn(body.value, name);
-  return definition === undefined
-    ? err({ text: `${api.shown} does not respond like a Kapacitor server` })
-    : ok(definition);
+export function failureText({ text, refused }: StepFailure): string {
+  return refused === undefined ? text : `${refused}: ${text}`;
 }
 
-/** Notes whether the member can replace the task whole, if the step would otherwise have to delete it. */
-export async function withReplacement(api: KapacitorApi, step: Step): Promise<Step> {
+type Fetched = Result<Definition | null, StepFailure>;
+
+/** Fetches the member's version of a definition. Null if it has none. */
+export async function fetchDefinition(api: ApiClient, name: DefinitionName): Promise<Fetched> {
+  const answer = await requestDefinition(api, name);
+  if (answer.ok) return answer;
+
+  const { code, message } = answer.error;
+  if (code === 'not-found') return ok(null);
+  if (code === 'unreachable') return err({ text: message });
+  if (code === 'malformed') return err({ text: `${api.shown} does not respond like a Kapacitor server` });
+  return err({ text: failureCause(answer.error), refused: name.id });
+}
+
+async function requestDefinition(api: ApiClient, { kind, id, topic }: DefinitionName): Promise<ApiResult<Definition>> {
+  if (topic === null) return api.send(kind === 'task' ? getTaskDefinition(id) : getTemplateDefinition(id));
+
+  const handler = await api.send(getHandlerDefinition(topic, id));
+  return handler.ok ? ok({ ...handler.value, topic }) : handler;
+}
+
+/** Asks whether the member can replace the task whole, if the step would otherwise delete it. Notes that in the step. */
+export async function probeReplacement(api: ApiClient, step: Step): Promise<Result<Step, string>> {
   const { had, wanted } = step;
+  if (!isTask(had) || !isTask(wanted)) return ok(step);
+
   // Removing the first var again, in a rollback, is beyond a PATCH too.
-  if (!isTask(had) || !isTask(wanted) || !(isBeyondPatch(had, wanted) || isBeyondPatch(wanted, had))) return step;
-  const answer = await api.call('GET', wholeTaskPath(had.id));
-  return answer.ok && answer.value.body.ok ? { ...step, canReplace: true } : step;
+  if (!isBeyondPatch(had, wanted) && !isBeyondPatch(wanted, had)) return ok(step);
+
+  const probe = await api.send(probeTaskReplacement(had.id));
+  if (probe.ok) return ok({ ...step, canReplace: true });
+  if (isUnavailable(probe.error)) return ok(step);
+  return err(couldNotCheck(`whether ${had.id} can be replaced`, api, probe.error));
 }
 
+/** The outcome of taking steps back. */
 export interface Undone {
   /** The steps whose definitions somebody else has changed since. They stay as they are. */
   readonly kept: readonly Step[];
+  /** The steps that were taken back although their definitions could not be read first. */
+  readonly unread: readonly Step[];
   /** The steps that could not be taken back, and why. */
   readonly stuck: readonly Step[];
   readonly errors: readonly string[];
 }
 
+interface WriteOptions {
+  readonly onProgress?: ((text: string) => void) | undefined;
+  /** Whether it is a failure if the member doesn't show what has just been written. */
+  readonly confirms?: boolean;
+}
+
+/** Chooses the client to which a step's requests go. */
+type ClientFor = (step: Step) => ApiClient;
+
+/** An undo stops reading from a member after this many failures, because each one takes time. */
+const mostFailedReads = 3;
+
 export class Writer {
-  private readonly apiOf: (step: Step) => KapacitorApi;
+  private readonly clientFor: ClientFor;
   /** For each step that has been begun: the versions that this writer may have left on the member. */
   private readonly written = new Map<Step, (Definition | null)[]>();
+  /** The steps that were written, but could not be read back. The form in which they are stored is unknown. */
+  private readonly unconfirmed = new Set<Step>();
 
-  constructor(apiOf: (step: Step) => KapacitorApi) {
-    this.apiOf = apiOf;
+  constructor(clientFor: ClientFor) {
+    this.clientFor = clientFor;
   }
 
   /** The steps that have been begun. */
@@ -70,7 +107,7 @@ export class Writer {
 
   /** Counts these steps as begun, because another one may carry them out. */
   expect(steps: readonly Step[]): void {
-    for (const step of steps) this.written.set(step, halfway(step));
+    for (const step of steps) this.written.set(step, intermediateVersions(step));
   }
 
   /** The form in which the member has stored a step that has been written. */
@@ -79,108 +116,188 @@ export class Writer {
   }
 
   /**
-   * The steps that the member still needs. Fails if somebody has changed one of these definitions since the comparison,
-   * because minutes can pass before a rollout reaches a member. A definition that is already as wanted is no obstacle:
-   * some servers share their handlers without saying that they form a cluster.
+   * Finds the steps that the member still needs. Fails if somebody has changed one of these definitions since the
+   * comparison, because minutes can pass before a rollout reaches a member. A definition that is already as wanted is no
+   * obstacle: some servers share their handlers without saying that they form a cluster.
    */
-  async open(steps: readonly Step[]): Promise<Result<readonly Step[], string>> {
-    const open: Step[] = [];
+  async findPending(steps: readonly Step[]): Promise<Result<readonly Step[], string>> {
+    const pending: Step[] = [];
+
     for (const step of steps) {
       const name = nameOfStep(step);
-      const now = await fetchDefinition(this.apiOf(step), name);
-      if (!now.ok) return err(failureText(now.error));
-      if (isSameDefinition(now.value, step.had)) open.push(step);
-      else if (!isSameDefinition(now.value, step.wanted))
+      const current = await fetchDefinition(this.clientFor(step), name);
+      if (!current.ok) return err(failureText(current.error));
+
+      if (isSameDefinition(current.value, step.had)) pending.push(step);
+      else if (!isSameDefinition(current.value, step.wanted))
         return err(`${name.id} no longer matches the version that was compared`);
     }
-    return ok(open);
+
+    return ok(pending);
   }
 
-  /** Stops at the first request that fails. */
-  async write(steps: readonly Step[], onProgress?: (text: string) => void): Promise<Result<void, StepFailure>> {
+  /** Sends the steps' requests, and stops at the first that fails. */
+  async write(
+    steps: readonly Step[],
+    { onProgress, confirms = false }: WriteOptions = {},
+  ): Promise<Result<void, StepFailure>> {
     const requests = orderedRequests(steps);
-    const lastOf = new Map(requests.map((request) => [request.step, request]));
-    for (const [at, request] of requests.entries()) {
+    const lastRequests = new Map(requests.map((request) => [request.step, request]));
+
+    for (const [index, request] of requests.entries()) {
       const { step } = request;
-      onProgress?.(`Sent ${at} of ${requests.length} requests`);
-      this.written.set(step, halfway(step));
-      const failure = await send(this.apiOf(step), request);
-      // What has this name now is somebody else's, even if it is equal. Deleting it could delete it on all members.
-      if (failure?.isNotCreated === true && step.had === null) this.written.delete(step);
-      if (failure !== null) return err(failure);
-      if (lastOf.get(step) !== request) continue;
-      // A server may store a definition in another form than it was sent in.
-      const stored = await fetchDefinition(this.apiOf(step), nameOfStep(step));
-      this.written.set(step, [step.wanted, ...(stored.ok ? [stored.value] : [])]);
+      onProgress?.(`Sent ${index} of ${requests.length} requests`);
+
+      this.written.set(step, intermediateVersions(step));
+      const sent = await sendRequest(this.clientFor(step), request);
+      if (!sent.ok) {
+        // What has this name now is somebody else's, even if it is equal. Deleting it could delete it on all members.
+        if (sent.error.isNotCreated === true && step.had === null) this.written.delete(step);
+        return sent;
+      }
+
+      if (lastRequests.get(step) !== request) continue;
+
+      const confirmed = await this.readBack(step);
+      if (confirms && !confirmed.ok) return confirmed;
     }
+
     return ok(undefined);
   }
 
-  /** Takes back what still is as this writer left it. It goes on after a refusal, to restore as much as possible. */
-  async undo({ steps = this.steps, apiOf = this.apiOf } = {}): Promise<Undone> {
-    const [kept, stuck, errors] = [[] as Step[], new Set<Step>(), new Set<string>()];
-    const back = new Map<Step, Step>();
-    const theirTemplates = new Set<string>();
-    const silent = new Set<KapacitorApi>();
-    const fail = (step: Step, failure: StepFailure): void => {
-      stuck.add(step);
-      errors.add(failureText(failure));
-      if (failure.refused === undefined) silent.add(apiOf(step));
-    };
-    // Tasks come first, because restoring a template would also change a task that somebody else has defined since.
-    for (const step of steps
-      .filter((one) => this.written.has(one))
-      .toSorted((a, b) => Number(isTemplate(a)) - Number(isTemplate(b)))) {
-      const name = nameOfStep(step);
-      const now = silent.has(apiOf(step)) ? null : await fetchDefinition(apiOf(step), name);
-      if (now === null) stuck.add(step);
-      else if (!now.ok) fail(step, now.error);
-      else if (isSameDefinition(now.value, step.had)) continue;
-      else if (step.isResave === true) kept.push(step);
-      else if (this.isOwn(step, now.value) && !(isTemplate(step) && theirTemplates.has(name.id)))
-        back.set({ ...step, had: withSecretsOf(step, now.value), wanted: step.had }, step);
-      else {
-        kept.push(step);
-        if (isTask(now.value)) theirTemplates.add(now.value['template-id']);
+  /** Notes how the member has stored a step, which may be another form than it was sent in. */
+  private async readBack(step: Step): Promise<Result<void, StepFailure>> {
+    const name = nameOfStep(step);
+    const stored = await fetchDefinition(this.clientFor(step), name);
+    this.written.set(step, stored.ok ? [step.wanted, stored.value] : [step.wanted]);
+
+    const isMissing = stored.ok && stored.value === null && isTask(step.wanted);
+    if (stored.ok && !isMissing) return ok(undefined);
+
+    this.unconfirmed.add(step);
+    const failure = stored.ok ? { text: 'the task is not found', refused: name.id } : stored.error;
+    return err({ ...failure, isUnconfirmed: true });
+  }
+
+  /**
+   * Takes the steps back, except where somebody else has changed the definition since. It goes on after a refusal, to
+   * restore as much as possible.
+   */
+  async undo({ steps = this.steps, clientFor = this.clientFor } = {}): Promise<Undone> {
+    const { reversals, kept, unread } = await this.planUndo(steps, clientFor);
+    const stuck = new Set<Step>();
+    const errors = new Set<string>();
+    const unreachable = new Set<ApiClient>();
+
+    for (const request of orderedRequests([...reversals.keys()])) {
+      const step = reversals.get(request.step) ?? request.step;
+      const api = clientFor(step);
+      if (unreachable.has(api)) {
+        stuck.add(step);
+        continue;
       }
+
+      const sent = await sendRequest(api, request);
+      if (sent.ok) continue;
+
+      stuck.add(step);
+      errors.add(failureText(sent.error));
+      if (sent.error.refused === undefined) unreachable.add(api);
     }
-    for (const request of orderedRequests([...back.keys()])) {
-      const step = back.get(request.step) ?? request.step;
-      const isSilent = silent.has(apiOf(step));
-      const failure = isSilent ? null : await send(apiOf(step), request);
-      if (failure !== null) fail(step, failure);
-      else if (isSilent) stuck.add(step);
-    }
-    return { kept, stuck: [...stuck], errors: [...errors] };
+
+    return { kept, unread: unread.filter((step) => !stuck.has(step)), stuck: [...stuck], errors: [...errors] };
   }
 
-  private isOwn(step: Step, now: Definition | null): boolean {
-    return this.written.get(step)?.some((version) => isSameDefinition(version, now)) === true;
+  /** Decides what to take back. `reversals` leads from each step that undoes something to the step that it undoes. */
+  private async planUndo(steps: readonly Step[], clientFor: ClientFor) {
+    const reversals = new Map<Step, Step>();
+    const kept: Step[] = [];
+    const unread: Step[] = [];
+    const templatesInUse = new Set<string>();
+    const failedReads = new Map<ApiClient, number>();
+
+    // Tasks come first, because restoring a template would also change a task that somebody else has defined since.
+    const begun = steps.filter((step) => this.written.has(step));
+    const ordered = [...begun.filter((step) => !isTemplateStep(step)), ...begun.filter(isTemplateStep)];
+
+    for (const step of ordered) {
+      // A failed read must not leave a harmful change in place, so the definition then counts as written.
+      const fetched = await fetchForUndo(clientFor(step), step, failedReads);
+      const current = fetched.ok ? fetched.value : step.wanted;
+      if (isSameDefinition(current, step.had)) continue;
+
+      if (step.isResave === true) {
+        kept.push(step);
+        continue;
+      }
+
+      const isNeeded = isTemplateStep(step) && templatesInUse.has(nameOfStep(step).id);
+      if (isNeeded || !this.mayHaveWritten(step, current)) {
+        kept.push(step);
+        if (isTask(current)) templatesInUse.add(current['template-id']);
+        continue;
+      }
+
+      reversals.set({ ...step, had: withSecretOptions(current, step), wanted: step.had }, step);
+      if (!fetched.ok) unread.push(step);
+    }
+
+    return { reversals, kept, unread };
+  }
+
+  private mayHaveWritten(step: Step, current: Definition | null): boolean {
+    const versions = this.written.get(step) ?? [];
+    return this.unconfirmed.has(step) || versions.some((version) => isSameDefinition(version, current));
   }
 }
 
-async function send(
-  api: KapacitorApi,
-  request: ReturnType<typeof orderedRequests>[number],
-): Promise<StepFailure | null> {
-  const { method, path, json, step, command } = request;
-  const answer = await api.call(method, path, { json, hidden: hiddenIn(step) });
-  if (!answer.ok) return { text: answer.error };
-  const { status, body } = answer.value;
-  if (body.ok || (method === 'DELETE' && status === 404)) return null;
-  const isNotCreated = method === 'POST' && (status < 500 || status === 503 || body.error.includes('already exists'));
-  return { text: body.error, refused: nameOfStep(step).id, isStored: command[0] === 'enable', isNotCreated };
+/** Fetches the definition that a step has written. `failedReads` counts the failures of each member. */
+async function fetchForUndo(api: ApiClient, step: Step, failedReads: Map<ApiClient, number>): Promise<Fetched> {
+  const failures = failedReads.get(api) ?? 0;
+  if (failures >= mostFailedReads) return err({ text: 'earlier reads have failed' });
+
+  const name = nameOfStep(step);
+  const fetched = await fetchDefinition(api, name);
+  if (!fetched.ok) {
+    const isUnreachable = fetched.error.refused === undefined;
+    failedReads.set(api, isUnreachable ? mostFailedReads : failures + 1);
+    return fetched;
+  }
+  if (fetched.value !== null || !isTask(step.wanted)) return fetched;
+
+  // The 404 may be a proxy's, so the list must agree that the task is gone.
+  const list = await api.send(listTasks({ fields: ['id'], pattern: name.id }));
+  const isGone = list.ok && list.value.tasks.every(({ id }) => id !== name.id);
+  return isGone ? fetched : err({ text: 'the task is not shown', refused: name.id });
 }
 
-const isTemplate = (step: Step): boolean => nameOfStep(step).kind === 'template';
+async function sendRequest(api: ApiClient, request: OrderedRequest): Promise<Result<void, StepFailure>> {
+  const { method, step, command } = request;
+  const answer = await api.send(request, { hidden: hiddenIn(step) });
+  if (answer.ok) return ok(undefined);
 
-/** A task takes several requests, so a step that has not ended may have left either version, in either status, or none. */
-function halfway({ had, wanted }: Step): (Definition | null)[] {
-  const tasks = [had, wanted].filter(isTask);
-  const statuses = ['enabled', 'disabled'] as const;
-  return [wanted, ...tasks.flatMap((task) => [null, ...statuses.map((status) => ({ ...task, status }))])];
+  const { status, message } = answer.error;
+  if (status === null) return err({ text: message });
+  if (method === 'DELETE' && status === 404) return ok(undefined);
+
+  const isNotCreated = method === 'POST' && (status < 500 || status === 503 || message.includes('already exists'));
+  return err({ text: message, refused: nameOfStep(step).id, isStored: command[0] === 'enable', isNotCreated });
 }
 
-function withSecretsOf(step: Step, now: Definition | null): Definition | null {
-  return now !== null && isHandler(now) ? { ...now, secretOptions: hiddenIn(step).options } : now;
+const isTemplateStep = (step: Step): boolean => nameOfStep(step).kind === 'template';
+
+/** What an unfinished step may have left. A task takes several requests, so that is either version in either status, or none. */
+function intermediateVersions({ had, wanted }: Step): (Definition | null)[] {
+  const versions = [wanted];
+  for (const task of [had, wanted].filter(isTask)) {
+    versions.push(null, { ...task, status: 'enabled' }, { ...task, status: 'disabled' });
+  }
+
+  return versions;
+}
+
+/** Marks the options of a handler that the step treats as secrets. */
+function withSecretOptions(definition: Definition | null, step: Step): Definition | null {
+  if (definition === null || !isHandler(definition)) return definition;
+  return { ...definition, secretOptions: hiddenIn(step).options };
 }

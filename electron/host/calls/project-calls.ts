@@ -4,10 +4,11 @@ import { parse, join } from 'node:path';
 import { errorText } from '../../../member/base/error-text.ts';
 import { loadFolders } from '../../../member/base/project-files.ts';
 import type { Result } from '../../../member/base/result.ts';
+import type { ApiClient } from '../../../member/api/client.ts';
 import type { ExportResult, ProjectState } from '../../contract/project.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
 import { withSilences } from '../../deploy/silences/silence-calls.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { readSamples } from '../../lab/data/samples.ts';
 import { ownerUrl, runningMembers } from '../../lab/lab-context.ts';
 import type { Lab } from '../../lab/lab.ts';
@@ -15,9 +16,9 @@ import { exportProject, type ExportedTests } from '../../deploy/folder/export-pr
 import { listFolder, writeProjectFile } from '../../deploy/folder/project-folder.ts';
 import { withoutUntouchedSamples } from '../../lab/project/own-definitions.ts';
 import { inboxUrl } from '../../lab/provisioning/member-config.ts';
+import { readProjectOnce } from '../../deploy/folder/project-reader.ts';
 import { HostFailure, valueOf } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
-import { readProjectOnce } from '../../deploy/folder/project-reader.ts';
 
 export function projectCalls(lab: Lab): CallGroup<'project'> {
   const { project } = lab;
@@ -48,7 +49,7 @@ export function projectCalls(lab: Lab): CallGroup<'project'> {
     },
     'project.export': async ({ dir, withTests, withSamples = true }) => {
       const [member] = runningMembers(lab);
-      const api = member === undefined ? null : KapacitorApi.at(ownerUrl(lab.plan, member.api));
+      const api = member === undefined ? null : retryingClient(ownerUrl(lab.plan, member.api));
       const all = await readAll(api?.ok === true ? api.value : undefined);
       const [tests, inbox] = [withTests ? await testsOf(lab) : null, inboxUrl(lab.plan)];
       const tested = tests?.files.flatMap(({ uses }) => uses.map((path) => parse(path).name)) ?? [];
@@ -66,14 +67,14 @@ export const browse: CallGroup<'project'>['project.browse'] = ({ dir }) => listF
 
 /** Exports the definitions of one member. */
 export async function exportFrom(
-  api: KapacitorApi | undefined,
+  api: ApiClient | undefined,
   dir: string,
   tests: ExportedTests | null,
 ): Promise<ExportResult> {
   return accepted(await exportProject(await readAll(api), dir, tests));
 }
 
-async function readAll(api: KapacitorApi | undefined) {
+async function readAll(api: ApiClient | undefined) {
   if (api === undefined) throw new HostFailure('unreachable', 'no member is responding, so nothing was exported');
   return accepted(await withSilences(await readDefinitions(api, AbortSignal.timeout(120_000)), api));
 }

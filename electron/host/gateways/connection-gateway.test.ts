@@ -8,7 +8,7 @@ import { decode, encode } from '../../contract/codec.ts';
 import type { ConnectionSettings } from '../../contract/connections.ts';
 import { requests } from '../../contract/requests.ts';
 import { aConnection } from '../../contract/testing/states.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { readMember } from '../../deploy/server/reached-member.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
 import { createHealthProbe } from '../../deploy/write/health.ts';
@@ -112,7 +112,7 @@ describe('a connection', () => {
 async function pageWithRollout() {
   const target = await fakeKapacitor();
   onTestFinished(() => target.close());
-  const api = KapacitorApi.at(target.url);
+  const api = retryingClient(target.url);
   if (!api.ok) throw new Error(api.error);
   const before = { templates: [], tasks: [], handlers: [], unreadable: [] };
   const lab = { ...before, templates: [{ id: 'limit', type: 'stream', script: 'stream|from()' }] };
@@ -145,7 +145,7 @@ it('a comparison reports its progress, and stops reading when it is cancelled', 
   const { ask } = await page({});
   const of = 'rollout.compare';
   vi.mocked(prepareRollout).mockImplementationOnce(({ work }) =>
-    readMember({ name: 'a', api: KapacitorApi.at(large.url).value }, work),
+    readMember({ name: 'a', api: retryingClient(large.url).value }, work),
   );
   let progress: Promise<unknown> | undefined;
   large.onRequest = (_method, path) => {

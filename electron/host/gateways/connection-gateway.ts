@@ -11,7 +11,7 @@ import { parseJson } from '../../../member/base/text-checks.ts';
 import { askingInflux } from '../../connections/recent-data.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
 import { Surveys } from '../../connections/surveys.ts';
-import { fetchInfluxSource, type InfluxAccess } from '../../deploy/server/influx-access.ts';
+import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { AskInflux } from '../../watch/subscriptions.ts';
@@ -36,13 +36,13 @@ import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { RemoteLogs } from '../../connections/remote-logs.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
-import { RemoteTerminals } from './remote-terminals.ts';
-import { Rollouts } from './rollouts.ts';
 import { serveContract, type Served } from '../transport/serve-contract.ts';
 import { clusterStreams } from '../streams.ts';
 import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
 import { browse, exportFrom } from '../calls/project-calls.ts';
+import { RemoteTerminals } from './remote-terminals.ts';
+import { Rollouts } from './rollouts.ts';
 
 export interface ConnectionGatewayOptions {
   readonly settings: ConnectionSettings;
@@ -274,12 +274,9 @@ export class ConnectionGateway implements WireServer {
     const [{ cluster }, [first]] = [this, this.reached().reached];
     if (cluster === null || first === undefined)
       throw new HostFailure('unreachable', 'no member of this cluster is responding');
-    const found = await askingInflux(
-      await fetchInfluxSource(first.api),
-      this.influxAccess,
-      (url) => cluster.detourTo(url),
-      read,
-    );
+    const named = await fetchClusterInflux(this.influxAccess, [first]);
+    if (!named.ok) throw new HostFailure('unreachable', named.error);
+    const found = await askingInflux(named.value, this.influxAccess, (url) => cluster.detourTo(url), read);
     if (!found.ok) throw new HostFailure('unreachable', found.error);
     return found.value;
   }

@@ -11,7 +11,7 @@ import type {
 import { present } from '../../../member/base/assert.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskSchema } from '../../deploy/server/definitions.ts';
+import { taskSchema } from '../../../member/api/routes/definitions.ts';
 import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { outputOf } from '../processes/run-program.ts';

@@ -1,7 +1,7 @@
 /** After the inbox has had to leave its port, its handlers would post the alerts to whichever program has that port now. */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';
 import { ownerUrl } from '../lab-context.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
@@ -17,7 +17,7 @@ export async function followMovedInbox(plan: Plan): Promise<Result<void, string>
     });
   const [signal, refused] = [AbortSignal.timeout(120_000), [] as string[]];
   for (const { name, api: port } of plan.members) {
-    const api = KapacitorApi.at(ownerUrl(plan, port));
+    const api = retryingClient(ownerUrl(plan, port));
     if (!api.ok) return api;
     const read = await readDefinitions(api.value, signal);
     if (!read.ok) return read;

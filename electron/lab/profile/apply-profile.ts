@@ -7,10 +7,10 @@ import { rm } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
+import { copyDefinitions } from '../../deploy/write/copy.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { causeFault } from '../faults/process-faults.ts';
 import { labFiles } from '../storage/lab-files.ts';
-import { copyDefinitions } from '../../deploy/write/copy.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
 import { ownerUrl } from '../lab-context.ts';
 import type { LabError } from '../lab-error.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
@@ -46,7 +46,7 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
 async function define(plan: Plan, { templates, tasks, handlers }: Profile): Promise<Result<string[], string>> {
   const refused = new Set<string>();
   for (const [index, { name, api: port }] of plan.members.entries()) {
-    const api = KapacitorApi.at(ownerUrl(plan, port));
+    const api = retryingClient(ownerUrl(plan, port));
     if (!api.ok) return api;
     const own = <T extends { members: string[] }>(all: readonly T[]): Omit<T, 'members'>[] =>
       all.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));

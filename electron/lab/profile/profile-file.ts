@@ -6,11 +6,12 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readSeries } from '../../../member/base/series/read-series.ts';
 import { problemInFile } from '../../../member/base/series/series-problem.ts';
 import { parseYamlWith } from '../../../member/base/text-checks.ts';
+import { handlerSchema, taskSchema, templateSchema } from '../../../member/api/routes/definitions.ts';
 import { exerciseSchema, hintList } from '../../contract/exercise.ts';
 import { describedSeries, mostLabSeries } from '../../contract/lab-series.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
-import { handlerSchema, describeSchemaIssue, taskSchema, templateSchema } from '../../deploy/server/definitions.ts';
+import { describeSchemaIssue } from '../../deploy/server/definitions.ts';
 import { planSchema } from '../provisioning/plan.ts';
 import { readScenario } from '../scenarios/scenario-file.ts';
 

@@ -12,15 +12,15 @@ import { settingsFile } from '../../../member/base/project-files.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { FollowedFile, ProjectState } from '../../contract/project.ts';
 import { commandLine } from '../../contract/shell-word.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
+import { projectDefinitionKey, MemberSync } from '../../deploy/folder/member-sync.ts';
+import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
+import { ProjectReader } from '../../deploy/folder/project-reader.ts';
 import { ownerUrl, runningMembers } from '../lab-context.ts';
 import type { LabCore } from '../lab-core.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { RunningLab } from '../running-lab.ts';
-import { projectDefinitionKey, MemberSync } from '../../deploy/folder/member-sync.ts';
-import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
 import { noProject, readProjectRecord, saveProjectRecord, type ProjectRecord } from './project-record.ts';
-import { ProjectReader } from '../../deploy/folder/project-reader.ts';
 
 type Done = Result<void, LabError>;
 
@@ -250,7 +250,7 @@ export class LabProject {
     const order = ({ name }: ProjectDefinition): number => ['template', 'handler', 'task'].indexOf(name.kind);
     const { plan } = this.lab;
     const reached = runningMembers(this.lab).flatMap(({ name, api: port }) => {
-      const api = KapacitorApi.at(ownerUrl(plan, port));
+      const api = retryingClient(ownerUrl(plan, port));
       return api.ok ? [{ sync: this.syncOf(name), api: api.value }] : [];
     });
     // The members of a cluster share their handlers, so they must not all create the same one at once.

@@ -3,14 +3,14 @@ import { readdir, stat } from 'node:fs/promises';
 import { release } from 'node:os';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
-import { KapacitorApi } from '../../deploy/server/kapacitor-api.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
 import { withoutSecrets } from '../../deploy/secrets.ts';
+import { logLevel } from '../../watch/log-level.ts';
 import { clientOf, ownerUrl } from '../lab-context.ts';
 import { journalLimitBytes } from '../storage/journal.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import type { Lab } from '../lab.ts';
 import { keptLines } from '../processes/log-file.ts';
-import { logLevel } from '../../watch/log-level.ts';
 import { checkLab } from './checks.ts';
 import { reportText, secretRemover, secretsIn } from './report.ts';
 
@@ -120,7 +120,7 @@ async function removerFor(lab: Lab): Promise<(text: string) => string> {
 }
 
 async function secretsOf(url: string): Promise<readonly string[]> {
-  const api = KapacitorApi.at(url);
+  const api = retryingClient(url);
   const definitions = api.ok ? await readDefinitions(api.value, new AbortController().signal) : api;
   return definitions.ok ? withoutSecrets(definitions.value).secrets : [];
 }

@@ -80,6 +80,20 @@ const memberAddresses = clusterBody
 /** The part of `getCluster` that leads from one member to the others. */
 export const getMemberAddresses = read(clusterPath, memberAddresses);
 
+const memberAbilities = clusterBody
+  .pick({ 'shared-script-handlers': true })
+  .extend({ members: z.array(clusterMember.pick({ release: true })) });
+
+/** The part of `getCluster` that says what the members can do. */
+export const getMemberAbilities = read(clusterPath, memberAbilities);
+
+const taskStateCounts = z.object({
+  report: z.object({ tasks: memberReport.shape.tasks.pick({ states: true }) }).optional(),
+});
+
+/** The part of `getCluster` that only a member has that judges its tasks. */
+export const getTaskStateCounts = read(clusterPath, taskStateCounts);
+
 /** Adding a member can take up to 10 s to fail. */
 export const addMember = (rpc: string) => ({ ...change('POST', membersPath, { rpc }), timeoutMs: 15_000 });
 

@@ -1,0 +1,145 @@
+/** Asks a member whether its configuration lets handlers send. Only GET requests are sent. */
+import { isUnavailable, type ApiClient, type ApiResult } from '../../../member/api/client.ts';
+import { choosingOptions } from '../../../member/api/handler-check.ts';
+import { getConfig, getConfigSection } from '../../../member/api/routes/config.ts';
+import { checkHandler } from '../../../member/api/routes/topics.ts';
+import { ownOf } from '../../../member/base/own-members.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { listedServices } from '../../../member/handlers/routes/listed-services.ts';
+import type { Services } from '../../../member/handlers/routes/routes.ts';
+import { hasHiddenPart } from '../routes/outlines.ts';
+import type { HandlerDefinition } from './definitions.ts';
+import { optionsBySection } from './overrides.ts';
+import { couldNotCheck } from './read-failure.ts';
+
+/** What a handler needs from the configuration. `entry` names a workspace or the like, and is empty for the default. */
+interface ServiceUse {
+  readonly kind: string;
+  readonly entry: string;
+}
+
+/** A member's answer to whether a handler can send. */
+export interface SendingAbility {
+  /** True for an original, or a member of 0.3.0 or earlier. */
+  readonly isOld: boolean;
+  /** Continues the sentence "It can't send, because". Null if no problem is known. */
+  readonly problem: string | null;
+  /** True if the member doesn't tell this caller. */
+  readonly isHidden?: boolean;
+}
+
+/** The service that a handler uses. Undefined if its entry is a variable's value, which must not go into an address. */
+export function serviceUse(
+  handler: Pick<HandlerDefinition, 'kind' | 'options' | 'secretOptions'>,
+): ServiceUse | undefined {
+  const { kind, options, secretOptions = [] } = handler;
+  const optionName = ownOf(choosingOptions, kind);
+  const [, value] = Object.entries(options ?? {}).find(([name]) => name.toLowerCase() === optionName) ?? [];
+  const entry = typeof value === 'string' ? value : '';
+
+  const isSecret = entry.includes('${') || hasHiddenPart(entry) || secretOptions.includes(optionName ?? '');
+  return isSecret ? undefined : { kind, entry };
+}
+
+const useKey = ({ kind, entry }: ServiceUse): string => `${kind} ${entry}`;
+
+/** The alert services of one member. It asks each question once. */
+export class MemberServices {
+  readonly #api: ApiClient;
+  readonly #abilities = new Map<string, SendingAbility>();
+  #globals: readonly string[] | null | undefined;
+
+  constructor(api: ApiClient) {
+    this.#api = api;
+  }
+
+  /** Asks whether a handler that uses this service can send. */
+  async check(use: ServiceUse): Promise<Result<SendingAbility, string>> {
+    const cached = this.#abilities.get(useKey(use));
+    if (cached !== undefined) return ok(cached);
+
+    const ability = await fetchAbility(this.#api, use);
+    if (!ability.ok) return err(couldNotCheck(`whether ${use.kind} handlers can send`, this.#api, ability.error));
+
+    this.#abilities.set(useKey(use), ability.value);
+    return ability;
+  }
+
+  /**
+   * Runs pure work that needs the services. It runs a second time if it has met a handler that turns out unable to send.
+   * `knowsGlobals` is false if the member doesn't tell this caller which handlers every alert node gets.
+   */
+  async evaluate<T>(work: (services: Services, knowsGlobals: boolean) => T): Promise<Result<T, string>> {
+    if (this.#globals === undefined) {
+      const globals = await fetchGlobalKinds(this.#api);
+      if (!globals.ok) return err(couldNotCheck('which services are global', this.#api, globals.error));
+      this.#globals = globals.value;
+    }
+
+    const unasked = new Map<string, ServiceUse>();
+    const obstacle: Services['obstacle'] = (handler) => {
+      const use = serviceUse(handler);
+      if (use === undefined) return null;
+
+      const ability = this.#abilities.get(useKey(use));
+      if (ability === undefined) unasked.set(useKey(use), use);
+      return ability?.problem ?? null;
+    };
+    const run = (): T => work({ globals: this.#globals ?? [], obstacle }, this.#globals !== null);
+    const firstResult = run();
+
+    let hasNewProblem = false;
+    for (const use of unasked.values()) {
+      const ability = await this.check(use);
+      if (!ability.ok) return ability;
+      hasNewProblem ||= ability.value.problem !== null;
+    }
+
+    return ok(hasNewProblem ? run() : firstResult);
+  }
+}
+
+/** The kinds of handlers that every alert node gets. Null if the member doesn't tell this caller. */
+async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readonly string[] | null>> {
+  const check = await api.send(checkHandler('log'));
+  if (check.ok && check.value.globals !== undefined) return ok(check.value.globals);
+  if (!check.ok && !isUnavailable(check.error)) return check;
+
+  // An original, and a member before 0.8.0, show them only in their configuration.
+  const config = await api.send(getConfig);
+  if (!config.ok) return isUnavailable(config.error) ? ok(null) : config;
+
+  const sections = new Map(Object.entries(optionsBySection(config.value)));
+  return ok(listedServices(sections).globals);
+}
+
+async function fetchAbility(api: ApiClient, use: ServiceUse): Promise<ApiResult<SendingAbility>> {
+  const check = await api.send(checkHandler(use.kind, use.entry));
+  if (check.ok) return ok({ isOld: false, problem: check.value.problem });
+
+  const { code, status } = check.error;
+  if (code === 'not-found') return fetchAbilityFromConfig(api, use);
+
+  // With status 400, an older member says that it doesn't know this kind.
+  const isHidden = code === 'forbidden' || status === 400;
+  return isHidden ? ok({ isOld: false, problem: null, isHidden }) : check;
+}
+
+/** Works the answer out from the configuration, for a server that can't check a handler itself. */
+async function fetchAbilityFromConfig(api: ApiClient, { kind, entry }: ServiceUse): Promise<ApiResult<SendingAbility>> {
+  const needsNoService = /^(exec|log|tcp|publish|group|aggregate)$/.test(kind) || (kind === 'post' && entry === '');
+  if (needsNoService) return ok({ isOld: true, problem: null });
+
+  const name = kind === 'post' ? 'httppost' : kind;
+  const section = await api.send(getConfigSection(name));
+  if (!section.ok) return isUnavailable(section.error) ? ok({ isOld: true, problem: null, isHidden: true }) : section;
+
+  const elements = section.value.elements.filter(
+    ({ options }) => entry === '' || Object.values(options).includes(entry),
+  );
+  if (elements.length === 0 && entry !== '')
+    return ok({ isOld: true, problem: `the configuration has no ${name} called "${entry}"` });
+
+  const isOff = elements.every(({ options }) => options['enabled'] === false);
+  return ok({ isOld: true, problem: isOff ? `${name} is not enabled in the configuration` : null });
+}
