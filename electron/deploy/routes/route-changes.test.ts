@@ -15,6 +15,7 @@ const rule = (outlet = ".topic('infra')", id = 'disk_full') => ({
 });
 const handler = (id, kind, more = {}) => ({ topic: 'infra', id, kind, match: '', options: {}, ...more });
 const [pager, chat, log] = [handler('pager', 'pagerduty2'), handler('chat', 'teams'), handler('log', 'log')];
+const jira = handler('jira', 'post', { options: { url: 'http://localhost/jira' } });
 const relay = (to) => handler('relay', 'publish', { options: { topics: [to] } });
 const inScript = (outlet) => [rule(outlet)];
 
@@ -65,6 +66,18 @@ test.each([
     [rule(), pager, log],
     [rule(), { ...pager, match: 'level() == WARNING' }, log],
     ['pager: Warning: disk_full will no longer reach pager of infra; nobody remains.', 'disk_full keeps 0 log'],
+  ],
+  [
+    'a deleted pager beside a webhook, which may page too',
+    [rule(), pager, jira],
+    [rule(), jira],
+    ['pager: Note: disk_full will no longer reach pager of infra; jira remains.', 'disk_full keeps 1 unknown'],
+  ],
+  [
+    'a deleted webhook that was the last receiver',
+    [rule(), jira],
+    [rule()],
+    ['jira: Warning: disk_full will no longer reach jira of infra; nobody remains.', 'disk_full keeps 0 log'],
   ],
   ['a renamed pager', [rule(), pager], [rule(), { ...pager, id: 'on_call' }], []],
   ['a pager that moves into the script', [rule(), pager], inScript('.pagerDuty2()'), []],

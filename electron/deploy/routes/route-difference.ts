@@ -112,7 +112,7 @@ export function routeDifference(before: RoutedTask | null, after: RoutedTask): R
     lost,
     remaining: (hit[0]?.receivers ?? usableIn(after.routes)).filter((route) => rankOf(route) > 0),
     losesBest:
-      shortfalls.length > 0 ||
+      shortfalls.some(({ kind }) => kind === 'cut') ||
       pairs.some(({ old, now }) => old.role === 'pager' && isDemoted([old], [now])) ||
       (present.length > 0 && isDemoted(settled, present)),
     deadEnds: [...new Set(deadEndsOf(after.routes))],
