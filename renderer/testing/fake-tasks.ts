@@ -163,10 +163,13 @@ export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'
     dot: task.executing ? dot : 'digraph cpu_high {\nstream0 -> from1;\n}',
     stats: task.executing ? { 'task-stats': { throughput: 30 }, 'node-stats': nodeStats } : null,
   });
+  // The page reads a script again only if its time of modification has changed.
+  let edits = 0;
+  const nextModified = (): string => new Date(Date.UTC(2026, 0, 1) + ++edits).toISOString();
   // All members have the same templates.
-  const templates = new Map([[hostThreshold.id, hostThreshold]]);
+  const templates = new Map<string, ListedTemplate & { modified?: string }>([[hostThreshold.id, hostThreshold]]);
   const changeTemplate = ({ id = '', ...part }: Partial<ListedTemplate>): void =>
-    void templates.set(id, { ...hostThreshold, ...templates.get(id), ...part, id });
+    void templates.set(id, { ...hostThreshold, ...templates.get(id), ...part, id, modified: nextModified() });
   return {
     'GET /tasks': (request) => ({
       tasks: Array.from(of(request).values(), (task) =>
@@ -188,7 +191,7 @@ export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'
     },
     'PATCH /tasks/*': (request) => {
       const task = { ...known(of(request), request), ...(request.json as Partial<ListedTask>) };
-      const next = { ...task, executing: task.status === 'enabled' };
+      const next = { ...task, executing: task.status === 'enabled', modified: nextModified() };
       of(request).set(task.id, next);
       return detail(next);
     },

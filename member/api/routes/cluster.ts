@@ -94,6 +94,11 @@ const taskStateCounts = z.object({
 /** The part of `getCluster` that only a member has that judges its tasks. */
 export const getTaskStateCounts = read(clusterPath, taskStateCounts);
 
+const comparedMembers = memberAddresses.pick({ members: true }).extend({ comparison: clusterBody.shape.comparison });
+
+/** The part of `getCluster` that says how the members differ. It names them by their addresses. */
+export const getComparison = read(clusterPath, comparedMembers);
+
 /** Adding a member can take up to 10 s to fail. */
 export const addMember = (rpc: string) => ({ ...change('POST', membersPath, { rpc }), timeoutMs: 15_000 });
 

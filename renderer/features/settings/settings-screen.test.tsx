@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { updateTask } from '../../../member/api/routes/tasks.ts';
 import { memberApi } from '../../shared/api/member-api.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
@@ -17,8 +18,8 @@ test('without "Offer undo instead of asking for confirmation", a lab asks before
   if (tab === undefined) throw new Error('the window has no tab');
   const api = memberApi(tab.handle.bridge, () => host.cluster.state);
   const change = async (...statuses: readonly string[]): Promise<void> => {
-    const patch = { method: 'PATCH', path: '/tasks/cpu_high', command: 'kapacitor' } as const;
-    void api.change('kapacitor-1', ...statuses.map((status) => ({ ...patch, json: { status } })));
+    const changes = statuses.map((status) => ({ ...updateTask('cpu_high', { status }), command: 'kapacitor' }));
+    void api.change('kapacitor-1', ...changes);
     await pass(200);
   };
   const sent = (): number => asked().filter((name) => name === 'api.change').length;

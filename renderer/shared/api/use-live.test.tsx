@@ -9,7 +9,7 @@ import { feedWorld } from '../../state/store.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
-import { read as readRequest } from '../../../member/api/routes/route.ts';
+import { change, read as readRequest } from '../../../member/api/routes/route.ts';
 import { useEachLive, useLive, useLivePaths } from './use-live.ts';
 import { readAgain } from './read-again.ts';
 import { SharedSource, useValues } from './use-source.ts';
@@ -48,7 +48,7 @@ test('reads from each member, again after a change, and keeps the last value whe
   expect(result.current.get('kapacitor-1')?.value).toBe(first);
 
   await act(async () => {
-    const made = await memberApi(host.bridge).change('kapacitor-1', { method: 'POST', path: '/things', command: 'x' });
+    const made = await memberApi(host.bridge).change('kapacitor-1', { ...change('POST', '/things'), command: 'x' });
     expect(made.ok).toBe(true);
     await vi.advanceTimersByTimeAsync(1);
   });

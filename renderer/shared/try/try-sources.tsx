@@ -1,7 +1,7 @@
 /** Input fields for trying out a script on pasted lines or a recording, instead of on the lab's recent data. */
 import { Maximize2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { listRecordings } from '../../../member/api/routes/recordings.ts';
+import { listRecordingStates } from '../../../member/api/routes/recordings.ts';
 import { seriesWarnings } from '../../../member/base/series/read-series.ts';
 import { problemText } from '../../../member/base/series/series-problem.ts';
 import { Button } from '../../ui/button.tsx';
@@ -63,7 +63,7 @@ export function RecordingChoice({
   readonly chosen: Recording | null;
   readonly onChoose: (recording: Recording | null) => void;
 }): ReactElement {
-  const lives = useEachLive(useAnswering(), listRecordings);
+  const lives = useEachLive(useAnswering(), listRecordingStates);
   const recordings = useMemo(
     () =>
       [...lives].flatMap(([member, { value }]) =>

@@ -30,7 +30,7 @@ test("shows the members' warnings about their differences by name, and says what
   const members = aHost().members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
   const differences = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
   const unknown = [{ api: '10.0.0.3:9092', reason: 'it runs an older release' }];
-  host.options.api['GET /cluster'] = () => ({ members, comparison: { differences, unknown } });
+  host.options.api['GET /cluster'] = () => ({ members, comparison: { result: 'different', differences, unknown } });
   readAgain();
   await pass(1_000);
   const { children } = screen.getByRole('list', { name: 'Differences between members' });

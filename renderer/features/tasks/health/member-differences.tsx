@@ -1,6 +1,6 @@
 /** The members' own warnings about tasks and services that differ between them. */
 import type { ReactElement } from 'react';
-import { getCluster } from '../../../../member/api/routes/cluster.ts';
+import { getComparison } from '../../../../member/api/routes/cluster.ts';
 import { isErrorOf } from '../../../../member/base/error-words.ts';
 import { useEachLive } from '../../../shared/api/use-live.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
@@ -9,7 +9,7 @@ import { listed } from '../../../state/selectors/words.ts';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 
 export function MemberDifferences({ members }: { readonly members: readonly string[] }): ReactElement | null {
-  const lives = useEachLive(useLacks('alerts') ? [] : members, getCluster(['members', 'comparison']), {
+  const lives = useEachLive(useLacks('alerts') ? [] : members, getComparison, {
     everyMs: 5_000,
   });
   const known = useHost((host) => host.members);
