@@ -1,7 +1,7 @@
-import { sharedTasksPath } from '../../member/api/paths.ts';
+import { isUnavailable } from '../../member/api/client.ts';
+import { getSharedTasks } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
-import { sharedTasksView } from '../../member/api/shared-tasks.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
@@ -76,12 +76,18 @@ async function alignInLab(
       `${item.error === null ? 'done  ' : 'failed'}  ${onOneLine(named(itemName(item)))}${item.error === null ? '' : `: ${item.error}`}`,
     );
   }
-  const sharing = await labReader(client)(member, sharedTasksPath);
-  if (
-    items.some(({ kind }) => kind !== 'option') &&
-    sharedTasksView.safeParse(sharing.ok && sharing.value).data?.active
-  )
-    output.text(`${member} shares its tasks and templates, so they have changed everywhere at once.`);
+  if (items.some(({ kind }) => kind !== 'option')) await printSharing(client, member, output);
   if (items.length === 0) output.text(`${member} already matches ${like}`);
   return items.some(({ error }) => error !== null) ? 1 : 0;
+}
+
+/** Says so if the member's changed tasks have reached the other members too, or if that is unknown. */
+async function printSharing(client: ControlClient, member: string, output: Output): Promise<void> {
+  const read = labReader(client);
+  const sharing = await read(member, getSharedTasks);
+
+  if (sharing.ok && sharing.value.active)
+    output.text(`${member} shares its tasks and templates, so they have changed everywhere at once.`);
+  else if (!sharing.ok && !isUnavailable(sharing.error))
+    output.trouble(`it is unknown whether ${member} shares its tasks with the others: ${sharing.error.message}`);
 }

@@ -1,32 +1,38 @@
 /** What a command reads from the members beside their state: the names of rules, and what was taken away. */
-import { z } from 'zod';
-import { memberEvents } from '../../member/api/member-events.ts';
+import { parseResponse, type ApiResult } from '../../member/api/client.ts';
 import { listMemberEvents } from '../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import type { ReadRequest } from '../../member/api/routes/route.ts';
+import { listTasks } from '../../member/api/routes/tasks.ts';
+import { err } from '../../member/base/result.ts';
 import { mentionsRule, ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
-import { parseJson } from '../../member/base/text-checks.ts';
 import type { RemoteCluster } from '../connections/remote-cluster.ts';
 import { losses, type ChangeLine } from '../contract/change-lines.ts';
 import type { LabMember } from '../contract/state.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 
-export type ReadMember = (member: string, path: string) => Promise<Result<unknown, string>>;
+/** Sends a request that only reads to the member with this name. */
+export type ReadMember = <T>(member: string, request: ReadRequest<T>) => Promise<ApiResult<T>>;
 
+/** Reads from a lab's members, through the process that runs the lab. */
 export function labReader({ bridge }: Pick<ControlClient, 'bridge'>): ReadMember {
-  return async (member, path) => {
-    const answer = await bridge.request('api.read', { member, path });
-    if (!answer.ok) return err(answer.error.message);
-    const json = parseJson(answer.value.body);
-    return answer.value.status === 200 && json.ok ? ok(json.value) : err(`status ${answer.value.status}`);
+  return async (member, request) => {
+    const answer = await bridge.request('api.read', { member, path: request.path });
+    return answer.ok ? parseResponse(request, answer.value) : unreachable(answer.error.message);
   };
 }
 
+/** Reads from the members of a watched cluster. */
 export function clusterReader(remote: Pick<RemoteCluster, 'client'>): ReadMember {
-  return async (member, path) => remote.client(member)?.call(path, { timeoutMs: 20_000 }) ?? err('it is not watched');
+  return async (member, request) => {
+    const client = remote.client(member);
+    if (!client) return unreachable('it is not watched');
+    return client.send(request, { timeoutMs: 20_000 });
+  };
 }
 
-const rulesPath = '/tasks?pattern=chronograf-v1-*&limit=1000000&script-format=raw&fields=script';
-const scripts = z.object({ tasks: z.array(z.object({ id: z.string(), script: z.string() })) });
+function unreachable(message: string): ApiResult<never> {
+  return err({ code: 'unreachable', message, status: null, details: null });
+}
 
 /** Returns a function that calls the rules in these texts by their names. One whose script can't be read keeps its ID. */
 export async function ruleNamer(
@@ -34,35 +40,40 @@ export async function ruleNamer(
   members: readonly LabMember[],
   read: ReadMember,
 ): Promise<(text: string) => string> {
-  const names = new Map(
-    members.flatMap(({ survey }) => survey?.tasks.map(({ id, name }) => [id, name] as const) ?? []),
-  );
+  const surveyedTasks = members.flatMap(({ survey }) => survey?.tasks ?? []);
+  const names = new Map(surveyedTasks.map(({ id, name }) => [id, name]));
   const named = (text: string): string => withRuleNames(text, (id) => names.get(id));
+
   for (const { name, process, survey } of members) {
-    if (process !== 'running' || survey !== undefined || !texts.map(named).some(mentionsRule)) continue;
-    const answer = await read(name, rulesPath);
-    for (const { id, script } of scripts.safeParse(answer.ok && answer.value).data?.tasks ?? [])
-      names.set(id, ruleNameOf(id, script));
+    if (process !== 'running' || survey !== undefined) continue;
+    const lacksName = texts.map(named).some(mentionsRule);
+    if (!lacksName) break;
+
+    const rules = await read(name, listTasks({ pattern: 'chronograf-v1-*', fields: ['script'] }));
+    if (!rules.ok) continue;
+    for (const { id, script } of rules.value.tasks) names.set(id, ruleNameOf(id, script));
   }
   return named;
 }
 
+/** The recent changes that have removed something, such as a deleted or disabled task. */
 export interface TakenAway {
   readonly lines: readonly ChangeLine[];
   /** The responding members that keep changes, and whose list could not be read. */
   readonly unread: readonly string[];
 }
 
+/** Asks each member that keeps a list of its changes what was taken away in the last day. */
 export async function readTakenAway(members: readonly LabMember[], read: ReadMember): Promise<TakenAway> {
   const keepers = members.filter(({ process, report }) => process === 'running' && report?.tasks);
   const lists = await Promise.all(
     keepers.map(async ({ name }) => {
-      const answer = await read(name, listMemberEvents(losses.query).path);
-      return { name, changes: memberEvents.safeParse(answer.ok && answer.value).data?.changes };
+      const answer = await read(name, listMemberEvents(losses.query));
+      return { name, changes: answer.ok ? answer.value.changes : undefined };
     }),
   );
-  return {
-    lines: losses.in(new Map(lists.flatMap(({ name, changes }) => (changes ? [[name, changes]] : [])))),
-    unread: lists.flatMap(({ name, changes }) => (changes ? [] : name)),
-  };
+
+  const readable = lists.flatMap(({ name, changes }) => (changes ? [[name, changes] as const] : []));
+  const unread = lists.filter(({ changes }) => !changes).map(({ name }) => name);
+  return { lines: losses.in(new Map(readable)), unread };
 }

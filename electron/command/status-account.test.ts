@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { checkJson, parseResponse } from '../../member/api/client.ts';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
 import { finding } from '../../member/health/warnings/warning.ts';
 import { agreeingMembers, aHost, aReport, aWarning } from '../contract/testing/states.ts';
@@ -18,15 +19,12 @@ test('names the rules of a member that does not, and lists what was taken away a
     { time: new Date(Date.now() - 9_000_000).toISOString(), kind: 'task', act: 'disabled', subject: 'back' },
     { time, user: 'ada', kind: 'task', act: 'deleted', subject: 'chronograf-v1-2c3d', name: 'Disk full' },
   ];
-  const read = async (member, path) =>
-    member === 'kapacitor-3'
-      ? { ok: false, error: 'status 403' }
-      : {
-          ok: true,
-          value: path.startsWith('/tasks')
-            ? { tasks: [{ id, script: "var name = 'Queue long'" }] }
-            : { events: [], more: false, changes },
-        };
+  const read = async (member, request) => {
+    if (member === 'kapacitor-3') return parseResponse(request, { status: 403, body: '' });
+    if (request.path.startsWith('/tasks'))
+      return checkJson(request, { tasks: [{ id, script: "var name = 'Queue long'" }] });
+    return checkJson(request, { events: [], more: false, changes });
+  };
   const account = await readAccount(aHost({ members }), read);
   const text = accountText(account);
   expect(text).toContain(
@@ -36,6 +34,7 @@ test('names the rules of a member that does not, and lists what was taken away a
     'Taken away in the last day:\n  2 h ago: ada deleted the task Disk full.\n  The changes on kapacitor-3 could not be read.',
   );
   expect(accountFacts(account)).toMatchObject({ problems: [{ subjects }], takenAway: [{ time }] });
+  expect(accountFacts(account).takenAwayUnknownOn).toEqual(['kapacitor-3']);
   expect(tasksOf(account.verdict.problems[0])).toEqual([id]);
 });
 

@@ -35,6 +35,7 @@ export function accountFacts({ verdict, takenAway, named }: Account) {
     headline: verdictText(verdict),
     problems: verdict.problems.map((one) => ({ ...one, since: timeText(one.since) })),
     takenAway: takenAway.lines.map(({ at, text }) => ({ time: timeText(at), text: named(text) })),
+    ...(takenAway.unread.length > 0 && { takenAwayUnknownOn: takenAway.unread }),
   };
 }
 
