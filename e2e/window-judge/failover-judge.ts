@@ -1,7 +1,7 @@
 /** Draws a cluster whose members differ, asks what would happen if one failed, crashes it, and looks at the receiver. */
 import { aMember } from '../../electron/contract/testing/states.ts';
 import { outlookOf, type Outlook } from '../../electron/contract/verdict/failover-outlook.ts';
-import { topicsOf, withClusterView } from '../../electron/watch/member-views.ts';
+import { mergeTopicLists, withClusterView } from '../../electron/watch/member-views.ts';
 import { randomBelow, randomFloat, seededRandom } from '../../member/base/random.ts';
 import { listDuties } from '../../member/daemon/compose/status/duties.ts';
 import { TaskCluster } from '../../member/sim/task-cluster.ts';
@@ -112,7 +112,7 @@ function ask(cluster: TaskCluster, target: number, judged: typeof outlookOf): Ou
   );
   return judged(
     cluster.world.at(target).name,
-    { members, topics: topicsOf(cluster.member(target).topics.owners(), []) },
+    { members, topics: mergeTopicLists(cluster.member(target).topics.owners(), []) },
     new Map(duties),
   );
 }

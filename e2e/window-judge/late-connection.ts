@@ -1,7 +1,7 @@
 /** Watches a simulated cluster as a connection does that has just been opened: it has seen nothing, and only asks. */
 import type { HostState, LabMember } from '../../electron/contract/state.ts';
 import { aMember } from '../../electron/contract/testing/states.ts';
-import { topicsOf, withClusterView } from '../../electron/watch/member-views.ts';
+import { mergeTopicLists, withClusterView } from '../../electron/watch/member-views.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 
 export class LateConnection {
@@ -23,6 +23,6 @@ export class LateConnection {
       return withClusterView({ ...shown, process: 'running' }, answer, cluster.nameOf, cluster.wallMs);
     });
     const first = cluster.members.find((_, index) => answers[index] !== undefined)?.member;
-    return { members: this.#members, topics: first === undefined ? [] : topicsOf(first.topics.owners(), []) };
+    return { members: this.#members, topics: first === undefined ? [] : mergeTopicLists(first.topics.owners(), []) };
   }
 }

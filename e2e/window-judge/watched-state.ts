@@ -1,6 +1,6 @@
 /** Builds the window's state from a simulated cluster, with the code that `ClusterWatch` uses for a real one. */
 import { AlertLog, levelOf } from '../../electron/watch/alert-log.ts';
-import { topicsOf, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
+import { mergeTopicLists, withClusterView, withObservation } from '../../electron/watch/member-views.ts';
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
 import { aConnection, aHost, aLab, aMember, aPlan } from '../../electron/contract/testing/states.ts';
@@ -83,7 +83,7 @@ export class WatchedState implements Listener {
     this.#state = { ...this.#state, data: { ...this.#state.data, writing: [{ from: 0, until }] } };
     if (now - this.#tickedAt >= tickMs) {
       const [first, ...others] = answering.map(({ topics }) => topics.owners());
-      if (first !== undefined) this.#state = { ...this.#state, topics: topicsOf(first, others) };
+      if (first !== undefined) this.#state = { ...this.#state, topics: mergeTopicLists(first, others) };
       this.#log.tick(now, answering.length === all.length);
       this.#tickedAt = now;
     }

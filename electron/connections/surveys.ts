@@ -12,7 +12,7 @@ import { memberState, updateMember } from '../watch/member-state.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { Ask } from '../watch/survey/answers.ts';
 import { SubscriptionCheck, type Subscriber } from '../watch/survey/subscription-check.ts';
-import { Surveyor, type Known } from '../watch/survey/surveyor.ts';
+import { Surveyor, type ServerFacts } from '../watch/survey/surveyor.ts';
 import { influxSection, usedInflux, type UsedInflux } from './used-influx.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { askingInflux } from './recent-data.ts';
@@ -167,7 +167,7 @@ export class Surveys {
     updateMember(this.#options, name, (shown) => ({ ...shown, survey }));
   }
 
-  #knownOf(name: string): Known {
+  #knownOf(name: string): ServerFacts {
     const { store, cluster } = this.#options;
     const report = cluster.isForeign(name) ? null : (memberState(this.#options, name)?.report ?? null);
     return { report, topics: store.state.topics.map(({ topic }) => topic) };

@@ -4,7 +4,7 @@ import { getCluster, type ClusterBody } from '../../member/api/routes/cluster.ts
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
 import type { Programs } from '../system/programs.ts';
-import { reportOf } from '../watch/member-reports.ts';
+import { toShownReport } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import {
   checkRollout,
@@ -134,7 +134,7 @@ const isPassing = (code: string): boolean =>
   code === 'data-overdue' || (isWarningCode(code) && warningKinds[code].isQuiet === true);
 
 function warningLines(cluster: Pick<ClusterBody, 'warnings' | 'report'>): readonly string[] {
-  const { warnings } = reportOf(cluster, null, 0);
+  const { warnings } = toShownReport(cluster, null, 0);
   return warnings
     .filter(({ code }) => !aboutUnlikeTasks.includes(code) && !isPassing(code))
     .map(({ code, summary, detail }) => cleanText(detail === '' || aboutHandlers.includes(code) ? summary : detail));

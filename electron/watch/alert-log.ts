@@ -26,6 +26,7 @@ import { instantMs, instantNs } from './instant.ts';
 import { LateNames } from './late-names.ts';
 import { handlerResults, isRetried, type HandlerResult } from '../contract/handler-results.ts';
 
+/** An alert that has arrived in the lab's inbox. */
 export interface InboxDelivery {
   readonly topic: string;
   readonly event: string;
@@ -82,6 +83,7 @@ interface Entry {
 
 type EventObservation = Extract<StampedObservation, EventRef>;
 
+/** The records of the latest alert events, each with its steps, its deliveries and its outcome. */
 export class AlertLog {
   private readonly options: AlertLogOptions;
   private readonly names: LateNames;
@@ -99,44 +101,53 @@ export class AlertLog {
    */
   private wholeSince: number | null = null;
 
-  /** `known` contains the records from earlier runs, newest first. */
-  constructor(options: AlertLogOptions, known: readonly AlertRecord[] = []) {
+  /** `earlierRecords` contains the records from earlier runs, newest first. */
+  constructor(options: AlertLogOptions, earlierRecords: readonly AlertRecord[] = []) {
     this.options = options;
     this.names = new LateNames(options.nameOf);
-    for (const record of known.toReversed()) {
+
+    for (const record of earlierRecords.toReversed()) {
       const publishedAt = record.steps.find(({ did }) => did === 'published')?.at ?? null;
       this.add({ record: copyOf(record), publishedAt, timeNs: undefined, isSettled: false });
     }
   }
 
+  /** Adds a member's observation to the record of its event. Those that are about no event are ignored. */
   observe(observation: StampedObservation): void {
     if (!isEventObservation(observation)) return;
+
     this.nameMembers();
-    const entry = this.entries.get(observation.key) ?? this.firstMention(observation);
+    const entry = this.entries.get(observation.key) ?? this.addFirstMention(observation);
     const { record } = entry;
     entry.timeNs ??= instantNs(observation.eventTime);
     entry.isSettled ||= settles(observation);
     if ('isStateOnly' in observation) entry.isStateOnly = true;
+
     // A silence that ends publishes the event that it held.
     if (holdOf(record) !== null) record.outcome = 'pending';
     if (observation.kind === 'published') {
       entry.publishedAt = Math.min(entry.publishedAt ?? Number.POSITIVE_INFINITY, observation.at);
       if (record.owners.length === 0) record.owners = observation.owners.map(this.names.nameOf);
     }
+
     if ('task' in observation && observation.task !== undefined) record.task = observation.task;
     if (observation.kind === 'inline-handled') record.inline = true;
-    if (observation.kind === 'delivered-twice') record.cause = causes[observation.cause];
+    if (observation.kind === 'delivered-twice') record.cause = duplicateCauses[observation.cause];
     record.facts = factsOf(observation) ?? record.facts;
+
     const step = stepOf(observation, this.names.nameOf);
     if (step !== null) addStep(record.steps, step);
     if (step?.did === 'attempted') this.claimDelivery(entry, step.member);
     this.touched.add(entry);
   }
 
+  /** Adds a delivery to the record of its event, or holds it back until a member has mentioned that event. */
   deliver(delivery: InboxDelivery): void {
-    if (this.attach(delivery)) return;
+    const isAttached = this.attach(delivery);
+    if (isAttached) return;
+
     if (this.options.isObserved()) this.held.push(delivery);
-    else this.unexplained(delivery);
+    else this.recordUnexplained(delivery);
   }
 
   /**
@@ -148,18 +159,30 @@ export class AlertLog {
    */
   tick(now: number, isWhole: boolean): void {
     this.nameMembers();
-    this.wholeSince = isWhole || this.options.isRemote === true ? (this.wholeSince ?? now) : null;
+    if (isWhole || this.options.isRemote === true) this.wholeSince ??= now;
+    else this.wholeSince = null;
+
     this.attachHeld();
     const due = this.held.filter(({ at }) => now - at >= heldMs);
     this.held = this.held.filter(({ at }) => now - at < heldMs);
-    for (const delivery of due) this.unexplained(delivery);
-    if (this.wholeSince === null) return;
+    for (const delivery of due) this.recordUnexplained(delivery);
+
+    if (this.wholeSince !== null) this.markLost(now, this.wholeSince);
+  }
+
+  private markLost(now: number, wholeSince: number): void {
     for (const entry of this.entries.values()) {
       const { record } = entry;
       if (record.outcome !== 'pending') continue;
-      if (this.options.hasBacklog(record.topic) || (isRetried(record) && record.isRemote !== true)) entry.heldAt = now;
-      const from = Math.max(entry.publishedAt ?? record.steps[0]?.at ?? now, this.wholeSince, entry.heldAt ?? 0);
-      if (now - from < Math.max(1, record.owners.length) * this.options.delayPerMemberMs() + lostMarginMs) continue;
+
+      const isStillHeld = this.options.hasBacklog(record.topic) || (isRetried(record) && record.isRemote !== true);
+      if (isStillHeld) entry.heldAt = now;
+
+      const beganAt = entry.publishedAt ?? record.steps[0]?.at ?? now;
+      const waitedMs = now - Math.max(beganAt, wholeSince, entry.heldAt ?? 0);
+      const limitMs = Math.max(1, record.owners.length) * this.options.delayPerMemberMs() + lostMarginMs;
+      if (waitedMs < limitMs) continue;
+
       record.outcome = record.isRemote === true ? 'unknown' : 'lost';
       this.touched.add(entry);
     }
@@ -175,7 +198,7 @@ export class AlertLog {
       (entry) => (entry.publishedAt ?? 0) <= publishedBy || outcomeOf(entry) !== 'pending',
     );
     for (const entry of due) this.touched.delete(entry);
-    return due.map((entry) => this.settled(entry));
+    return due.map((entry) => this.finishRecord(entry));
   }
 
   private nameMembers(): void {
@@ -188,31 +211,29 @@ export class AlertLog {
   }
 
   /** The observations of a busy or frozen member can come after its delivery got a record. They continue that record. */
-  private firstMention(observation: EventObservation): Entry {
+  private addFirstMention(observation: EventObservation): Entry {
     const { key, topic, event, eventTime, level } = observation;
-    const begun = this.moments
-      .get(momentOf({ event, at: msOf(eventTime) }))
-      ?.find(({ record, timeNs, isMentioned }) => {
-        const isSame = record.topic === topic && record.level === levelOf(level) && timeNs === instantNs(eventTime);
-        return isSame && isMentioned === false;
-      });
+    const begun = this.entriesAt({ event, at: msOf(eventTime) }).find(({ record, timeNs, isMentioned }) => {
+      const isSame = record.topic === topic && record.level === levelOf(level) && timeNs === instantNs(eventTime);
+      return isSame && isMentioned === false;
+    });
     if (begun === undefined) return this.create(key, observation, eventTime);
+
     begun.isMentioned = true;
     this.entries.set(key, begun);
     return begun;
   }
 
-  private unexplained(delivery: InboxDelivery): void {
+  private recordUnexplained(delivery: InboxDelivery): void {
     const key = `inbox ${delivery.topic} ${delivery.event} ${delivery.time} ${delivery.level}`;
-    if (!this.entries.has(key)) this.create(key, { ...delivery, key }, delivery.time).isMentioned = false;
+    if (!this.entries.has(key)) {
+      const entry = this.create(key, delivery, delivery.time);
+      entry.isMentioned = false;
+    }
     this.attach(delivery);
   }
 
-  private create(
-    key: string,
-    event: { topic: string; event: string; level: string; key: string },
-    time: string,
-  ): Entry {
+  private create(key: string, event: { topic: string; event: string; level: string }, time: string): Entry {
     const record: AlertRecord = {
       key,
       topic: event.topic,
@@ -230,6 +251,7 @@ export class AlertLog {
       cause: null,
       ...(this.options.isRemote === true ? { isRemote: true } : {}),
     };
+
     const entry: Entry = { record, publishedAt: null, timeNs: instantNs(time), isSettled: false };
     this.add(entry);
     if (this.entries.size > recordLimit * 1.2) this.forgetOldest();
@@ -240,6 +262,10 @@ export class AlertLog {
     const moment = momentOf(entry.record);
     this.entries.set(entry.record.key, entry);
     this.moments.set(moment, [...(this.moments.get(moment) ?? []), entry]);
+  }
+
+  private entriesAt(moment: Pick<AlertRecord, 'event' | 'at'>): readonly Entry[] {
+    return this.moments.get(momentOf(moment)) ?? [];
   }
 
   private forgetOldest(): void {
@@ -262,28 +288,34 @@ export class AlertLog {
     const sender = delivery.member === null ? null : this.options.nameOf(delivery.member);
     const load = ({ deliveries }: AlertRecord): number =>
       deliveries.length + deliveries.filter(({ member }) => member === sender).length;
+
     let best: Entry | undefined;
-    for (const entry of this.moments.get(momentOf({ event: delivery.event, at: msOf(delivery.time) })) ?? []) {
+    for (const entry of this.entriesAt({ event: delivery.event, at: msOf(delivery.time) })) {
       const { record } = entry;
       if (record.level !== delivery.level || entry.timeNs !== timeNs) continue;
       if (record.topic !== delivery.topic && !record.inline && taskOfTopic(record.topic) === undefined) continue;
+
       // Several events can have the same ID, level and time, for example if they come from different groups. A delivery
       // does not say which one it belongs to, so choose the event with the fewest deliveries, above all from this sender.
       if (best === undefined || load(record) < load(best.record)) best = entry;
     }
+
     return best;
   }
 
   /** Corrects a guess of `entryFor`, now that the member has said which event it sent. */
   private claimDelivery(entry: Entry, member: string): void {
-    const isOwn = (one: { readonly member: string | null }): boolean => one.member === member;
+    const isByMember = (item: { readonly member: string | null }): boolean => item.member === member;
     const { record } = entry;
-    if (record.deliveries.some(isOwn)) return;
-    for (const other of this.moments.get(momentOf(record)) ?? []) {
+    if (record.deliveries.some(isByMember)) return;
+
+    for (const other of this.entriesAt(record)) {
       const { topic, level, deliveries, steps } = other.record;
-      const index = deliveries.findIndex(isOwn);
+      const index = deliveries.findIndex(isByMember);
       const isAlike = topic === record.topic && level === record.level && other.timeNs === entry.timeNs;
-      if (!isAlike || index < 0 || steps.some((step) => step.did === 'attempted' && isOwn(step))) continue;
+      const wasAttempted = steps.some((step) => step.did === 'attempted' && isByMember(step));
+      if (!isAlike || index < 0 || wasAttempted) continue;
+
       record.deliveries.push(...deliveries.splice(index, 1));
       record.deliveries.sort((a, b) => a.at - b.at);
       other.record.outcome = 'pending';
@@ -296,6 +328,7 @@ export class AlertLog {
   private attach(delivery: InboxDelivery): boolean {
     const entry = this.entryFor(delivery);
     if (entry === undefined) return false;
+
     const member = delivery.member === null ? null : this.options.nameOf(delivery.member);
     entry.record.deliveries.push({ member, at: delivery.at, path: delivery.path });
     this.touched.add(entry);
@@ -303,28 +336,36 @@ export class AlertLog {
   }
 
   private attachHeld(): void {
-    this.held = this.held.filter((delivery) => !this.attach(delivery));
+    const stillHeld: InboxDelivery[] = [];
+    for (const delivery of this.held) {
+      const isAttached = this.attach(delivery);
+      if (!isAttached) stillHeld.push(delivery);
+    }
+    this.held = stillHeld;
   }
 
   /** Whether an owner has dropped a recovery without knowing that another owner had sent the alert. */
   private wasNeeded({ topic, event, level, at, steps }: AlertRecord): boolean {
     const closed = steps.find(({ did }) => did === 'handled');
+
     let told: AlertRecord | undefined;
     for (const { record } of this.entries.values()) {
       const isSent = record.event === event && record.topic === topic && fateOf(record) === 'delivered';
       if (isSent && record.at >= (told?.at ?? 0)) told = record;
     }
     if (closed === undefined || told === undefined || told.at >= at || told.level === level) return false;
+
     // An owner that has only held the alert back does not know that another one has sent it.
     return !told.steps.some(
       (step) => step.member === closed.member && step.did !== 'inhibited' && step.at <= closed.at,
     );
   }
 
-  private settled(entry: Entry): AlertRecord {
+  private finishRecord(entry: Entry): AlertRecord {
     const { record } = entry;
     record.latencyMs = latencyOf(record);
     record.outcome = outcomeOf(entry);
+
     if (entry.isStateOnly === true && record.outcome === 'unchanged' && this.wasNeeded(record)) record.outcome = 'lost';
     if (record.outcome === 'duplicate') record.cause ??= this.options.causeOf(record);
     return copyOf(record);
@@ -350,17 +391,13 @@ function copyOf(record: AlertRecord): AlertRecord {
 export function asWrittenToday(record: AlertRecord): AlertRecord {
   const steps = record.steps.map((step) => (isOldFailure(step) ? { ...step, did: 'failed' as const } : step));
   const published = steps.find(({ did }) => did === 'published');
-  const known: Partial<AlertRecord> = record;
-  const owners = known.owners ?? (published === undefined ? [] : readPublishedNote(published));
-  const renewed = { ...record, facts: known.facts ?? null, owners, steps, latencyMs: latencyOf({ ...record, steps }) };
-  return {
-    ...renewed,
-    outcome: outcomeOf({
-      record: renewed,
-      isSettled: steps.some(({ did }) => did === 'told'),
-      isStateOnly: record.outcome === 'unchanged',
-    }),
-  };
+  const stored: Partial<AlertRecord> = record;
+  const owners = stored.owners ?? (published === undefined ? [] : readPublishedNote(published));
+  const renewed = { ...record, facts: stored.facts ?? null, owners, steps, latencyMs: latencyOf({ ...record, steps }) };
+
+  const isSettled = steps.some(({ did }) => did === 'told');
+  const outcome = outcomeOf({ record: renewed, isSettled, isStateOnly: record.outcome === 'unchanged' });
+  return { ...renewed, outcome };
 }
 
 function factsOf(observation: EventObservation): AlertRecord['facts'] {
@@ -373,54 +410,83 @@ function outcomeOf(entry: Pick<Entry, 'record' | 'isSettled' | 'isStateOnly'>): 
   const { record, isSettled, isStateOnly } = entry;
   if (holdOf(record) !== null) return 'unsent';
   if (record.inline) return 'inline';
+
   const results = handlerResults(record);
   const has = (state: HandlerResult['state']): boolean => results.some((result) => result.state === state);
   if (has('retrying')) return record.outcome === 'unknown' ? 'unknown' : 'pending';
+
   const isHandled = record.steps.some(({ did }) => did === 'handled');
   if (!isHandled && !isSettled && record.deliveries.length === 0) return record.outcome;
+
   const wasSent = record.deliveries.length > 0 || has('accepted');
-  if (wasSent && isDuplicate(record, results)) return 'duplicate';
-  if (wasSent) return has('given-up') && !hasAllArrived(record, results) ? 'partial' : 'once';
+  if (wasSent) {
+    if (isDuplicate(record, results)) return 'duplicate';
+    return has('given-up') && !hasAllArrived(record, results) ? 'partial' : 'once';
+  }
+
   if (has('merged') && !has('given-up')) return 'unchanged';
-  if (isHandled) return has('given-up') ? 'failed' : isStateOnly === true ? 'unchanged' : 'unsent';
+  if (isHandled) {
+    if (has('given-up')) return 'failed';
+    return isStateOnly === true ? 'unchanged' : 'unsent';
+  }
+
   if (record.steps.some(broughtNothingNew)) return 'unchanged';
-  // Only the completion was observed. Its owner may have got through where another one failed.
+  return outcomeFromCompletion(record);
+}
+
+/** The outcome if only the completion was observed. Its owner may have got through where another one failed. */
+function outcomeFromCompletion(record: AlertRecord): AlertRecord['outcome'] {
   const isCompleter = (member: string): boolean =>
     record.steps.some(({ did, note }) => did === 'told' && note === toldNote(member));
   const isGivenUp = record.steps.some(
     ({ did, member }) => did === 'gave-up' || (did === 'failed' && isCompleter(member)),
   );
-  return isGivenUp ? 'failed' : record.isRemote === true ? 'unknown' : 'once';
+
+  if (isGivenUp) return 'failed';
+  return record.isRemote === true ? 'unknown' : 'once';
 }
 
-/** A request that timed out may have reached the inbox, although its handler has given up later. A path stands for a handler. */
+/**
+ * Whether the inbox has a delivery from every handler. A request that timed out may have reached the inbox, although
+ * its handler has given up later. A path stands for a handler.
+ */
 function hasAllArrived({ deliveries, steps }: AlertRecord, results: readonly HandlerResult[]): boolean {
   const sender = steps.find(({ did }) => did === 'handled')?.member;
-  return new Set(deliveries.filter(({ member }) => member === sender).map(({ path }) => path)).size >= results.length;
+  const paths = deliveries.filter(({ member }) => member === sender).map(({ path }) => path);
+  return new Set(paths).size >= results.length;
 }
 
 /** Whether one handler's receiver got the event twice. Two owners that served different handlers made no duplicate. */
 function isDuplicate({ deliveries, steps }: AlertRecord, results: readonly HandlerResult[]): boolean {
   if (results.some(({ acceptedBy }) => acceptedBy.length > 1)) return true;
+
   // A sender may have died before it reported its attempt, or a request that timed out may have arrived all the same.
   // Then only the inbox knows. A path stands for a handler, unless the sender has reported as many handlers.
   return deliveries.some(({ member, path, at }) => {
     const onPath = deliveries.filter((other) => other.path === path);
-    const own = onPath.filter((other) => other.member === member).length;
+    const fromSender = onPath.filter((other) => other.member === member);
     const reported = results.filter(({ acceptedBy }) => member !== null && acceptedBy.includes(member)).length;
-    // A sender repeats a request after a failure or a restart. Once it has handled the event, no report is still to come.
-    const firstAt = onPath.find((other) => other.member === member)?.at ?? 0;
+
+    const hasOtherSender = fromSender.length < onPath.length;
+    if (reported === 0 && hasOtherSender) return true;
+    if (fromSender.length <= Math.max(1, reported)) return false;
+
     // A topic's only owner asks nobody after a restart. Its first request then stays unreported.
+    const firstAt = fromSender[0]?.at ?? 0;
     const isUnreported = reported === 0 && at - firstAt > heldMs;
-    const mayRepeat =
-      isUnreported ||
-      steps.some(
-        (step) =>
-          step.member === member &&
-          (step.did === 'failed' || ((step.did === 'asking' || step.did === 'handled') && step.at > firstAt)),
-      );
-    return (reported === 0 && own < onPath.length) || ((member === null || mayRepeat) && own > Math.max(1, reported));
+    if (member === null || isUnreported) return true;
+
+    return steps.some((step) => step.member === member && explainsRepeat(step, firstAt));
   });
+}
+
+/**
+ * Whether a sender's step shows that its extra request was a repeat. It repeats one after a failure or a restart.
+ * Once it has handled the event, no report of another handler is still to come.
+ */
+function explainsRepeat({ did, at }: AlertStep, firstDeliveryAt: number): boolean {
+  if (did === 'failed') return true;
+  return (did === 'asking' || did === 'handled') && at > firstDeliveryAt;
 }
 
 function broughtNothingNew(step: AlertStep): boolean {
@@ -439,6 +505,7 @@ function settles(observation: EventObservation): boolean {
   );
 }
 
+/** Whether an observation is about one alert event. */
 export function isEventObservation(observation: StampedObservation): observation is EventObservation {
   return 'key' in observation && 'eventTime' in observation;
 }
@@ -448,20 +515,30 @@ export function levelOf(text: string): LevelName {
   return text === 'INFO' || text === 'WARNING' || text === 'CRITICAL' ? text : 'OK';
 }
 
-/** A day of retries makes thousands of attempts, so a member's failures with one handler share a step. */
+/**
+ * Inserts a step in the order of time. A day of retries makes thousands of attempts, so a member's failures with one
+ * handler share a step.
+ */
 function addStep(steps: AlertStep[], step: AlertStep): void {
   const isSame = (other: AlertStep): boolean =>
     other.did === step.did &&
     other.member === step.member &&
     (step.did === 'asking' || readHandlerNote(other).handler === readHandlerNote(step).handler);
+
   // While a receiver is down, the owners ask each other again after every delay.
   if (step.did === 'asking' && steps.some(isSame)) return;
+
   const earlier = step.failures === undefined ? undefined : steps.find(isSame);
   if (earlier !== undefined && step.failures !== undefined) {
     const { count, times } = earlier.failures ?? { count: 1, times: [earlier.at] };
     const failures = { ...step.failures, count: count + 1, times: [...times, step.at].slice(-failureTimesLimit) };
     steps[steps.indexOf(earlier)] = { ...step, at: earlier.at, failures };
-  } else if (steps.length < stepLimit) steps.splice(steps.findLastIndex(({ at }) => at <= step.at) + 1, 0, step);
+    return;
+  }
+
+  if (steps.length >= stepLimit) return;
+  const position = steps.findLastIndex(({ at }) => at <= step.at) + 1;
+  steps.splice(position, 0, step);
 }
 
 const askReasons = {
@@ -472,7 +549,7 @@ const askReasons = {
 } as const;
 
 /** The text for each permitted cause of a duplicate delivery (rule D25). */
-const causes = {
+const duplicateCauses = {
   'first-owner': 'the first owner handled it as well',
   'delay-ran-out': 'the delay expired under load',
   'owner-failed': 'an owner crashed, froze or was cut off while it was handling the alert',
@@ -489,6 +566,7 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
     note,
   });
   const names = (ids: readonly string[]): string => ids.map(nameOf).join(', ');
+
   switch (observation.kind) {
     case 'published': {
       const rank = observation.owners.indexOf(observation.observer);

@@ -9,9 +9,16 @@ import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, type InboxDelivery } from './alert-log.ts';
 import { nextOneIn } from './event-sampling.ts';
 import type { Access } from './http-call.ts';
-import { MemberClient } from './member-client.ts';
+import { MemberClient, type TaskStates } from './member-client.ts';
 import { memberState, nameOf, updateMember } from './member-state.ts';
-import { asksForTopics, asksForView, tasksOf, topicsOf, withClusterView, withObservation } from './member-views.ts';
+import {
+  asksForTopics,
+  asksForView,
+  mergeTaskLists,
+  mergeTopicLists,
+  withClusterView,
+  withObservation,
+} from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
 import { publishedAt } from '../contract/alert-times.ts';
@@ -43,6 +50,7 @@ const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
  */
 const floodedTellMs = 30_000;
 
+/** An observation, with the name of the member that has made it. */
 export interface Noticed extends ReadObservation {
   readonly member: string;
 }
@@ -72,7 +80,7 @@ export interface ClusterWatchOptions {
   /** Corrects a time that this member has reported, if its clock is known to be wrong. */
   readonly trueTime?: (name: string, at: number) => number;
   /** Called with each batch of observations. */
-  readonly onObservations: (noticed: readonly Noticed[]) => void;
+  readonly onObservations: (observations: readonly Noticed[]) => void;
   /** Called with the alerts in the state that have changed, oldest first, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
   /** Called with the member list that a member returned, or with the reason the request failed. */
@@ -81,7 +89,7 @@ export interface ClusterWatchOptions {
   readonly onSampling?: (oneIn: number) => void;
 }
 
-interface Watched {
+interface WatchedMember {
   readonly name: string;
   readonly client: MemberClient;
   readonly stream: ObservationStream;
@@ -89,14 +97,15 @@ interface Watched {
   /** The size of the observations since `sampledAt`. */
   sentBytes: number;
   answeredAt: number;
-  soon: NodeJS.Timeout | null;
+  readTimer: NodeJS.Timeout | null;
   reading: Promise<void> | null;
   readiness?: { readonly isReady: boolean | null; readonly at: number };
 }
 
+/** Keeps the state store up to date with what the opened members report. */
 export class ClusterWatch {
   private readonly options: ClusterWatchOptions;
-  private readonly watched = new Map<string, Watched>();
+  private readonly watched = new Map<string, WatchedMember>();
   private readonly alerts: AlertLog;
   /** The keys of the alerts that have changed since the last call to `onAlerts`. */
   private readonly untold = new Set<string>();
@@ -115,6 +124,7 @@ export class ClusterWatch {
 
   constructor(options: ClusterWatchOptions) {
     this.options = options;
+
     const { store, causeOf, delayPerMemberMs } = options;
     const isObserved = (): boolean => [...this.watched.values()].some(({ isConnected }) => isConnected);
     const hasBacklog = (name: string): boolean =>
@@ -123,6 +133,7 @@ export class ClusterWatch {
       { nameOf: nameOf(options), isObserved, causeOf, delayPerMemberMs, hasBacklog, isRemote: this.isRemote },
       store.state.alerts,
     );
+
     this.timer = setInterval(() => this.refresh(), refreshMs);
   }
 
@@ -130,40 +141,43 @@ export class ClusterWatch {
   open({ name, url, access }: MemberAddress): void {
     this.close(name);
     this.dropReport(name);
+
     const client = new MemberClient(url, access);
     const stream = new ObservationStream({
       ask: (after, answer) => client.observations(after, answer, this.oneIn),
-      onObservations: (read) =>
-        this.noticed(
-          name,
-          read.map((one) => this.inTrueTime(name, one)),
-        ),
+      onObservations: (batch) => {
+        const corrected = batch.map((read) => this.inTrueTime(name, read));
+        this.applyObservations(name, corrected);
+      },
       onConnected: (isConnected) => {
         watched.isConnected = isConnected;
         if (isConnected) this.readSoon(watched);
       },
     });
-    const watched: Watched = {
+
+    const watched: WatchedMember = {
       name,
       client,
       stream,
       isConnected: false,
       sentBytes: 0,
       answeredAt: 0,
-      soon: null,
+      readTimer: null,
       reading: null,
     };
     this.watched.set(name, watched);
+
     void this.read(watched);
-    this.topicsSoon();
+    this.readTopicsSoon();
   }
 
   close(name: string): void {
     const watched = this.watched.get(name);
     if (watched === undefined) return;
+
     this.watched.delete(name);
     watched.stream.close();
-    if (watched.soon !== null) clearTimeout(watched.soon);
+    if (watched.readTimer !== null) clearTimeout(watched.readTimer);
   }
 
   /**
@@ -172,13 +186,14 @@ export class ClusterWatch {
    */
   delivered(delivery: InboxDelivery): void {
     this.alerts.deliver(delivery);
-    this.alertsSoon();
+    this.showAlertsSoon();
   }
 
   dispose(): void {
     clearInterval(this.timer);
     if (this.topicsTimer !== null) clearTimeout(this.topicsTimer);
     for (const name of this.watched.keys()) this.close(name);
+
     this.isFlooded = false;
     this.showAlerts();
     this.tellAlerts();
@@ -193,45 +208,53 @@ export class ClusterWatch {
   private inTrueTime(name: string, read: ReadObservation): ReadObservation {
     const at = this.options.trueTime?.(name, read.observation.at) ?? read.observation.at;
     if (at === read.observation.at) return read;
+
     const observation = { ...read.observation, at };
     return { observation, text: JSON.stringify(observation) };
   }
 
-  private noticed(name: string, read: readonly ReadObservation[]): void {
+  private applyObservations(name: string, read: readonly ReadObservation[]): void {
     this.options.onObservations(read.map(({ observation, text }) => ({ member: name, observation, text })));
     const watched = this.watched.get(name);
+
     for (const { observation, text } of read) {
       if (watched !== undefined) watched.sentBytes += text.length;
       updateMember(this.options, name, (shown) => withObservation(shown, observation, nameOf(this.options)));
       this.alerts.observe(observation);
+
       if (watched !== undefined && asksForView(observation)) this.readSoon(watched);
-      if (asksForTopics(observation)) this.topicsSoon();
+      if (asksForTopics(observation)) this.readTopicsSoon();
     }
-    this.alertsSoon();
+    this.showAlertsSoon();
   }
 
   private get isRemote(): boolean {
     return this.options.onSampling !== undefined;
   }
 
-  private sample(): void {
+  /** Follows fewer or more of a remote cluster's events, to keep its busiest stream within the budget. */
+  private adjustSampling(): void {
     const seconds = (Date.now() - this.sampledAt) / 1_000;
     if (!this.isRemote || seconds < sampleMs / 1_000) return;
-    const all = [...this.watched.values()];
-    const oneIn = nextOneIn(this.oneIn, Math.max(0, ...all.map(({ sentBytes }) => sentBytes)) / seconds);
+
+    const members = [...this.watched.values()];
+    const mostBytes = Math.max(0, ...members.map(({ sentBytes }) => sentBytes));
+    const oneIn = nextOneIn(this.oneIn, mostBytes / seconds);
     this.sampledAt = Date.now();
-    for (const watched of all) watched.sentBytes = 0;
+    for (const watched of members) watched.sentBytes = 0;
     if (oneIn === this.oneIn) return;
+
     this.oneIn = oneIn;
-    for (const { stream } of all) stream.reconnect();
+    for (const { stream } of members) stream.reconnect();
     this.options.onSampling?.(oneIn);
   }
 
   private refresh(): void {
-    this.sample();
+    this.adjustSampling();
     for (const watched of this.watched.values()) void this.read(watched);
-    this.topicsSoon();
+    this.readTopicsSoon();
     void this.readTasks();
+
     const isWhole = this.options.store.state.members.every(
       ({ name }) => this.options.canAnswer(name) && this.watched.get(name)?.isConnected === true,
     );
@@ -243,9 +266,9 @@ export class ClusterWatch {
     if (!this.isFlooded || Date.now() - this.toldAt >= floodedTellMs) this.tellAlerts();
   }
 
-  private readSoon(watched: Watched): void {
-    watched.soon ??= setTimeout(() => {
-      watched.soon = null;
+  private readSoon(watched: WatchedMember): void {
+    watched.readTimer ??= setTimeout(() => {
+      watched.readTimer = null;
       void this.read(watched);
     }, soonMs);
   }
@@ -254,38 +277,58 @@ export class ClusterWatch {
    * Reads a member's view of the cluster, with at most one request in flight. If the member is frozen, its last known
    * view is kept and shown with its age.
    */
-  private read(watched: Watched): Promise<void> {
+  private read(watched: WatchedMember): Promise<void> {
     if (!this.options.canAnswer(watched.name)) return Promise.resolve();
+
     // If a request is already in progress, return its promise, so that the caller still waits for the member's
     // response.
-    watched.reading ??= this.ask(watched).finally(() => {
+    watched.reading ??= this.fetchView(watched).finally(() => {
       watched.reading = null;
     });
     return watched.reading;
   }
 
-  private async ask(watched: Watched): Promise<void> {
+  private async fetchView(watched: WatchedMember): Promise<void> {
+    const { name } = watched;
     const view = await watched.client.cluster();
-    if (view.ok && view.value.report === undefined && Date.now() - (watched.readiness?.at ?? 0) >= readyEveryMs)
-      watched.readiness = { isReady: await watched.client.isReady(), at: Date.now() };
-    if (this.watched.get(watched.name) !== watched) return;
-    const shown = memberState(this.options, watched.name);
+    if (view.ok && view.value.report === undefined) await this.refreshReadiness(watched);
+
+    const isClosed = this.watched.get(name) !== watched;
+    if (isClosed) return;
+
+    const shown = memberState(this.options, name);
     if (view.ok && shown !== undefined) {
       watched.answeredAt = Date.now();
-      const trueTime = (at: number): number => this.options.trueTime?.(watched.name, at) ?? at;
-      const said = { ...view.value, isReady: watched.readiness?.isReady ?? null };
-      const value = withClusterView(shown, said, nameOf(this.options), Date.now(), trueTime);
+      const trueTime = (at: number): number => this.options.trueTime?.(name, at) ?? at;
+      const reported = { ...view.value, isReady: watched.readiness?.isReady ?? null };
+      const value = withClusterView(shown, reported, nameOf(this.options), Date.now(), trueTime);
       this.options.store.changeRoutinely({ part: 'member', value });
-    } else if (Date.now() - watched.answeredAt > silentMs) this.dropReport(watched.name);
-    this.options.onView?.(watched.name, view);
-    if (view.ok && !this.isRemote) await this.noteCandidates(watched.name, view.value);
+    } else if (Date.now() - watched.answeredAt > silentMs) {
+      this.dropReport(name);
+    }
+
+    this.options.onView?.(name, view);
+    if (view.ok && !this.isRemote) await this.noteCandidates(name, view.value);
   }
 
-  /** A newcomer owns topics only some time after it is listed as alive, and no observation marks that moment. */
+  /** Asks a member before 0.6.0 whether it is ready, if that is due. Later ones say so in their report. */
+  private async refreshReadiness(watched: WatchedMember): Promise<void> {
+    if (Date.now() - (watched.readiness?.at ?? 0) < readyEveryMs) return;
+
+    const isReady = await watched.client.isReady();
+    watched.readiness = { isReady, at: Date.now() };
+  }
+
+  /**
+   * Reads the owners again if the members that may own topics have changed. A newcomer owns topics only some time
+   * after it is listed as alive, and no observation marks that moment.
+   */
   private async noteCandidates(name: string, { members }: ClusterView): Promise<void> {
     const candidates = members.filter((member) => member['may-own'] !== false).map(({ id }) => id);
     if (candidates.join() === memberState(this.options, name)?.candidates?.join()) return;
-    if (await this.readTopics()) updateMember(this.options, name, (shown) => ({ ...shown, candidates }));
+
+    const hasReadOwners = await this.readTopics();
+    if (hasReadOwners) updateMember(this.options, name, (shown) => ({ ...shown, candidates }));
   }
 
   private dropReport(name: string): void {
@@ -293,72 +336,87 @@ export class ClusterWatch {
   }
 
   /** Schedules a refresh of the topics. Throttled to once a second, regardless of the number of alerts. */
-  private topicsSoon(): void {
-    this.topicsTimer ??= setTimeout(
-      () => {
-        this.topicsTimer = null;
-        void this.readTopics();
-      },
-      Math.max(soonMs, this.topicsAt + (this.isRemote ? refreshMs : topicsEveryMs) - Date.now()),
-    );
+  private readTopicsSoon(): void {
+    if (this.topicsTimer !== null) return;
+
+    const everyMs = this.isRemote ? refreshMs : topicsEveryMs;
+    const waitMs = Math.max(soonMs, this.topicsAt + everyMs - Date.now());
+    this.topicsTimer = setTimeout(() => {
+      this.topicsTimer = null;
+      void this.readTopics();
+    }, waitMs);
   }
 
-  /** Returns false if the member has not answered. */
+  /** Reads the topics and their owners. Returns false if the member has not answered. */
   private async readTopics(): Promise<boolean> {
     const reading = ++this.topicsReadings.begun;
     this.topicsAt = Date.now();
     const { store, canAnswer } = this.options;
+
     // Always query the first responsive member. If members took turns, the topic list would flip back and forth
     // whenever the two sides of a split disagree about the owners.
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
     const answer = await this.watched.get(first?.name ?? '')?.client.topics();
     if (answer?.ok !== true) return false;
+
     // Only its owners know whether they still hold an event that is overdue.
     const overdue = Date.now() - overdueMs;
     const isOverdue = store.state.alerts.some((alert) => alert.outcome === 'pending' && publishedAt(alert) < overdue);
     const others = [...this.watched].filter(([name]) => isOverdue && name !== first?.name && canAnswer(name));
     const answers = await Promise.all(others.map(([, { client }]) => client.topics()));
     if (reading < this.topicsReadings.shown) return true;
+
     this.topicsReadings.shown = reading;
-    const value = topicsOf(
-      answer.value,
-      answers.flatMap((other) => (other.ok ? other.value : [])),
-    );
+    const otherLists = answers.filter((other) => other.ok).map((other) => other.value);
+    const value = mergeTopicLists(answer.value, otherLists);
     if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });
     return true;
   }
 
-  /** Only in a lab that has started. A remote cluster may have thousands of tasks, and it is asked as little as possible. */
+  /**
+   * Reads which tasks run, but only in a lab that has started. A remote cluster may have thousands of tasks, and it is
+   * asked as little as possible.
+   */
   private async readTasks(): Promise<void> {
     const { store, canAnswer } = this.options;
     if (this.isRemote || this.isReadingTasks || store.state.lab.status !== 'running') return;
+
     this.isReadingTasks = true;
     const asked = [...this.watched.values()].filter(({ name }) => canAnswer(name));
     const answers = await Promise.all(
-      asked.map(async ({ name, client }) => [name, await client.taskStates()] as const),
+      asked.map(async ({ name, client }) => ({ name, answer: await client.taskStates() })),
     );
     this.isReadingTasks = false;
-    const lists = new Map(answers.flatMap(([name, answer]) => (answer.ok ? [[name, answer.value] as const] : [])));
-    // A member that has not answered may be the one that runs a task.
-    if (lists.size < asked.length || store.state.lab.status !== 'running') return;
-    const value = asked.length === 0 ? null : tasksOf(lists);
+    if (store.state.lab.status !== 'running') return;
+
+    const lists = new Map<string, TaskStates>();
+    for (const { name, answer } of answers) {
+      // A member that has not answered may be the one that runs a task.
+      if (!answer.ok) return;
+      lists.set(name, answer.value);
+    }
+
+    const value = asked.length === 0 ? null : mergeTaskLists(lists);
     if (JSON.stringify(value) !== JSON.stringify(store.state.tasks)) store.changeRoutinely({ part: 'tasks', value });
   }
 
-  private alertsSoon(): void {
+  private showAlertsSoon(): void {
     this.alertsTimer ??= setTimeout(() => this.showAlerts(), this.isFlooded ? flood.everyMs : alertsEveryMs);
   }
 
   private showAlerts(): void {
     if (this.alertsTimer !== null) clearTimeout(this.alertsTimer);
     this.alertsTimer = null;
+
     const wasFlooded = this.isFlooded;
     const changed = this.alerts.changed(wasFlooded ? Date.now() - flood.youngMs : Infinity);
     this.isFlooded = changed.length >= flood.alerts;
+
     // During a flood, the newest alerts are held back. Schedule another update, so that they appear even if nothing
     // else happens.
-    if (wasFlooded) this.alertsSoon();
+    if (wasFlooded) this.showAlertsSoon();
     if (changed.length === 0) return;
+
     for (const { key } of changed) this.untold.add(key);
     this.options.store.changeRoutinely(...changed.map((value) => ({ part: 'alert' as const, value })));
   }
@@ -367,6 +425,7 @@ export class ClusterWatch {
   private tellAlerts(): void {
     const changed = this.options.store.state.alerts.filter(({ key }) => this.untold.has(key));
     if (changed.length > 0) this.options.onAlerts(changed.toReversed());
+
     this.untold.clear();
     this.toldAt = Date.now();
   }

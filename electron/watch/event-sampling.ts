@@ -10,8 +10,9 @@ const mostOneIn = 4_096;
 export function nextOneIn(oneIn: number, sentPerSecond: number): number {
   const load = sentPerSecond / bytesPerSecond;
   if (load > 0.25 && load <= 1) return oneIn;
-  return Math.min(
-    mostOneIn,
-    Math.max(1, oneIn * 2 ** Math.ceil(Math.log2(Math.max(load, 1 / 8) * (load > 1 ? 1 : 2)))),
-  );
+
+  // When following more events again, aim at half of the budget, and at most quadruple their share.
+  const factor = load > 1 ? load : Math.max(2 * load, 1 / 4);
+  const powerOfTwo = 2 ** Math.ceil(Math.log2(factor));
+  return Math.min(mostOneIn, Math.max(1, oneIn * powerOfTwo));
 }

@@ -23,6 +23,7 @@ export interface Access {
   readonly isCompressed?: boolean;
 }
 
+/** The options of one request. It is a GET with a timeout of 5 s, unless they say otherwise. */
 export interface HttpCall extends Access {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly body?: string;
@@ -37,37 +38,41 @@ export interface HttpCall extends Access {
 const largestBodyBytes = 256 << 20;
 
 /** Resolves with the response, whatever its status. Returns an error only if there was no response. */
-export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpAnswer, string>> {
-  return httpExchange(url, call).then((answer) => (answer.ok ? answer : err(reasonOf(answer.error))));
+export async function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpAnswer, string>> {
+  const answer = await httpExchange(url, call);
+  return answer.ok ? answer : err(describeError(answer.error));
 }
 
 /** Like `httpCall`, with the system's own error. */
 export function httpExchange(url: string, call: HttpCall): Promise<Result<HttpAnswer, Error>> {
   const timeoutMs = call.timeoutMs ?? 5_000;
+
   return new Promise((resolve) => {
-    const asked = openRequest(url, call, (response) => {
+    const outgoing = openRequest(url, call, (response) => {
       const chunks: Buffer[] = [];
       response.on('data', (chunk: Buffer) => chunks.push(chunk));
       response.on('end', () => {
         clearTimeout(timer);
-        resolve(answerOf(response, Buffer.concat(chunks)));
+        resolve(decodeAnswer(response, Buffer.concat(chunks)));
       });
       response.on('error', (error) => resolve(err(error)));
     });
-    const timer = setTimeout(() => asked.destroy(new Error(`no response within ${timeoutMs / 1_000} s`)), timeoutMs);
-    asked.on('error', (error) => {
+
+    const timer = setTimeout(() => outgoing.destroy(new Error(`no response within ${timeoutMs / 1_000} s`)), timeoutMs);
+    outgoing.on('error', (error) => {
       clearTimeout(timer);
       resolve(err(error));
     });
-    asked.end(call.body);
+    outgoing.end(call.body);
   });
 }
 
-/** For a response that is read as it comes. The caller must end the request, and handle its errors. */
+/** Starts a request whose response is read as it comes. The caller must end the request, and handle its errors. */
 export function openRequest(url: string, call: HttpCall, answer: (response: IncomingMessage) => void): ClientRequest {
   const { socket, agent } = call;
   const isSecure = url.startsWith('https:');
   const tls = { rejectUnauthorized: call.skipVerify !== true };
+
   const options = {
     method: call.method ?? 'GET',
     agent,
@@ -81,21 +86,24 @@ export function openRequest(url: string, call: HttpCall, answer: (response: Inco
       ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),
     },
   };
-  return (isSecure ? secureRequest : request)(url, options, answer);
+
+  const send = isSecure ? secureRequest : request;
+  return send(url, options, answer);
 }
 
-function answerOf({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, Error>> {
+function decodeAnswer({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, Error>> {
   const answer = (body: Buffer) => ok({ status: statusCode, body: body.toString(), headers, sentBytes: sent.length });
   if (headers['content-encoding'] !== 'gzip' || sent.length === 0) return Promise.resolve(answer(sent));
   return new Promise((resolve) =>
-    gunzip(sent, { maxOutputLength: largestBodyBytes }, (error, body) =>
-      resolve(error === null ? answer(body) : err(new Error(`the response can't be decompressed: ${error.message}`))),
-    ),
+    gunzip(sent, { maxOutputLength: largestBodyBytes }, (error, body) => {
+      if (error === null) resolve(answer(body));
+      else resolve(err(new Error(`the response can't be decompressed: ${error.message}`)));
+    }),
   );
 }
 
 /** If a host name resolves to several addresses, the failure is an AggregateError, which has no message of its own. */
-function reasonOf(error: Error): string {
+function describeError(error: Error): string {
   if (!(error instanceof AggregateError)) return error.message;
   return error.errors.map(errorText).join('; ');
 }
@@ -111,12 +119,14 @@ export async function jsonCall(
 
 /** The JSON from a successful response, or the server's error message. */
 export function jsonOf({ status, body }: HttpAnswer): Result<unknown, string> {
-  const parsed = parse(body);
+  const parsed = parseBody(body);
   if (status >= 200 && status < 300) return ok(parsed);
-  return err(statedError(parsed) ?? (body.trim() === '' ? `HTTP status ${status}` : body.trim().slice(0, 500)));
+
+  const fallback = body.trim().slice(0, 500) || `HTTP status ${status}`;
+  return err(statedError(parsed) ?? fallback);
 }
 
-function parse(text: string): unknown {
+function parseBody(text: string): unknown {
   try {
     return text === '' ? null : JSON.parse(text);
   } catch {

@@ -9,8 +9,12 @@ const pattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d
 export function instantNs(text: string): bigint | undefined {
   const match = pattern.exec(text);
   if (match === null) return undefined;
-  const seconds = Date.parse(`${match[1] ?? ''}${match[3] ?? ''}`) / 1000;
-  return Number.isNaN(seconds) ? undefined : BigInt(seconds) * 1_000_000_000n + BigInt((match[2] ?? '').padEnd(9, '0'));
+
+  const [, dateAndTime = '', fraction = '', zone = ''] = match;
+  const seconds = Date.parse(dateAndTime + zone) / 1000;
+  if (Number.isNaN(seconds)) return undefined;
+
+  return BigInt(seconds) * 1_000_000_000n + BigInt(fraction.padEnd(9, '0'));
 }
 
 /** Milliseconds since 1970, rounded down. Undefined if the text has a different format. */

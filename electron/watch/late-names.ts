@@ -3,6 +3,7 @@ import type { AlertRecord } from '../contract/state.ts';
 
 type Names = Pick<AlertRecord, 'owners' | 'steps'>;
 
+/** Remembers the member IDs that had no name yet, so that alert records can be corrected once they have one. */
 export class LateNames {
   private readonly lookUp: (memberId: string) => string;
   private readonly unnamed = new Set<string>();
@@ -22,16 +23,18 @@ export class LateNames {
   learned(): ((record: Names) => Names) | null {
     const ids = [...this.unnamed].filter((id) => this.lookUp(id) !== id);
     if (ids.length === 0) return null;
+
     for (const id of ids) this.unnamed.delete(id);
-    const named = (text: string): string =>
+    const replaceIds = (text: string): string =>
       text.replaceAll(/[^\s,:]+/g, (word) => (ids.includes(word) ? this.lookUp(word) : word));
+
     return ({ owners, steps }) => ({
-      owners: owners.map(named),
+      owners: owners.map(replaceIds),
       steps: steps.map((step) => ({
         ...step,
-        member: named(step.member),
-        note: named(step.note),
-        ...(step.unable === undefined ? {} : { unable: step.unable.map(named) }),
+        member: replaceIds(step.member),
+        note: replaceIds(step.note),
+        ...(step.unable === undefined ? {} : { unable: step.unable.map(replaceIds) }),
       })),
     });
   }

@@ -3,6 +3,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import { StringDecoder } from 'node:string_decoder';
 
 export interface LineStreamOptions {
+  /** Creates the request. The stream ends it, and handles its errors. */
   readonly ask: (answer: (response: IncomingMessage) => void) => ClientRequest;
   /** Called with each batch of lines. */
   readonly onLines: (lines: readonly string[]) => void;
@@ -16,9 +17,10 @@ export interface LineStreamOptions {
 const retryMs = 500;
 const lineLimit = 1 << 20;
 
+/** A stream of lines that connects at once, and stays connected until it is closed. */
 export class LineStream {
   private readonly options: LineStreamOptions;
-  private asked: ClientRequest | null = null;
+  private request: ClientRequest | null = null;
   private timer: NodeJS.Timeout | null = null;
   private isClosed = false;
   private isConnected = false;
@@ -31,21 +33,21 @@ export class LineStream {
   close(): void {
     this.isClosed = true;
     if (this.timer !== null) clearTimeout(this.timer);
-    this.asked?.destroy();
-    this.tell(false);
+    this.request?.destroy();
+    this.setConnected(false);
   }
 
   /** Sends the request again, for example because its parameters have changed. */
   reconnect(): void {
-    this.asked?.destroy();
+    this.request?.destroy();
   }
 
   private connect(): void {
-    const asked = this.options.ask((response) => this.read(response));
-    this.asked = asked;
-    asked.on('error', () => this.again());
-    asked.on('close', () => this.again());
-    asked.end();
+    const request = this.options.ask((response) => this.read(response));
+    this.request = request;
+    request.on('error', () => this.handleDisconnect());
+    request.on('close', () => this.handleDisconnect());
+    request.end();
   }
 
   private read(response: IncomingMessage): void {
@@ -56,41 +58,46 @@ export class LineStream {
       this.options.onRefused?.(response.statusCode ?? 0);
       return;
     }
-    this.tell(true);
+
+    this.setConnected(true);
     const decoder = new StringDecoder('utf8');
     let text = '';
-    let isWaiting = false;
-    const take = (): void => {
-      isWaiting = false;
+    let isEmitQueued = false;
+
+    const emitLines = (): void => {
+      isEmitQueued = false;
       const lines = text.split('\n');
       text = lines.pop() ?? '';
       if (text.length > lineLimit) response.destroy();
       if (lines.length > 0) this.options.onLines(lines);
     };
+
     response.on('data', (chunk: Buffer) => {
       text += decoder.write(chunk);
       // Servers often send each line as a separate chunk. Node emits chunks that arrive together back to back, so
       // deferring `take` to a microtask lets it process all of them in one call.
-      if (!isWaiting) queueMicrotask(take);
-      isWaiting = true;
+      if (!isEmitQueued) queueMicrotask(emitLines);
+      isEmitQueued = true;
     });
   }
 
   /** Schedules a single retry, whether the error or the close event came first. */
-  private again(): void {
-    this.tell(false);
+  private handleDisconnect(): void {
+    this.setConnected(false);
     if (this.isClosed || this.timer !== null) return;
+
     if (this.options.onEnded !== undefined) {
       this.close();
       return this.options.onEnded();
     }
+
     this.timer = setTimeout(() => {
       this.timer = null;
       this.connect();
     }, retryMs);
   }
 
-  private tell(isConnected: boolean): void {
+  private setConnected(isConnected: boolean): void {
     if (this.isConnected === isConnected) return;
     this.isConnected = isConnected;
     this.options.onConnected?.(isConnected);

@@ -12,7 +12,7 @@ import { dutiesPath, topicPath } from '../../member/api/paths.ts';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, jsonCall, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
-import type { Said } from './member-reports.ts';
+import type { SelfReport } from './member-reports.ts';
 
 const status = z.enum(['alive', 'suspect', 'dead', 'left']);
 const clusterView = z.object({
@@ -87,7 +87,7 @@ export class MemberClient extends ApiClient {
     return answer.ok && answer.value.status === 204;
   }
 
-  cluster(): Promise<Result<ClusterView & Said, string>> {
+  cluster(): Promise<Result<ClusterView & SelfReport, string>> {
     return this.read('/cluster', clusterView);
   }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reportOf } from './member-reports.ts';
+import { toShownReport } from './member-reports.ts';
 
 test('reads the sentences of 0.5.0, and takes one that it does not know for a risk', () => {
   const warnings = [
@@ -7,7 +7,7 @@ test('reads the sentences of 0.5.0, and takes one that it does not know for a ri
     'the HTTPS certificate expires soon: it is valid until May',
     'something new has happened',
   ];
-  const report = reportOf({ warnings, isReady: false }, null, 0);
+  const report = toShownReport({ warnings, isReady: false }, null, 0);
   expect([report.tasks, report.startedAt]).toEqual([null, null]);
   expect(report.warnings.map(({ impact, summary }) => `${impact}: ${summary}`)).toEqual([
     'stops: handler "pager" of topic "infra" has given up on 2 events',

@@ -8,7 +8,7 @@ import type { LabMember, LabTask, MemberView, TopicOwners } from '../contract/st
 import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';
 import type { TaskStates } from './member-client.ts';
-import { reportOf, type Said } from './member-reports.ts';
+import { toShownReport, type SelfReport } from './member-reports.ts';
 
 type Names = (memberId: string) => string;
 
@@ -18,27 +18,33 @@ type Names = (memberId: string) => string;
  */
 export function withClusterView(
   member: LabMember,
-  view: ClusterView & Said,
+  view: ClusterView & SelfReport,
   nameOf: Names,
   seenAt: number,
   trueTime = (at: number): number => at,
 ): LabMember {
   const views = view.members.map((other): MemberView => {
     const name = nameOf(other.id);
-    const known = member.views.find((known) => known.member === name);
-    const isSame = known !== undefined && known.status === other.status && known.incarnation === other.incarnation;
-    const since = instantMs(other.since);
+    const previous = member.views.find((earlier) => earlier.member === name);
+    const isSame =
+      previous !== undefined && previous.status === other.status && previous.incarnation === other.incarnation;
+
+    const reportedSince = instantMs(other.since);
+    const since = reportedSince === undefined ? seenAt : trueTime(reportedSince);
     return {
       member: name,
       status: other.status,
       incarnation: other.incarnation,
-      since: isSame ? known.since : since === undefined ? seenAt : trueTime(since),
-      deadAt: other.status === 'suspect' ? (known?.deadAt ?? null) : null,
+      since: isSame ? previous.since : since,
+      deadAt: other.status === 'suspect' ? (previous?.deadAt ?? null) : null,
     };
   });
-  const releases = Object.fromEntries(
-    view.members.flatMap(({ id, release }) => (release ? [[nameOf(id), release]] : [])),
-  );
+
+  const releases: Record<string, string> = {};
+  for (const { id, release } of view.members) {
+    if (release) releases[nameOf(id)] = release;
+  }
+
   const { 'member-id': id, state: clusterState, 'cluster-id': clusterId } = view;
   return {
     ...member,
@@ -48,7 +54,7 @@ export function withClusterView(
     views,
     releases,
     seenAt,
-    report: reportOf(view, member.report ?? null, seenAt),
+    report: toShownReport(view, member.report ?? null, seenAt),
   };
 }
 
@@ -57,7 +63,7 @@ export function withObservation(member: LabMember, observation: StampedObservati
   switch (observation.kind) {
     case 'status': {
       const { status, incarnation, at } = observation;
-      return changed(member, nameOf(observation.member), (view) => ({
+      return withView(member, nameOf(observation.member), (view) => ({
         status,
         incarnation,
         since: view?.status === status ? view.since : at,
@@ -66,7 +72,7 @@ export function withObservation(member: LabMember, observation: StampedObservati
     }
     case 'suspected': {
       const { at, incarnation, timeoutMs } = observation;
-      return changed(member, nameOf(observation.member), (view) => ({
+      return withView(member, nameOf(observation.member), (view) => ({
         status: 'suspect',
         incarnation,
         since: view?.status === 'suspect' ? view.since : at,
@@ -75,7 +81,7 @@ export function withObservation(member: LabMember, observation: StampedObservati
     }
     case 'suspicion-confirmed': {
       const deadAt = observation.at + observation.remainingMs;
-      return changed(member, nameOf(observation.member), (view) =>
+      return withView(member, nameOf(observation.member), (view) =>
         view?.status === 'suspect' ? { ...view, deadAt } : undefined,
       );
     }
@@ -92,21 +98,27 @@ export function withObservation(member: LabMember, observation: StampedObservati
 }
 
 /** The topics as one member lists them, each with the largest backlog that it or one of the `others` reports. */
-export function topicsOf({ topics }: ClusterTopics, others: readonly ClusterTopics[]): TopicOwners[] {
+export function mergeTopicLists({ topics }: ClusterTopics, others: readonly ClusterTopics[]): TopicOwners[] {
   const held = others.flatMap((other) => other.topics).filter(({ pending }) => pending > 0);
-  return topics.map(({ topic, level, owners, pending, handlers }) => ({
-    topic,
-    level: levelOf(level),
-    owners: owners.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id),
-    pending: Math.max(pending, ...held.filter((other) => other.topic === topic).map((other) => other.pending)),
-    handlers,
-  }));
+
+  return topics.map(({ topic, level, owners, pending, handlers }) => {
+    const ranked = owners.toSorted((a, b) => a.rank - b.rank);
+    const pendingElsewhere = held.filter((other) => other.topic === topic).map((other) => other.pending);
+    return {
+      topic,
+      level: levelOf(level),
+      owners: ranked.map(({ id }) => id),
+      pending: Math.max(pending, ...pendingElsewhere),
+      handlers,
+    };
+  });
 }
 
 /** Merges the members' lists of tasks, which are given by the member's name. An enabled task that is about to start counts as running. */
-export function tasksOf(lists: ReadonlyMap<string, TaskStates>): LabTask[] {
+export function mergeTaskLists(lists: ReadonlyMap<string, TaskStates>): LabTask[] {
   const tasks = new Map<string, LabTask>();
-  for (const [member, list] of lists)
+
+  for (const [member, list] of lists) {
     for (const { id, status, executing, error } of list) {
       const task = tasks.get(id) ?? { id, isRunning: false, disabledOn: [], error: '' };
       if (status === 'disabled') task.disabledOn.push(member);
@@ -114,6 +126,8 @@ export function tasksOf(lists: ReadonlyMap<string, TaskStates>): LabTask[] {
       else task.error = error;
       tasks.set(id, task);
     }
+  }
+
   return [...tasks.values()];
 }
 
@@ -129,7 +143,8 @@ export function asksForTopics(observation: StampedObservation): boolean {
   );
 }
 
-function changed(
+/** Replaces or adds a member's view of the member `name`. If `next` returns undefined, nothing changes. */
+function withView(
   member: LabMember,
   name: string,
   next: (view: MemberView | undefined) => Omit<MemberView, 'member'> | undefined,
@@ -137,6 +152,8 @@ function changed(
   const index = member.views.findIndex((view) => view.member === name);
   const view = next(member.views[index]);
   if (view === undefined) return member;
-  const whole = { ...view, member: name };
-  return { ...member, views: index < 0 ? [...member.views, whole] : member.views.with(index, whole) };
+
+  const namedView = { ...view, member: name };
+  const views = index < 0 ? [...member.views, namedView] : member.views.with(index, namedView);
+  return { ...member, views };
 }

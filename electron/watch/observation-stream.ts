@@ -20,6 +20,7 @@ export interface ObservationStreamOptions {
   readonly onConnected: (isConnected: boolean) => void;
 }
 
+/** Passes on each of a member's observations once, across disconnects. */
 export class ObservationStream {
   private readonly lines: LineStream;
   private run = '';
@@ -29,7 +30,7 @@ export class ObservationStream {
     this.lines = new LineStream({
       ask: (answer) => ask(this.seq, answer),
       onLines: (lines) => {
-        const read = lines.flatMap((text) => this.take(text));
+        const read = lines.flatMap((text) => this.parseIfNew(text));
         if (read.length > 0) onObservations(read);
       },
       onConnected,
@@ -44,14 +45,16 @@ export class ObservationStream {
     this.lines.reconnect();
   }
 
-  private take(text: string): ReadObservation[] {
-    const observation = readObservation(text);
+  private parseIfNew(text: string): ReadObservation[] {
+    const observation = parseObservation(text);
     if (observation === null) return [];
+
     // A different `run` means that the member has restarted, so its sequence numbers start over.
     if (observation.run !== this.run) {
       this.run = observation.run;
       this.seq = 0;
     }
+
     if (observation.seq <= this.seq) return [];
     this.seq = observation.seq;
     return [{ observation, text }];
@@ -59,15 +62,17 @@ export class ObservationStream {
 }
 
 /** Null for a line without an observation, such as the empty lines that keep the connection alive. */
-function readObservation(line: string): StampedObservation | null {
+function parseObservation(line: string): StampedObservation | null {
   let json: unknown;
   try {
     json = JSON.parse(line);
   } catch {
     return null;
   }
+
   if (typeof json !== 'object' || json === null || !('seq' in json) || !('run' in json) || !('kind' in json))
     return null;
+
   // Members of other versions have other kinds and fields, so only those needed to follow the stream are checked.
   return typeof json.seq === 'number' && typeof json.run === 'string' ? (json as StampedObservation) : null;
 }

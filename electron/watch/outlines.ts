@@ -3,16 +3,23 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Outline } from '../../member/health/routes/outline.ts';
 import type { TaskToOutline } from '../../member/tasks/outline-task.ts';
 
+/** Loads the code that compiles and outlines scripts. */
 export const compiler = () => import('../../member/tasks/outline-task.ts');
+/** Loads the code that follows alerts through handlers. */
 export const routing = () => import('../../member/handlers/routes/routes.ts');
 
+/** Compiles a task's script, and returns what it reads and where its alerts go. */
 export async function outlined(task: TaskToOutline): Promise<Outline> {
-  return (await compiler()).outlineOfTask(task);
+  const { outlineOfTask } = await compiler();
+  return outlineOfTask(task);
 }
 
 const longestTurnMs = 10;
 
-/** Thousands of scripts take seconds, and the window needs the host meanwhile. Await the result between two of them. */
+/**
+ * Returns a function to await between the steps of long work. It lets the event loop run every 10 ms, because
+ * thousands of scripts take seconds, and the window needs the host meanwhile.
+ */
 export function turnTaker(): () => Promise<void> {
   let startMs = performance.now();
   return async () => {
@@ -22,10 +29,11 @@ export function turnTaker(): () => Promise<void> {
   };
 }
 
-export async function inTurns<T>(all: Iterable<T>, work: (one: T) => void): Promise<void> {
+/** Does the work for each item, without blocking the event loop for long. */
+export async function inTurns<T>(items: Iterable<T>, work: (item: T) => void): Promise<void> {
   const giveWay = turnTaker();
-  for (const one of all) {
-    work(one);
+  for (const item of items) {
+    work(item);
     await giveWay();
   }
 }

@@ -17,6 +17,7 @@ const pauseMs = 100;
 const flood = { changes: 30, pauseMs: 1_000 };
 const hiddenFlushMs = 1_000;
 
+/** A page that subscribes to the state. */
 export interface Follower {
   /**
    * Called 20 ms after a change, but at most once every 100 ms. While the page is hidden, it is called at most once a
@@ -51,9 +52,12 @@ export class StateStore {
 
   /** Number of changes waiting to be sent to pages. */
   get waiting(): number {
-    return Array.from(this.followers, ({ pending }) => pending.length).reduce((sum, count) => sum + count, 0);
+    let count = 0;
+    for (const { pending } of this.followers) count += pending.length;
+    return count;
   }
 
+  /** Applies changes to the state, and queues them for the pages. */
   change(...changes: readonly Change[]): void {
     this.apply(changes, false);
   }
@@ -75,10 +79,12 @@ export class StateStore {
     return () => this.watchers.delete(watcher);
   }
 
+  /** Sends a page a snapshot, and then the changes. Returns a function that unsubscribes it. */
   follow(follower: Follower): () => void {
     const following: Following = { ...follower, pending: [], seq: 1, sentAt: -Infinity, isFlooded: false, next: null };
     this.followers.add(following);
     follower.listener({ kind: 'snapshot', seq: following.seq, state: this.current });
+
     return () => {
       this.followers.delete(following);
       clearTimeout(following.next?.timer);
@@ -88,14 +94,16 @@ export class StateStore {
   /** Resolves with true when the condition holds, or with false on timeout. */
   until(condition: (state: HostState) => boolean, limitMs: number): Promise<boolean> {
     if (condition(this.current)) return Promise.resolve(true);
+
     return new Promise((resolve) => {
       const finish = (held: boolean): void => {
         clearTimeout(timer);
-        undo();
+        unwatch();
         resolve(held);
       };
+
       const timer = setTimeout(() => finish(false), limitMs);
-      const undo = this.watch((state) => {
+      const unwatch = this.watch((state) => {
         if (condition(state)) finish(true);
       });
     });
@@ -103,10 +111,12 @@ export class StateStore {
 
   private apply(changes: readonly Change[], isRoutine: boolean): void {
     this.current = applyChanges(this.current, changes);
+
     for (const follower of this.followers) {
       follower.pending.push(...changes);
       schedule(follower, isRoutine);
     }
+
     for (const watcher of this.watchers) watcher(this.current, changes);
   }
 }
@@ -116,17 +126,19 @@ function schedule(follower: Following, isRoutine: boolean): void {
   const pause = isRoutine && follower.isFlooded ? flood.pauseMs : pauseMs;
   const dueAt = follower.isVisible() ? Math.max(now + flushMs, follower.sentAt + pause) : now + hiddenFlushMs;
   if (follower.next !== null && follower.next.dueAt <= dueAt) return;
+
   clearTimeout(follower.next?.timer);
   follower.next = { dueAt, timer: setTimeout(() => send(follower), dueAt - now) };
 }
 
 function send(follower: Following): void {
-  const changes = merged(follower.pending);
+  const changes = mergeChanges(follower.pending);
   follower.next = null;
   follower.sentAt = performance.now();
   follower.isFlooded = changes.length >= flood.changes;
   follower.pending = [];
   follower.seq++;
+
   follower.listener({ kind: 'changes', seq: follower.seq, changes });
 }
 
@@ -134,28 +146,37 @@ function send(follower: Following): void {
  * When several changes replace the same item, only the last one is sent, at the position of the first. This preserves
  * the order in which members, alerts and commands appeared.
  */
-function merged(changes: readonly Change[]): Change[] {
+function mergeChanges(changes: readonly Change[]): Change[] {
   const result: Change[] = [];
   const places = new Map<string, number>();
+
   for (const change of changes) {
-    const key = identity(change);
+    const key = changeKey(change);
     const place = places.get(key);
-    if (place !== undefined && result[place]?.part === change.part) result[place] = change;
-    else places.set(key, result.push(change) - 1);
+    if (place !== undefined && result[place]?.part === change.part) {
+      result[place] = change;
+    } else {
+      places.set(key, result.length);
+      result.push(change);
+    }
+
     if (change.part === 'alerts') forgetAlerts(places);
   }
+
   return result;
 }
 
 /**
- * Called when a change replaces the whole alert list. Without this, `merged` could move a later change to one alert
+ * Called when a change replaces the whole alert list. Without this, `mergeChanges` could move a later change to one alert
  * ahead of the new list, and the list would overwrite that change.
  */
 function forgetAlerts(places: Map<string, number>): void {
-  for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);
+  for (const key of places.keys()) {
+    if (key.startsWith('alert')) places.delete(key);
+  }
 }
 
-function identity(change: Change): string {
+function changeKey(change: Change): string {
   switch (change.part) {
     case 'member':
       return `member ${change.value.name}`;

@@ -4,6 +4,7 @@ import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access } from './http-call.ts';
 
+/** What identifies a subscription in InfluxDB. */
 export interface Subscription {
   readonly database: string;
   readonly retentionPolicy: string;
@@ -44,28 +45,41 @@ export async function subscriptionsTo(
 ): Promise<Result<readonly Subscription[], string>> {
   const listed = await listSubscriptions(influx);
   if (!listed.ok) return listed;
-  const own = listed.value.filter(({ destinations }) => destinations.length === 1 && destinations[0] === destination);
-  return ok(own.map(({ database, retentionPolicy, name }) => ({ database, retentionPolicy, name })));
+
+  const exclusive = listed.value.filter(
+    ({ destinations }) => destinations.length === 1 && destinations[0] === destination,
+  );
+  return ok(exclusive.map(({ database, retentionPolicy, name }) => ({ database, retentionPolicy, name })));
 }
 
+/** Lists all subscriptions of the InfluxDB at this URL. */
 export function listSubscriptions(influx: string): Promise<Result<readonly FullSubscription[], string>> {
   return subscriptionsIn((statement) => askInflux(influx, statement));
 }
 
+/** Like `listSubscriptions`, for a caller that has its own way to InfluxDB. */
 export async function subscriptionsIn(ask: AskInflux): Promise<Result<readonly FullSubscription[], string>> {
   const listed = await ask('SHOW SUBSCRIPTIONS');
   if (!listed.ok) return listed;
-  const found = listed.value.flatMap(({ name: database, columns, values }) =>
-    values.flatMap((row) => {
+
+  const subscriptions: FullSubscription[] = [];
+  for (const { name: database, columns, values } of listed.value) {
+    for (const row of values) {
       const cell = (column: string): unknown => row[columns.indexOf(column)];
-      const [retentionPolicy, name, destinations] = [cell('retention_policy'), cell('name'), cell('destinations')];
-      if (typeof retentionPolicy !== 'string' || typeof name !== 'string' || !Array.isArray(destinations)) return [];
-      return [{ database, retentionPolicy, name, mode: String(cell('mode')), destinations: destinations.map(String) }];
-    }),
-  );
-  return ok(found);
+      const retentionPolicy = cell('retention_policy');
+      const name = cell('name');
+      const mode = String(cell('mode'));
+      const destinations = cell('destinations');
+      if (typeof retentionPolicy !== 'string' || typeof name !== 'string' || !Array.isArray(destinations)) continue;
+
+      subscriptions.push({ database, retentionPolicy, name, mode, destinations: destinations.map(String) });
+    }
+  }
+
+  return ok(subscriptions);
 }
 
+/** How many points InfluxDB has sent for a subscription, and how many writes have failed. */
 export interface SentCount {
   readonly points: number;
   readonly failures: number;
@@ -80,10 +94,13 @@ export async function sentCounts(influx: string): Promise<ReadonlyMap<string, Se
   return sentCountsIn(stats.ok ? stats.value : []);
 }
 
+/** Sums up the answer to `subscriberStatistics` for each subscription, by `sentKey`. */
 export function sentCountsIn(stats: Series): ReadonlyMap<string, SentCount> {
   const counts = new Map<string, SentCount>();
+
   for (const { tags, columns, values } of stats) {
     if (tags?.['name'] === undefined) continue;
+
     const key = sentKey({
       database: tags['database'] ?? '',
       retentionPolicy: tags['retention_policy'] ?? '',
@@ -91,6 +108,7 @@ export function sentCountsIn(stats: Series): ReadonlyMap<string, SentCount> {
     });
     const sum = (column: string): number =>
       values.reduce((total, row) => total + Number(row[columns.indexOf(column)] ?? 0), 0);
+
     // There is one row of statistics for each destination.
     const before = counts.get(key) ?? { points: 0, failures: 0 };
     counts.set(key, {
@@ -98,9 +116,11 @@ export function sentCountsIn(stats: Series): ReadonlyMap<string, SentCount> {
       failures: before.failures + sum('writeFailures'),
     });
   }
+
   return counts;
 }
 
+/** A subscription's key in a map of send counts. */
 export function sentKey({ database, retentionPolicy, name }: Subscription): string {
   return JSON.stringify([database, retentionPolicy, name]);
 }
@@ -134,6 +154,7 @@ export function quoted(name: string): string {
 
 type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series']>;
 
+/** Runs one InfluxQL statement on a server that has been chosen beforehand. */
 export type AskInflux = (statement: string) => Promise<Result<Series, string>>;
 
 /** Runs a statement and returns the series from the response. The error includes the statement. */
@@ -142,18 +163,22 @@ export async function askInflux(
   statement: string,
   access: Access = {},
 ): Promise<Result<Series, string>> {
-  const url = `${influx.replace(/\/$/, '')}/query?${new URLSearchParams({ q: statement }).toString()}`;
+  const query = new URLSearchParams({ q: statement }).toString();
+  const url = `${influx.replace(/\/$/, '')}/query?${query}`;
   const answer = await httpCall(url, { ...access, method: 'POST' });
   if (!answer.ok) return err(`InfluxDB at ${withoutLogin(influx)} is not responding: ${answer.error}`);
+
   const { status, body } = answer.value;
-  const read = status === 200 ? parsed(body) : undefined;
+  const read = status === 200 ? parseAnswer(body) : undefined;
   if (read === undefined)
     return err(`InfluxDB responded to ${statement} with status ${status}: ${body.trim().slice(0, 500)}`);
+
   const [result] = read.results;
-  return result?.error === undefined ? ok(result?.series ?? []) : err(`InfluxDB refused ${statement}: ${result.error}`);
+  if (result?.error !== undefined) return err(`InfluxDB refused ${statement}: ${result.error}`);
+  return ok(result?.series ?? []);
 }
 
-function parsed(body: string): z.infer<typeof answerShape> | undefined {
+function parseAnswer(body: string): z.infer<typeof answerShape> | undefined {
   try {
     return answerShape.safeParse(JSON.parse(body)).data;
   } catch {

@@ -14,18 +14,21 @@ import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts
 import { compiler, inTurns, routing } from '../outlines.ts';
 import { configList, handlerList, pageSize, scriptPage, scriptsPath, type Ask, type CountedTask } from './answers.ts';
 
-export interface Definition {
+/** What a survey knows about one task's script. */
+export interface SurveyedScript {
   readonly name: string;
   readonly isStream: boolean;
+  /** The databases that the task reads. */
   readonly places: readonly Place[];
   /** Null if the login may not read the script, or if our compiler doesn't know one of its nodes. */
   readonly outline: KnownOutline | null;
-  /** See `Examined`. */
+  /** Why a text of its alerts can't be rendered, which would stop the task on an original. */
   readonly fatalText: string | undefined;
   /** The same for scripts that differ only in comments and layout. Empty for a hidden one. */
   readonly digest: string;
   /** Changes with each character of the script and its vars. */
   readonly version: string;
+  /** When the task was last changed and enabled. Once that differs, the script is read again. */
   readonly mark: string;
 }
 
@@ -41,8 +44,9 @@ const markOf = (task: CountedTask): string => `${task.modified} ${task['last-ena
 const hashOf = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 
-export class Definitions {
-  readonly #tasks = new Map<string, Definition>();
+/** The scripts of one server's tasks, and the routes of their alerts. */
+export class DefinitionCache {
+  readonly #tasks = new Map<string, SurveyedScript>();
   /** The topic that was read longest ago comes first. */
   readonly #handlers = new Map<string, Handlers>();
   /** `topics` are those on which the routes depend. */
@@ -52,7 +56,7 @@ export class Definitions {
   #config: { readonly sections: unknown; readonly services: Services } | null = null;
   #rounds = 0;
 
-  get(id: string): Definition | undefined {
+  get(id: string): SurveyedScript | undefined {
     return this.#tasks.get(id);
   }
 
@@ -60,49 +64,74 @@ export class Definitions {
     return this.#routed.get(id)?.routes ?? [];
   }
 
-  /** Without them, a task may have a global handler, and a handler's service may be off. */
+  /**
+   * Whether the configuration has been read. Without it, a task may have a global handler, and a handler's service may
+   * be off.
+   */
   get knowsServices(): boolean {
     return this.#config !== null;
   }
 
+  /** Reads what has changed or is due. `isOnce` is for a command, which has no later rounds. */
   async read(tasks: readonly CountedTask[], ask: Ask, isOnce: boolean): Promise<Result<void, string>> {
     const marks = new Map(tasks.map((task) => [task.id, markOf(task)]));
-    for (const id of this.#tasks.keys()) if (!marks.has(id) && this.#tasks.delete(id)) this.#routed.delete(id);
+    for (const id of this.#tasks.keys()) {
+      if (marks.has(id)) continue;
+      this.#tasks.delete(id);
+      this.#routed.delete(id);
+    }
+
     if (this.#rounds % roundsPerPage === 0) await this.#readServices(ask);
-    const duePage = (++this.#rounds / roundsPerPage) % Math.ceil(tasks.length / pageSize);
+    this.#rounds++;
+
+    // This is a whole number only once in `roundsPerPage` rounds. In the others, no page is due.
+    const duePage = (this.#rounds / roundsPerPage) % Math.ceil(tasks.length / pageSize);
     for (let offset = 0; offset < tasks.length; offset += pageSize) {
       const isKnown = tasks.slice(offset, offset + pageSize).every(({ id }) => this.get(id)?.mark === marks.get(id));
       if (isKnown && offset !== duePage * pageSize) continue;
+
       const page = await ask(scriptsPath(offset), scriptPage);
       if (!page.ok) return page;
+
       const reader = await compiler();
-      await inTurns(page.value.body.tasks, (task) => this.#take(task, marks.get(task.id) ?? '', reader));
+      await inTurns(page.value.body.tasks, (task) => this.#cacheScript(task, marks.get(task.id) ?? '', reader));
     }
+
     await this.#readHandlers(ask, isOnce);
     return ok(undefined);
   }
 
-  #take(task: ListedTask, mark: string, { examineTask, codeOf }: Awaited<ReturnType<typeof compiler>>): void {
+  #cacheScript(task: ListedTask, mark: string, { examineTask, codeOf }: Awaited<ReturnType<typeof compiler>>): void {
     const { id, type, dbrps, script, vars } = task;
     const values = Object.entries(vars ?? {})
       .map(([name, { value }]) => JSON.stringify([name, value]))
       .sort();
-    const own = { isStream: type === 'stream', places: dbrps ?? [], version: hashOf([script, values]), mark };
-    const known = this.get(id);
-    if (known?.version === own.version) return void this.#tasks.set(id, { ...known, ...own });
+    const listed = { isStream: type === 'stream', places: dbrps ?? [], version: hashOf([script, values]), mark };
+
+    const cached = this.get(id);
+    if (cached?.version === listed.version) {
+      this.#tasks.set(id, { ...cached, ...listed });
+      return;
+    }
+
     // A hidden line is sent as a comment, so the rest may compile, and mean something else.
     const isHidden = script === '' || script.includes(hiddenText) || script.search(digests) >= 0;
-    const { outline = null, fatalText } = (isHidden ? undefined : examineTask(task)) ?? {};
+    const examined = isHidden ? undefined : examineTask(task);
+    const { outline = null, fatalText } = examined ?? {};
     const digest = isHidden ? '' : hashOf([codeOf(script), values]);
-    this.#tasks.set(id, { ...own, name: ruleNameOf(id, script), outline, fatalText, digest });
+    this.#tasks.set(id, { ...listed, name: ruleNameOf(id, script), outline, fatalText, digest });
     this.#changed.tasks.add(id);
   }
 
-  /** A server refuses this to a limited login, and if `[config-override]` is off. */
+  /**
+   * Reads the configuration of the alert services. A server refuses this to a limited login, and if
+   * `[config-override]` is off.
+   */
   async #readServices(ask: Ask): Promise<void> {
     const read = await ask('/config', configList);
     const sections = read.ok ? read.value.body.sections : undefined;
     if (isDeepStrictEqual(sections, this.#config?.sections)) return;
+
     const { listedServices } = await import('../../../member/handlers/routes/listed-services.ts');
     const options = Object.entries(sections ?? {}).map(
       ([name, { elements }]) => [name, (elements ?? []).map((element) => element.options)] as const,
@@ -111,19 +140,27 @@ export class Definitions {
     for (const id of this.#tasks.keys()) this.#changed.tasks.add(id);
   }
 
-  /** The routes say which topics matter. One that can't be read ends them as `unread`. */
+  /**
+   * Reads the handlers of the topics on the routes, which may lead to more topics. One that can't be read ends its
+   * routes as `unread`.
+   */
   async #readHandlers(ask: Ask, isOnce: boolean): Promise<void> {
-    const most = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
+    const limit = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
     const asked = new Set<string>();
     let again = [...this.#handlers.keys()].slice(0, topicsPerRound.again);
+
     for (;;) {
-      await this.#route();
+      await this.#updateRoutes();
       const used = new Set([...this.#routed.values()].flatMap(({ topics }) => [...topics]));
-      for (const topic of this.#handlers.keys()) if (!used.has(topic)) this.#handlers.delete(topic);
+      for (const topic of this.#handlers.keys()) {
+        if (!used.has(topic)) this.#handlers.delete(topic);
+      }
+
       const fresh = [...used].filter((topic) => !this.#handlers.has(topic) && topic !== hiddenText);
       const due = [...again, ...fresh].filter((topic) => used.has(topic) && !asked.has(topic));
-      if (due.length === 0 || asked.size === most) return;
-      for (const topic of due.slice(0, most - asked.size)) {
+      if (due.length === 0 || asked.size === limit) return;
+
+      for (const topic of due.slice(0, limit - asked.size)) {
         asked.add(topic);
         await this.#readTopic(topic, ask);
       }
@@ -139,13 +176,15 @@ export class Definitions {
     if (handlers !== undefined) this.#handlers.set(topic, handlers);
   }
 
-  async #route(): Promise<void> {
+  async #updateRoutes(): Promise<void> {
     const changed = this.#changed;
     if (changed.tasks.size + changed.topics.size === 0) return;
+
     const { routesOf } = await routing();
     await inTurns(this.#tasks, ([id, { outline }]) => {
       const before = this.#routed.get(id)?.topics ?? [];
       if (!changed.tasks.has(id) && ![...before].some((topic) => changed.topics.has(topic))) return;
+
       const topics = new Set<string>();
       const handlersOf = (topic: string): Handlers | null => {
         // Hardly anybody adds handlers to a script's own topic, and asking would take a request for each alert node.
@@ -153,10 +192,12 @@ export class Definitions {
         topics.add(topic);
         return this.#handlers.get(topic) ?? null;
       };
-      const routes =
-        outline === null ? [] : routesOf(outline, { handlersOf, services: this.#config?.services ?? null });
+
+      const services = this.#config?.services ?? null;
+      const routes = outline === null ? [] : routesOf(outline, { handlersOf, services });
       this.#routed.set(id, { routes, topics });
     });
+
     changed.tasks.clear();
     changed.topics.clear();
   }

@@ -6,11 +6,11 @@ import { warningAboutTasks } from '../../../member/health/tasks/task-report.ts';
 import { unusableName } from '../../../member/health/tasks/unusable.ts';
 import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 
-interface RunningTask {
+export interface RunningTask {
   readonly id: string;
   readonly name: string;
   readonly routes: readonly Route[];
-  /** See `CountedHistory`. */
+  /** It has had errors, and the counters don't show on how many of its points. */
   readonly isInDoubt: boolean;
 }
 
@@ -23,27 +23,25 @@ const doubt = {
   remedy: "The server's log has the errors. Check the names and types of the fields.",
 } as const;
 
+/** The warnings that only an original needs, beside those of the judge. */
 export function originalWarnings(tasks: readonly RunningTask[]): readonly Warning[] {
+  const warnings = unusableTopicHandlers(tasks);
+
   const doubtful = tasks.filter(({ isInDoubt }) => isInDoubt).map((task) => ({ ...task, error: '' }));
-  return [...unusable(tasks), ...(doubtful.length === 0 ? [] : [warningAboutTasks(doubt, doubtful)])];
+  if (doubtful.length > 0) warnings.push(warningAboutTasks(doubt, doubtful));
+  return warnings;
 }
 
 /** The handlers of topics that can't send. The judge finds those in scripts. */
-function unusable(tasks: readonly RunningTask[]): readonly Warning[] {
-  const blocked = tasks
-    .flatMap(({ routes }) => routes.filter(isSending))
-    .flatMap((route) =>
-      route.end.obstacle === null || route.via.at(-1)?.origin !== 'topic'
-        ? []
-        : { reason: route.end.obstacle, subject: unusableName(route), shown: receiverName(route) },
-    );
-  return Array.from(
-    grouped(blocked, ({ reason }) => reason),
-    ([reason, own]) => {
-      const subjects = [...new Set(own.map(({ subject }) => subject))];
-      const names = [...new Set(own.map(({ shown }) => shown))].sort((a, b) => a.localeCompare(b));
-      const who = `the ${names.length === 1 ? 'handler' : 'handlers'} ${fewNames(names)}`;
-      return finding('handler-unusable', subjects, `${who} can't send, because ${reason}`);
-    },
-  );
+function unusableTopicHandlers(tasks: readonly RunningTask[]): Warning[] {
+  const sending = tasks.flatMap(({ routes }) => routes.filter(isSending));
+  const blocked = sending.filter(({ end, via }) => end.obstacle !== null && via.at(-1)?.origin === 'topic');
+  const byReason = grouped(blocked, ({ end }) => end.obstacle);
+
+  return Array.from(byReason, ([reason, routes]) => {
+    const subjects = [...new Set(routes.map(unusableName))];
+    const names = [...new Set(routes.map(receiverName))].sort((a, b) => a.localeCompare(b));
+    const noun = names.length === 1 ? 'handler' : 'handlers';
+    return finding('handler-unusable', subjects, `the ${noun} ${fewNames(names)} can't send, because ${reason}`);
+  });
 }

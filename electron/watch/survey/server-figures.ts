@@ -15,13 +15,16 @@ interface Reading {
   readonly points: ReadonlyMap<string, number>;
 }
 
-function readingOf(body: unknown, at: number): Reading {
+function parseReading(body: unknown, at: number): Reading {
   const points = new Map<string, number>();
   let ticks = 0;
+
   for (const { db, rp, measurement, points: count } of countsIn(body)?.arrivals ?? []) {
-    if (db !== '_kapacitor') points.set(`${db}.${rp}`, (points.get(`${db}.${rp}`) ?? 0) + count);
+    const name = `${db}.${rp}`;
+    if (db !== '_kapacitor') points.set(name, (points.get(name) ?? 0) + count);
     else if (measurement === 'runtime') ticks = count;
   }
+
   return { at, ticks, points };
 }
 
@@ -29,17 +32,21 @@ function readingOf(body: unknown, at: number): Reading {
  * The API has no uptime, so the start is estimated from the ticks. They come at the default `stats-interval`, unless the
  * readings show another pace. Null if `[stats]` is off.
  */
-function startOf(first: Reading, last: Reading): number | null {
+function estimateStart(first: Reading, last: Reading): number | null {
   if (last.ticks === 0) return null;
-  const [watchedMs, ticks] = [last.at - first.at, last.ticks - first.ticks];
+
+  const watchedMs = last.at - first.at;
+  const ticks = last.ticks - first.ticks;
   const isUsual = ticks === 0 || Math.abs(watchedMs / usualTickMs - ticks) < 2;
-  return first.at - (first.ticks + 0.5) * (isUsual ? usualTickMs : watchedMs / ticks);
+  const tickMs = isUsual ? usualTickMs : watchedMs / ticks;
+  return first.at - (first.ticks + 0.5) * tickMs;
 }
 
+/** The readings of one server's statistics, and the rates that they show. */
 export class ServerFigures {
-  /** Null until they have been read. */
+  /** The figures for the page. Null until they have been read. */
   shown: Survey['server'] = null;
-  /** Its subscriptions in InfluxDB are named after one of these. */
+  /** The server's cluster ID and server ID. Its subscriptions in InfluxDB are named after one of these. */
   ids: readonly string[] = [];
   #first: Reading | null = null;
   #previous: Reading | null = null;
@@ -61,32 +68,47 @@ export class ServerFigures {
     if (this.#previous === null) this.#dueAt = 0;
   }
 
-  /** Call this when the server has been away, because it may have restarted. */
+  /** Forgets the readings. Call this when the server has been away, because it may have restarted. */
   expire(): void {
     this.#dueAt = 0;
-    this.#first = this.#previous = this.#last = null;
+    this.#first = null;
+    this.#previous = null;
+    this.#last = null;
   }
 
-  /** A proxy may block this route. The figures then stay unknown, and the tasks are still judged. */
+  /**
+   * Takes a reading, if one is due. A proxy may block this route. The figures then stay unknown, and the tasks are
+   * still judged.
+   */
   async read(ask: Ask, now: () => number): Promise<void> {
     if (now() < this.#dueAt) return;
+
     const answer = await ask('/debug/vars', serverVars);
     if (!answer.ok) return;
+
     const { body, bytes } = answer.value;
-    const reading = readingOf(body, now());
-    if (reading.ticks < (this.#last?.ticks ?? 0)) this.expire();
+    const reading = parseReading(body, now());
+    const hasRestarted = reading.ticks < (this.#last?.ticks ?? 0);
+    if (hasRestarted) this.expire();
+
     const before = this.#last;
     this.#first ??= reading;
     this.#previous = before;
     this.#last = reading;
     this.ids = [body.cluster_id, body.server_id];
-    const startedAt = startOf(this.#first, reading);
+
+    const startedAt = estimateStart(this.#first, reading);
     // The first rate is the average since the start. If that is unknown, it takes a second reading.
     const since = before?.at ?? startedAt;
     if (since === null) return;
-    const rateOf = (name: string, count: number): number =>
-      (1_000 * Math.max(0, count - (before?.points.get(name) ?? 0))) / Math.max(1, reading.at - since);
-    const databases = Object.fromEntries(Array.from(reading.points, ([name, count]) => [name, rateOf(name, count)]));
+
+    const spanMs = Math.max(1, reading.at - since);
+    const databases: Record<string, number> = {};
+    for (const [name, count] of reading.points) {
+      const newPoints = Math.max(0, count - (before?.points.get(name) ?? 0));
+      databases[name] = (1_000 * newPoints) / spanMs;
+    }
+
     this.shown = { version: body.version, startedAt, databases };
     this.#dueAt = now() + Math.max(25_000, (1_000 * bytes) / bytesPerSecond);
   }

@@ -13,6 +13,7 @@ import {
   type SentCount,
 } from '../subscriptions.ts';
 
+/** An original, as far as its subscriptions are concerned. */
 export interface Subscriber {
   /** Its cluster ID and its server ID. */
   readonly ids: readonly string[];
@@ -22,39 +23,53 @@ export interface Subscriber {
   readonly standsStill: (database: string) => boolean;
 }
 
-const isOf = (ids: readonly string[], { name }: FullSubscription): boolean =>
-  ids.some((id) => name === `kapacitor-${id}`);
-const placeOf = ({ database, retentionPolicy }: FullSubscription): string => `${database}.${retentionPolicy}`;
-/** A login, a path and a query may each hold a secret. */
-const hostOf = (url: string): string => (URL.canParse(url) ? new URL(url).host : 'an invalid address');
+function belongsTo(ids: readonly string[], { name }: FullSubscription): boolean {
+  return ids.some((id) => name === `kapacitor-${id}`);
+}
 
+const subscribedName = ({ database, retentionPolicy }: FullSubscription): string => `${database}.${retentionPolicy}`;
+const placeName = ({ db, rp }: Place): string => `${db}.${rp}`;
+
+/** Names the destinations by their hosts alone, because a login, a path and a query may each hold a secret. */
+function destinationsText(subscriptions: readonly FullSubscription[]): string {
+  const urls = subscriptions.flatMap(({ destinations }) => destinations);
+  const hosts = urls.map((url) => (URL.canParse(url) ? new URL(url).host : 'an invalid address'));
+  return fewNames([...new Set(hosts)]);
+}
+
+/** Keeps the last reading of one InfluxDB's subscriptions, and judges it for a server. */
 export class SubscriptionCheck {
-  #all: readonly FullSubscription[] = [];
+  #subscriptions: readonly FullSubscription[] = [];
   #databases: ReadonlySet<unknown> = new Set();
   #counts: ReadonlyMap<string, SentCount> = new Map();
   readonly #dropped = new DroppedWrites();
   readonly #failing = new Set<string>();
 
-  /** Only a second reading tells whether failures go on. */
+  /** Whether any write to a subscriber has ever failed. Only a second reading tells whether failures go on. */
   get hasErrors(): boolean {
     return this.#dropped.hasFailures || [...this.#counts.values()].some(({ failures }) => failures > 0);
   }
 
+  /** Reads the subscriptions, the databases and the counts of failed writes. */
   async read(ask: AskInflux): Promise<Result<void, string>> {
-    const all = await subscriptionsIn(ask);
-    if (!all.ok) return all;
+    const subscriptions = await subscriptionsIn(ask);
+    if (!subscriptions.ok) return subscriptions;
+
     const databases = await ask('SHOW DATABASES');
     if (!databases.ok) return databases;
+
     const stats = await ask(subscriberStatistics);
     const rows = stats.ok ? stats.value : [];
     const counts = sentCountsIn(rows);
     this.#dropped.take(rows);
+
     for (const [key, { points, failures }] of counts) {
       const before = this.#counts.get(key) ?? { points: 0, failures: 0 };
       if (points > before.points || failures === 0) this.#failing.delete(key);
       else if (failures > before.failures) this.#failing.add(key);
     }
-    this.#all = all.value;
+
+    this.#subscriptions = subscriptions.value;
     this.#databases = new Set(databases.value.flatMap(({ values }) => values.flat()));
     this.#counts = counts;
     return ok(undefined);
@@ -62,48 +77,48 @@ export class SubscriptionCheck {
 
   /** The databases of the tasks that get points neither from a subscription nor from anywhere else. */
   missing({ ids, readers, standsStill }: Subscriber): readonly string[] {
-    const subscribed = new Set(this.#all.filter((one) => isOf(ids, one)).map(placeOf));
-    const nameOf = ({ db, rp }: Place): string => `${db}.${rp}`;
-    const unfed = readers.filter((places) =>
-      places.map(nameOf).every((name) => !subscribed.has(name) && standsStill(name)),
-    );
-    return [
-      ...new Set(
-        unfed
-          .flat()
-          .filter(({ db }) => this.#databases.has(db))
-          .map(nameOf),
-      ),
-    ];
+    const subscribed = new Set(this.#subscriptionsFor(ids).map(subscribedName));
+    const getsNoPoints = (name: string): boolean => !subscribed.has(name) && standsStill(name);
+
+    const unfedReaders = readers.filter((places) => places.map(placeName).every(getsNoPoints));
+    const existing = unfedReaders.flat().filter(({ db }) => this.#databases.has(db));
+    return [...new Set(existing.map(placeName))];
   }
 
-  /** `everyId` has the IDs of all servers, or is null while those of one are unknown. */
+  /**
+   * Warns of missing, failing and foreign subscriptions. `everyId` has the IDs of all servers, or is null while those
+   * of one are unknown.
+   */
   warnings(subscriber: Subscriber, everyId: readonly string[] | null): readonly Warning[] {
-    const own = this.#all.filter((one) => isOf(subscriber.ids, one));
+    const warnings: Warning[] = [];
+
     const missing = this.missing(subscriber);
-    const failing = own.filter((one) => this.#failing.has(sentKey(one)));
-    const others = everyId === null ? [] : this.#all.filter((one) => !isOf(everyId, one));
-    const hosts = (all: readonly FullSubscription[]): string =>
-      fewNames([...new Set(all.flatMap(({ destinations }) => destinations.map(hostOf)))]);
-    const dropping = own.length === 0 ? [] : this.#dropped.warnings(everyId === null || others.length > 0);
-    return [
-      finding(
-        'subscription-missing',
-        missing,
-        `InfluxDB has no subscription that sends ${fewNames(missing)} to this member`,
-      ),
-      finding(
-        'subscription-failing',
-        failing.map(placeOf),
-        `InfluxDB fails to send ${fewNames(failing.map(placeOf))} to this member, at the address ${hosts(failing)}`,
-      ),
-      finding(
-        'subscription-other',
-        [...new Set(others.map(({ name }) => name))],
-        `InfluxDB also sends points to a subscriber that is not one of these servers: ${hosts(others)}`,
-      ),
-    ]
-      .filter(({ subjects }) => subjects.length > 0)
-      .concat(dropping);
+    if (missing.length > 0) {
+      const summary = `InfluxDB has no subscription that sends ${fewNames(missing)} to this member`;
+      warnings.push(finding('subscription-missing', missing, summary));
+    }
+
+    const subscriptions = this.#subscriptionsFor(subscriber.ids);
+    const failing = subscriptions.filter((subscription) => this.#failing.has(sentKey(subscription)));
+    if (failing.length > 0) {
+      const databases = failing.map(subscribedName);
+      const summary = `InfluxDB fails to send ${fewNames(databases)} to this member, at the address ${destinationsText(failing)}`;
+      warnings.push(finding('subscription-failing', databases, summary));
+    }
+
+    const foreign = this.#subscriptions.filter((subscription) => everyId !== null && !belongsTo(everyId, subscription));
+    if (foreign.length > 0) {
+      const names = new Set(foreign.map(({ name }) => name));
+      const summary = `InfluxDB also sends points to a subscriber that is not one of these servers: ${destinationsText(foreign)}`;
+      warnings.push(finding('subscription-other', [...names], summary));
+    }
+
+    const mayHaveOtherSubscribers = everyId === null || foreign.length > 0;
+    if (subscriptions.length > 0) warnings.push(...this.#dropped.warnings(mayHaveOtherSubscribers));
+    return warnings;
+  }
+
+  #subscriptionsFor(ids: readonly string[]): readonly FullSubscription[] {
+    return this.#subscriptions.filter((subscription) => belongsTo(ids, subscription));
   }
 }

@@ -2,7 +2,7 @@
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import type { KnownOutline } from '../../../member/health/routes/outline.ts';
+import { topicsIn, type KnownOutline } from '../../../member/health/routes/outline.ts';
 import { isSending, type Route, type SendingRoute } from '../../../member/health/routes/route.ts';
 import { judgeTask } from '../../../member/health/tasks/judge.ts';
 import type { TaskRecord } from '../../../member/health/tasks/record.ts';
@@ -18,28 +18,38 @@ import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
 import { countedTasks, countersPath, type Ask, type CountedTask } from './answers.ts';
 import { CountedHistory } from './counted-task.ts';
-import { Definitions } from './definitions.ts';
-import { originalWarnings } from './original-warnings.ts';
+import { DefinitionCache } from './definitions.ts';
+import { originalWarnings, type RunningTask } from './original-warnings.ts';
 import { ServerFigures } from './server-figures.ts';
 
 /** What the app knows of the server from elsewhere. */
-export interface Known {
+export interface ServerFacts {
   /** Null for an original. */
   readonly report: ShownReport | null;
-  /** They include one for each alert node with handlers of its own, or with global ones. */
+  /** The server's topics. They include one for each alert node with handlers of its own, or with global ones. */
   readonly topics: readonly string[];
+}
+
+/** What all tasks of a server share while they are judged. */
+interface JudgingContext extends Pick<ServerFacts, 'report'> {
+  /** The topics that running tasks feed. */
+  readonly fedTopics: ReadonlySet<string>;
+  /** The IDs of the tasks for which the server lists a topic of an alert node. */
+  readonly tasksWithTopic: ReadonlySet<string>;
 }
 
 const usualEveryMs = 10_000;
 /** A long list is read less often, so that it leaves room for what the screens read. */
 const bytesPerSecond = 8_000;
 
+/** Surveys one original or older member. `read` takes a reading, and `judge` says what the readings show. */
 export class Surveyor {
-  readonly #wired = new WeakMap<readonly Route[], RouteSummary>();
+  readonly #summaries = new WeakMap<readonly Route[], RouteSummary>();
   readonly figures = new ServerFigures();
+  /** How often to read. It grows with the size of the list of tasks. */
   everyMs = usualEveryMs;
   readonly #now: () => number;
-  readonly #definitions = new Definitions();
+  readonly #definitions = new DefinitionCache();
   #tasks = new Map<string, { readonly task: CountedTask; readonly counted: CountedHistory }>();
   /** When the counters were last read. */
   readAt = 0;
@@ -50,7 +60,7 @@ export class Surveyor {
     this.#now = now;
   }
 
-  /** Only a second reading tells whether errors go on. */
+  /** Whether any node has had errors. Only a second reading tells whether errors go on. */
   get hasErrors(): boolean {
     const nodes = [...this.#tasks.values()].flatMap(({ task }) => Object.values(task.stats?.['node-stats'] ?? {}));
     return nodes.some(({ errors = 0 }) => errors > 0);
@@ -58,151 +68,199 @@ export class Surveyor {
 
   /** What each enabled stream task reads, unless a running task feeds it through a loopback. */
   readers(): readonly (readonly Place[])[] {
-    const tasks = Array.from(this.#tasks.values(), ({ task }) => ({
-      task,
-      definition: this.#definitions.get(task.id),
-    }));
-    const looped = new Set(
-      tasks
-        .flatMap(({ task, definition }) => (task.executing && definition?.outline?.outputs) || [])
-        .flatMap(({ kind, into }) => (kind === 'loopback' && into?.db) || []),
-    );
-    return tasks
-      .flatMap(({ task, definition }) => (task.status === 'enabled' && definition?.isStream ? [definition.places] : []))
-      .filter((places) => !places.some(({ db }) => looped.has(db)));
+    const outputs = this.#runningOutlines().flatMap((outline) => outline.outputs);
+    const loopbacks = outputs.filter(({ kind }) => kind === 'loopback');
+    const loopedDatabases = new Set(loopbacks.map(({ into }) => into?.db).filter(Boolean));
+
+    const readers: (readonly Place[])[] = [];
+    for (const { task } of this.#tasks.values()) {
+      const script = this.#definitions.get(task.id);
+      if (task.status !== 'enabled' || !script?.isStream) continue;
+
+      const isLooped = script.places.some(({ db }) => loopedDatabases.has(db));
+      if (!isLooped) readers.push(script.places);
+    }
+    return readers;
   }
 
-  async read(ask: Ask, { report }: Known, isOnce = false): Promise<Result<void, string>> {
+  /** Reads the tasks' counters, and whatever else is due. `isOnce` is for a command, which has no later rounds. */
+  async read(ask: Ask, { report }: ServerFacts, isOnce = false): Promise<Result<void, string>> {
     const list = await ask(countersPath + (report?.tasks ? '&fields=last-errors' : ''), countedTasks);
     if (!list.ok) return list;
-    const [{ body, bytes, serverAt }, at] = [list.value, this.#now()];
+
+    const { body, bytes, serverAt } = list.value;
+    const at = this.#now();
     const defined = await this.#definitions.read(body.tasks, ask, isOnce);
     if (!defined.ok) return defined;
     if (report === null) await this.figures.read(ask, this.#now);
+
     // While this computer slept, nobody has watched.
     const elapsedMs = Math.min(at - this.readAt, 3 * this.everyMs);
     const startedAt = this.figures.shown?.startedAt ?? report?.startedAt ?? 0;
     this.readAt = at;
     this.#aheadMs = serverAt - at;
     this.everyMs = Math.max(usualEveryMs, (1_000 * bytes) / bytesPerSecond);
-    this.#tasks = new Map(
-      body.tasks.map((task) => {
-        const counted = this.#tasks.get(task.id)?.counted ?? new CountedHistory();
-        const ageMs = Math.max(0, at - Math.max(startedAt, this.#timeOf(task['last-enabled'])));
-        counted.take(task, this.#definitions.get(task.id), ageMs, Math.max(0, elapsedMs));
-        return [task.id, { task, counted }];
-      }),
-    );
+
+    const before = this.#tasks;
+    this.#tasks = new Map();
+    for (const task of body.tasks) {
+      const counted = before.get(task.id)?.counted ?? new CountedHistory();
+      const runningSince = Math.max(startedAt, this.#localTime(task['last-enabled']));
+      const ageMs = Math.max(0, at - runningSince);
+      counted.take(task, this.#definitions.get(task.id), ageMs, Math.max(0, elapsedMs));
+      this.#tasks.set(task.id, { task, counted });
+    }
+
     return ok(undefined);
   }
 
-  /** Somebody has called it intended that these tasks lack their data or their receivers. */
+  /** Stops expecting the data and the receivers that these tasks lack, because somebody has called that intended. */
   accept(ids: readonly string[]): void {
-    for (const { history } of ids.flatMap((id) => this.#tasks.get(id)?.counted ?? [])) {
-      history.acceptCut();
-      history.acceptPause();
+    for (const id of ids) {
+      const history = this.#tasks.get(id)?.counted.history;
+      history?.acceptCut();
+      history?.acceptPause();
     }
   }
 
-  judge({ report, topics }: Known): { readonly tasks: SurveyedTask[]; readonly warnings: readonly Warning[] } {
-    const all = [...this.#tasks.values()];
-    const fed = new Set(
-      all
-        .flatMap(({ task }) => (task.executing && this.#definitions.get(task.id)?.outline?.alerts) || [])
-        .map(({ topic }) => topic),
-    );
-    const inline = new Set(topics.flatMap((topic) => /^main:(.+):[^:]+$/.exec(topic)?.[1] ?? []));
-    const both = all.map((one) => this.#judgeOne(one.task, one.counted, { report, fed, inline }));
-    const judged = both.map((one) => one.judged);
+  /** Judges each task by the readings so far, and returns the warnings that a member would have given. */
+  judge({ report, topics }: ServerFacts): { readonly tasks: SurveyedTask[]; readonly warnings: readonly Warning[] } {
+    const runningAlerts = this.#runningOutlines().flatMap(({ alerts }) => alerts);
+    const context = {
+      report,
+      fedTopics: new Set(runningAlerts.map(({ topic }) => topic)),
+      tasksWithTopic: new Set(topics.flatMap((topic) => /^main:(.+):[^:]+$/.exec(topic)?.[1] ?? [])),
+    };
+
+    const results = Array.from(this.#tasks.values(), ({ task, counted }) => this.#judgeTask(task, counted, context));
+    const judged = results.map((result) => result.judged);
+
     const growing = growthWarnings(judged, (id) => this.#tasks.get(id)?.counted.growth());
-    const running = all.flatMap(({ task: { id, executing }, counted: { isInDoubt } }) => {
-      const { name = id } = this.#definitions.get(id) ?? {};
-      return executing ? { id, name, isInDoubt, routes: this.#definitions.routesOf(id) } : [];
-    });
-    const warnings = [...taskWarnings(judged), ...growing, ...(report === null ? originalWarnings(running) : [])];
-    return { tasks: both.map(({ shown }) => shown), warnings };
+    const warnings = [...taskWarnings(judged), ...growing];
+    if (report === null) warnings.push(...originalWarnings(this.#runningTasks()));
+
+    return { tasks: results.map(({ shown }) => shown), warnings };
   }
 
-  #judgeOne(
+  #runningTasks(): readonly RunningTask[] {
+    const running = [...this.#tasks.values()].filter(({ task }) => task.executing);
+    return running.map(({ task: { id }, counted }) => ({
+      id,
+      name: this.#definitions.get(id)?.name ?? id,
+      isInDoubt: counted.isInDoubt,
+      routes: this.#definitions.routesOf(id),
+    }));
+  }
+
+  #runningOutlines(): readonly KnownOutline[] {
+    return this.#runningTasks().flatMap(({ id }) => this.#definitions.get(id)?.outline ?? []);
+  }
+
+  #judgeTask(
     task: CountedTask,
     { history }: CountedHistory,
-    { report, fed, inline }: Pick<Known, 'report'> & Readonly<Record<'fed' | 'inline', ReadonlySet<string>>>,
+    { report, fedTopics, tasksWithTopic }: JudgingContext,
   ): { readonly judged: JudgedTask; readonly shown: SurveyedTask } {
-    const { id, status, executing, error, stats } = task;
+    const { id, status, executing, error } = task;
     const { name = id, places = [], outline = null, digest = '', fatalText } = this.#definitions.get(id) ?? {};
     const routes = this.#definitions.routesOf(id);
-    const wired = outline && this.#wiredOf(outline, routes, report === null);
-    const senders = wired?.sending ?? [];
+    const summary = outline && this.#summarize(outline, routes, report === null);
+    const senders = summary?.sending ?? [];
+
     // If the configuration is hidden, only the topic of a script without handlers shows that there is a global one.
-    const hasGlobal = !this.#definitions.knowsServices && inline.has(id) && !routes.some(isOwn);
-    const isKnown = wired !== null && executing && !(hasGlobal && senders.length === 0);
-    const ways = isKnown ? receiverStatus(wired, (route) => stateOfRoute(route, report)) : unknownReceivers;
-    const named = outline?.alerts.filter(({ topic }) => topic !== '') ?? [];
-    const own = history.updateRecord({
+    const hasGlobal = !this.#definitions.knowsServices && tasksWithTopic.has(id) && !routes.some(beginsInScript);
+    const isKnown = summary !== null && executing && !(hasGlobal && senders.length === 0);
+    const receivers = isKnown
+      ? receiverStatus(summary, (route) => reportedRouteState(route, report))
+      : unknownReceivers;
+
+    const topics = outline === null ? [] : topicsIn(outline);
+    const unfed = topics.find((topic) => !fedTopics.has(topic) && senders.some(({ via }) => via[0]?.topic === topic));
+
+    const surveyed = history.updateRecord({
       isEnabled: status === 'enabled',
-      hasAlerts:
-        outline === null
-          ? Object.keys(stats?.['node-stats'] ?? {}).some((node) => /^alert\d+$/.test(node))
-          : outline.alerts.length > 0,
+      hasAlerts: hasAlertNode(task, outline),
       isInternal: false,
       stop: !executing && error !== '' ? maskedText(error) : null,
       fatalText: executing && report === null ? fatalText : undefined,
       source: null,
       isBehindPeers: false,
-      ...ways,
+      ...receivers,
       ...(hasGlobal && { reach: null, unheard: [] }),
-      unfed:
-        named.find(({ topic }) => !fed.has(topic) && senders.some(({ via }) => via[0]?.topic === topic))?.topic ?? null,
+      unfed: unfed ?? null,
     });
+
     const databases = places.map(({ db, rp }) => `${db}.${rp}`);
-    const record = report?.tasks ? withReport(own, id, databases, report) : own;
+    const record = report?.tasks ? withReport(surveyed, id, databases, report) : surveyed;
     const findings = judgeTask(record);
+
+    const services = [...new Set(senders.map(({ end }) => end.destination.kind))];
+    if (hasGlobal) services.push('global');
+
     const shown = {
       id,
       name,
       findings: [...findings],
       digest: digest === '' ? '' : [digest, ...databases.toSorted()].join(),
-      changedAt: Math.max(this.#timeOf(task.modified), this.#timeOf(task['last-enabled'])),
+      changedAt: Math.max(this.#localTime(task.modified), this.#localTime(task['last-enabled'])),
       databases,
-      services: [...new Set(senders.map(({ end }) => end.destination.kind)), ...(hasGlobal ? ['global'] : [])],
-      hasOwnHandlers: hasGlobal || routes.some(isOwn),
+      services,
+      hasOwnHandlers: hasGlobal || routes.some(beginsInScript),
     };
     return { judged: { id, name, record, findings }, shown };
   }
 
-  /** A member says itself which of its handlers can't send. In a lab, a service that is off is no obstacle. */
-  #wiredOf(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): RouteSummary {
-    const usable = (route: Route): Route =>
-      isSending(route) ? { ...route, end: { ...route.end, obstacle: null } } : route;
-    const wired = this.#wired.get(routes) ?? summarizeRoutes(outline, isOriginal ? routes : routes.map(usable));
-    this.#wired.set(routes, wired);
-    return wired;
+  /**
+   * Sums up a task's routes. Obstacles count only for an original: a member says itself which of its handlers can't
+   * send, and in a lab, a service that is off is no obstacle.
+   */
+  #summarize(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): RouteSummary {
+    const cached = this.#summaries.get(routes);
+    if (cached !== undefined) return cached;
+
+    const summary = summarizeRoutes(outline, isOriginal ? routes : routes.map(withoutObstacle));
+    this.#summaries.set(routes, summary);
+    return summary;
   }
 
-  /** By this computer's clock. */
-  #timeOf(text: string): number {
-    return Math.max(0, Date.parse(text) - this.#aheadMs || 0);
+  /** Converts one of the server's times to this computer's clock. 0 if it has none. */
+  #localTime(text: string): number {
+    const time = Date.parse(text) - this.#aheadMs;
+    return Number.isNaN(time) ? 0 : Math.max(0, time);
   }
 }
 
-const isOwn = ({ via }: Route): boolean => via[0] !== undefined && via[0].origin !== 'topic';
+const beginsInScript = ({ via }: Route): boolean => via[0] !== undefined && via[0].origin !== 'topic';
 
-function stateOfRoute(route: SendingRoute, report: ShownReport | null) {
+function withoutObstacle(route: Route): Route {
+  return isSending(route) ? { ...route, end: { ...route.end, obstacle: null } } : route;
+}
+
+function hasAlertNode({ stats }: CountedTask, outline: KnownOutline | null): boolean {
+  if (outline !== null) return outline.alerts.length > 0;
+
+  const nodeNames = Object.keys(stats?.['node-stats'] ?? {});
+  return nodeNames.some((name) => /^alert\d+$/.test(name));
+}
+
+/** Whether a member has reported that the route's handler refuses alerts. Unknown for an original, and before 0.6.0. */
+function reportedRouteState(route: SendingRoute, report: ShownReport | null) {
+  if (!report?.tasks) return { isRefusing: null, silence: 'none' } as const;
+
   const { topic, handler } = route.via.at(-1) ?? {};
-  const isMeant = (subject: string): boolean => subject === `${topic}/${handler}`;
-  const isRefusing = report?.tasks
-    ? report.warnings.some(({ impact, subjects }) => impact === 'stops' && subjects.some(isMeant))
-    : null;
+  const subject = `${topic}/${handler}`;
+  const isRefusing = report.warnings.some(({ impact, subjects }) => impact === 'stops' && subjects.includes(subject));
   return { isRefusing, silence: 'none' } as const;
 }
 
-/** A member of 0.6.0 has watched its tasks for longer than the app, and more closely. */
+/** Adds what a member of 0.6.0 says about a task. It has watched for longer than the app, and more closely. */
 function withReport(record: TaskRecord, id: string, databases: readonly string[], report: ShownReport): TaskRecord {
-  const says = (code: string): boolean => report.warnings.some((one) => one.code === code && one.subjects.includes(id));
+  const warnsOf = (code: string): boolean =>
+    report.warnings.some((warning) => warning.code === code && warning.subjects.includes(id));
   const series = { node: 'a node', error: '', ...record.failures, count: 2, spanMs: 0, hasWorked: false };
   return {
     ...record,
-    failures: says('task-failing') ? series : record.failures,
-    source: says('no-data') ? { name: databases.join(', '), state: 'stopped' } : null,
+    failures: warnsOf('task-failing') ? series : record.failures,
+    source: warnsOf('no-data') ? { name: databases.join(', '), state: 'stopped' } : null,
   };
 }
