@@ -8,6 +8,7 @@ import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings } from '..
 /** Where to connect instead of the member's own address. Null means a direct connection. */
 export type Detour = { readonly socketPath: string } | { readonly host: string; readonly port: number } | null;
 
+/** A connection's TLS settings, with the key of its client certificate. */
 export type Certificates = Pick<ConnectionSettings, 'ca' | 'certificate' | 'skipVerify'> &
   Pick<ConnectionSecrets, 'clientKey'>;
 
@@ -16,6 +17,7 @@ export function settingsFor(url: string, settings: ConnectionSettings): Connecti
   return loginUrlsOf(settings).includes(url) ? settings : { ...settings, login: 'none', user: null };
 }
 
+/** Makes the agent and the login headers for one member. The caller must destroy the agent when it is done. */
 export function accessTo(
   url: string,
   settings: ConnectionSettings,
@@ -26,6 +28,7 @@ export function accessTo(
   return { agent, headers: loginHeaders(settings, secrets), isCompressed: true };
 }
 
+/** Makes a pool of connections to one server, which go through the detour if there is one. */
 export function agentFor(url: string, certificates: Certificates, detour: Detour): HttpAgent {
   // The agent's options take precedence over each request's, so connections go to the address in `detour`. TLS still
   // verifies the server's own host name.
@@ -35,6 +38,7 @@ export function agentFor(url: string, certificates: Certificates, detour: Detour
     : new HttpAgent(options);
 }
 
+/** Turns a connection's TLS settings into Node's options. */
 export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {
   return systemAuthorities.addedTo({
     rejectUnauthorized: !skipVerify,
@@ -43,11 +47,14 @@ export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certifica
   });
 }
 
+/** The `authorization` header for a connection's login. Empty if it has none. */
 export function loginHeaders(
   { login, user }: Pick<ConnectionSettings, 'login' | 'user'>,
   { password, token }: ConnectionSecrets,
 ): Readonly<Record<string, string>> {
   if (login === 'token') return typeof token === 'string' ? { authorization: `Bearer ${token}` } : {};
   if (login === 'none') return {};
-  return { authorization: `Basic ${Buffer.from(`${user ?? ''}:${password ?? ''}`).toString('base64')}` };
+
+  const credentials = Buffer.from(`${user ?? ''}:${password ?? ''}`).toString('base64');
+  return { authorization: `Basic ${credentials}` };
 }

@@ -10,19 +10,26 @@ export interface Address {
 
 const defaultPort = '9092';
 
-/** The error never echoes the input, because it may contain a password. */
+/**
+ * Splits an address into its URL and its login. The error never echoes the input, because it may contain a password.
+ */
 export function readAddress(text: string): Result<Address, string> {
   const trimmed = text
     .trim()
     .replace(/^KAPACITOR_URL=/, '')
     .replace(/^(['"])(.*)\1$/, '$2');
-  const whole = /^[a-z][a-z0-9+.-]*:\/\//i.test(trimmed) ? trimmed : `http://${trimmed}`;
+  const hasScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(trimmed);
+  const whole = hasScheme ? trimmed : `http://${trimmed}`;
+
   const url = trimmed !== '' && URL.canParse(whole) ? new URL(whole) : null;
   if (url === null || url.hostname === '') return err('This is not a valid address. Use the format https://host:9092.');
   if (!/^https?:$/.test(url.protocol)) return err('The address must begin with http:// or https://.');
+
   // The URL class drops the default ports of http and https. If the user typed one of them explicitly, keep it.
-  const hasPort = url.port !== '' || /:\d+$/.test(whole.replace(/^[^/]*\/\//, '').replace(/[/?#].*$/, ''));
+  const authority = whole.replace(/^[^/]*\/\//, '').replace(/[/?#].*$/, '');
+  const hasPort = url.port !== '' || /:\d+$/.test(authority);
   if (!hasPort) url.port = defaultPort;
+
   const user = decoded(url.username) || url.searchParams.get('u');
   const password = decoded(url.password) || url.searchParams.get('p');
   const path = url.pathname.replace(/\/+$/, '').replace(/\/kapacitor\/v1.*$/, '');

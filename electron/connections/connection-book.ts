@@ -13,18 +13,24 @@ import { writeWhole } from '../system/write-whole.ts';
 import { FoundMembers } from './found-members.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 
-const bookSchema = z.object({
+const fileSchema = z.object({
   version: z.literal([1, formatVersions.connections]),
   connections: z.array(connectionSettings.omit({ found: true })),
 });
 
-/** An entry of its own, because earlier releases drop secrets that have an unknown part. No connection's name has a slash. */
+/**
+ * The key of InfluxDB's login in the secret store. It has an entry of its own, because earlier releases drop secrets
+ * that have an unknown part. No connection's name has a slash.
+ */
 const influxKey = (name: string): string => `${name}/influxdb`;
 
+/**
+ * Reads and changes the file of saved connections, together with their secrets and the members that they have found.
+ */
 export class ConnectionBook {
   private readonly file: string;
   private readonly secrets: SecretStore;
-  private readonly found: FoundMembers;
+  private readonly foundMembers: FoundMembers;
   private connections: readonly ConnectionSettings[];
   /** Why the file is invalid, or null. An invalid file is treated as empty and never overwritten. */
   readonly trouble: string | null;
@@ -32,11 +38,12 @@ export class ConnectionBook {
   private constructor(file: string, secrets: SecretStore, read: Result<readonly ConnectionSettings[], string>) {
     this.file = file;
     this.secrets = secrets;
-    this.found = new FoundMembers(join(dirname(file), 'found-members.json'));
+    this.foundMembers = new FoundMembers(join(dirname(file), 'found-members.json'));
     this.connections = read.ok ? read.value : [];
     this.trouble = read.ok ? null : `${file}: ${read.error}`;
   }
 
+  /** Reads the file. A missing one is empty, and an invalid one sets `trouble`. */
   static async open(file: string, secrets: SecretStore): Promise<ConnectionBook> {
     try {
       const text = savedText(file);
@@ -55,7 +62,7 @@ export class ConnectionBook {
     return this.connections;
   }
 
-  /** Unlike `all`, this includes the members that were found. */
+  /** The connection with this name. Unlike `all`, this includes the members that were found. */
   find(name: string): ConnectionSettings | undefined {
     const settings = this.connections.find((connection) => connection.name === name);
     return settings && this.withFound(settings, name);
@@ -63,23 +70,29 @@ export class ConnectionBook {
 
   /** Adds the members that the connection `saved` has found, unless `settings` has other addresses. */
   withFound(settings: ConnectionSettings, saved: string | null): ConnectionSettings {
-    const found = saved === null ? [] : this.found.of({ ...settings, name: saved });
-    return found.length === 0 ? withoutFound(settings) : { ...settings, found };
+    const members = saved === null ? [] : this.foundMembers.get({ ...settings, name: saved });
+    return members.length === 0 ? withoutFound(settings) : { ...settings, found: members };
   }
 
-  remember(settings: ConnectionSettings, found: readonly FoundMember[]): Promise<void> {
-    return this.found.set(settings, found);
+  /** Saves the members that a connection has found. */
+  remember(settings: ConnectionSettings, members: readonly FoundMember[]): Promise<void> {
+    return this.foundMembers.set(settings, members);
   }
 
   async secretsOf(name: string): Promise<ConnectionSecrets> {
     const text = await this.secrets.get(name);
     const json = parseJson(text ?? '{}');
-    return (json.ok ? connectionSecrets.safeParse(json.value).data : undefined) ?? {};
+    if (!json.ok) return {};
+
+    return connectionSecrets.safeParse(json.value).data ?? {};
   }
 
   async influxLoginOf(name: string): Promise<InfluxLogin | null> {
-    const json = parseJson((await this.secrets.get(influxKey(name))) ?? 'null');
-    return (json.ok ? influxLogin.safeParse(json.value).data : undefined) ?? null;
+    const text = await this.secrets.get(influxKey(name));
+    const json = parseJson(text ?? 'null');
+    if (!json.ok) return null;
+
+    return influxLogin.safeParse(json.value).data ?? null;
   }
 
   keepInfluxLogin(name: string, login: InfluxLogin | null): Promise<Result<void, string>> {
@@ -98,37 +111,51 @@ export class ConnectionBook {
     if (this.trouble !== null) return err(this.trouble);
     if (settings.name !== before && this.find(settings.name) !== undefined)
       return err(`there is already a connection named ${settings.name}; choose another name`);
-    const secrets = { ...(before === null ? {} : await this.secretsOf(before)), ...changed };
-    const kept = Object.fromEntries(Object.entries(secrets).filter(([, secret]) => typeof secret === 'string'));
-    const hasSecrets = Object.keys(kept).length > 0;
-    const stored = await this.secrets.set(settings.name, hasSecrets ? JSON.stringify(kept) : null);
+
+    const stored = await this.saveSecrets(settings.name, changed, before);
     if (!stored.ok) return stored;
-    if (before !== settings.name) {
-      // A new connection must not inherit what an earlier release has left behind under its name.
-      const moved = await this.keepInfluxLogin(
-        settings.name,
-        before === null ? null : await this.influxLoginOf(before),
-      );
-      if (!moved.ok) return moved;
-    }
-    const place = this.connections.findIndex(({ name }) => name === before);
-    const { found = [], ...saved } = this.withFound(settings, before);
-    await this.write(place === -1 ? [...this.connections, saved] : this.connections.with(place, saved));
-    await this.found.set(saved, found, before ?? saved.name);
-    return before === null || before === settings.name ? ok(undefined) : this.forget(before);
+
+    const { found: members = [], ...saved } = this.withFound(settings, before);
+    const index = this.connections.findIndex(({ name }) => name === before);
+    const connections = index === -1 ? [...this.connections, saved] : this.connections.with(index, saved);
+    await this.write(connections);
+    await this.foundMembers.set(saved, members, before ?? saved.name);
+
+    const isRenamed = before !== null && before !== settings.name;
+    if (isRenamed) return this.deleteSecrets(before);
+    return ok(undefined);
+  }
+
+  private async saveSecrets(
+    name: string,
+    changed: ConnectionSecrets,
+    before: string | null,
+  ): Promise<Result<void, string>> {
+    const earlier = before === null ? {} : await this.secretsOf(before);
+    const entries = Object.entries({ ...earlier, ...changed }).filter(([, secret]) => typeof secret === 'string');
+    const text = entries.length > 0 ? JSON.stringify(Object.fromEntries(entries)) : null;
+
+    const stored = await this.secrets.set(name, text);
+    if (!stored.ok || before === name) return stored;
+
+    // A new connection must not inherit what an earlier release has left behind under its name.
+    const login = before === null ? null : await this.influxLoginOf(before);
+    return this.keepInfluxLogin(name, login);
   }
 
   async remove(name: string): Promise<Result<void, string>> {
     if (this.trouble !== null) return err(this.trouble);
+
     const removed = this.find(name);
-    if (removed !== undefined) await this.found.set(removed, []);
+    if (removed !== undefined) await this.foundMembers.set(removed, []);
     await this.write(this.connections.filter((connection) => connection.name !== name));
-    return this.forget(name);
+    return this.deleteSecrets(name);
   }
 
-  private async forget(name: string): Promise<Result<void, string>> {
-    const [own, influx] = [await this.secrets.set(name, null), await this.keepInfluxLogin(name, null)];
-    return own.ok ? influx : own;
+  private async deleteSecrets(name: string): Promise<Result<void, string>> {
+    const secretsDeleted = await this.secrets.set(name, null);
+    const loginDeleted = await this.keepInfluxLogin(name, null);
+    return secretsDeleted.ok ? loginDeleted : secretsDeleted;
   }
 
   /**
@@ -137,12 +164,12 @@ export class ConnectionBook {
    */
   export(names: readonly string[]): string {
     const chosen = this.connections.filter(({ name }) => names.includes(name));
-    return bookText(chosen.map((connection) => ({ ...connection, notifies: false })));
+    return fileText(chosen.map((connection) => ({ ...connection, notifies: false })));
   }
 
   private async write(connections: readonly ConnectionSettings[]): Promise<void> {
     await mkdir(dirname(this.file), { recursive: true, mode: 0o700 });
-    await writeWhole(this.file, bookText(connections));
+    await writeWhole(this.file, fileText(connections));
     this.connections = connections;
   }
 }
@@ -153,17 +180,22 @@ const withoutFound = ({ found: _found, ...settings }: ConnectionSettings): Conne
 export function readConnections(text: string): Result<readonly ConnectionSettings[], string> {
   const json = parseJson(text);
   if (!json.ok) return err(`not a list of connections: ${withWarnings(json.error, lookAlikeWarnings(text, 'json'))}`);
+
   const newer = newerFile('connections', json.value);
   if (newer !== undefined) return err(newer);
-  const read = bookSchema.safeParse(json.value);
+
+  const read = fileSchema.safeParse(json.value);
   if (read.success) return ok(read.data.connections);
+
   const [issue] = read.error.issues;
   const place = issue?.path.map(String).join('.') ?? '';
-  return err(`not a list of connections: ${place === '' ? '' : `${place}: `}${issue?.message ?? ''}`);
+  const message = issue?.message ?? '';
+  const problem = place === '' ? message : `${place}: ${message}`;
+  return err(`not a list of connections: ${problem}`);
 }
 
 /** Only `loginUrls` needs version 2. Without it, colleagues with an earlier release can still import the file. */
-function bookText(connections: readonly ConnectionSettings[]): string {
+function fileText(connections: readonly ConnectionSettings[]): string {
   const version = connections.some(({ loginUrls }) => loginUrls !== undefined) ? formatVersions.connections : 1;
   return `${JSON.stringify({ version, connections }, null, 2)}\n`;
 }

@@ -11,12 +11,15 @@ export function nameFor(url: string, taken: readonly string[]): string {
   const { hostname, host } = new URL(url);
   const isAddress = /^[\d.]+$|^\[/.test(hostname);
   const short = isAddress ? hostname : (hostname.split('.')[0] ?? hostname);
-  const bare = new Set(taken.map((other) => other.replace(/ #\d+$/, '')));
-  const name = [short, hostname, host, url].find((one) => !bare.has(one)) ?? url;
-  const numbers = new Set(taken.flatMap((other) => numberIn(other) ?? []));
-  const own = numberIn(name);
-  if (own !== undefined && !numbers.has(own)) return name;
+
+  const takenNames = new Set(taken.map((other) => other.replace(/ #\d+$/, '')));
+  const name = [short, hostname, host, url].find((candidate) => !takenNames.has(candidate)) ?? url;
+
+  const takenNumbers = new Set(taken.flatMap((other) => numberIn(other) ?? []));
+  const number = numberIn(name);
+  if (number !== undefined && !takenNumbers.has(number)) return name;
+
   let free = taken.length + 1;
-  while (numbers.has(String(free))) free++;
+  while (takenNumbers.has(String(free))) free++;
   return `${name} #${free}`;
 }

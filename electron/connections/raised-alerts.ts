@@ -5,39 +5,54 @@ import type { AskInflux } from '../watch/subscriptions.ts';
 
 const pieceRows = 1_000;
 
+type Row = Readonly<Record<string, unknown>>;
+
+/**
+ * Reads one piece of the alerts that Chronograf's rules have recorded, newest first. `next` asks for the following
+ * piece.
+ */
 export async function readRaised(
   ask: AskInflux,
   { fromMs, untilMs, offset }: RaisedQuestion,
 ): Promise<Result<RaisedPiece, string>> {
-  const read = await ask(
+  const series = await ask(
     `SELECT "message", "duration", *::tag FROM "chronograf"."autogen"."alerts" WHERE time >= ${fromMs}ms AND time < ${untilMs}ms ` +
       `ORDER BY time DESC LIMIT ${pieceRows} OFFSET ${offset}`,
   );
-  if (!read.ok) return read;
-  const rows = read.value.flatMap(({ columns, values }) =>
-    values.map((row) => Object.fromEntries(columns.map((name, index) => [name, row[index]]))),
-  );
-  const timeOf = (row: (typeof rows)[number] | undefined): number => Date.parse(String(row?.['time']));
-  const events = rows.flatMap((row) => {
-    const { time: _time, triggerType: _kind, alertName, alertID, level, message, duration, ...rest } = row;
-    const tags = Object.fromEntries(
-      Object.entries(rest).filter(([, value]) => typeof value === 'string' && value !== ''),
-    );
-    const event = {
-      at: timeOf(row),
-      rule: alertName ?? alertID,
-      id: alertID,
-      level,
-      message: message ?? '',
-      durationMs: Number(duration ?? 0) / 1e6,
-      tags,
-    };
-    // Anybody can write other points there.
-    return raisedEvent.safeParse(event).data ?? [];
-  });
+  if (!series.ok) return series;
+
+  const rows = series.value.flatMap(({ columns, values }) => values.map((cells) => nameCells(columns, cells)));
+  const events = rows.flatMap((row) => parseEvent(row) ?? []);
   if (rows.length < pieceRows) return ok({ events, next: null });
+
   // Many alerts can have the same time, so the next piece skips those of them that have been read.
-  const lastMs = timeOf(rows.at(-1));
-  const skipped = rows.filter((row) => timeOf(row) === lastMs).length + (untilMs === lastMs + 1 ? offset : 0);
-  return ok({ events, next: { fromMs, untilMs: lastMs + 1, offset: skipped } });
+  const lastMs = rowTime(rows.at(-1));
+  const readNow = rows.filter((row) => rowTime(row) === lastMs).length;
+  const readEarlier = untilMs === lastMs + 1 ? offset : 0;
+  return ok({ events, next: { fromMs, untilMs: lastMs + 1, offset: readEarlier + readNow } });
+}
+
+function nameCells(columns: readonly string[], cells: readonly unknown[]): Row {
+  return Object.fromEntries(columns.map((name, index) => [name, cells[index]]));
+}
+
+function rowTime(row: Row | undefined): number {
+  return Date.parse(String(row?.['time']));
+}
+
+/** Undefined if the row is no alert, because anybody can write other points there. */
+function parseEvent(row: Row): RaisedPiece['events'][number] | undefined {
+  const { time: _time, triggerType: _kind, alertName, alertID, level, message, duration, ...otherColumns } = row;
+  const tags = Object.entries(otherColumns).filter(([, value]) => typeof value === 'string' && value !== '');
+
+  const event = {
+    at: rowTime(row),
+    rule: alertName ?? alertID,
+    id: alertID,
+    level,
+    message: message ?? '',
+    durationMs: Number(duration ?? 0) / 1e6,
+    tags: Object.fromEntries(tags),
+  };
+  return raisedEvent.safeParse(event).data;
 }

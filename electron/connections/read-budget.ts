@@ -8,6 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 const perSecond = { requests: 1.6, bytes: 25_000 };
 const headerBytes = 400;
 
+/** A queue of the reads from one member. Each is paid for with a pause, which grows with the size of its response. */
 export class ReadBudget {
   private readonly wait: (ms: number) => Promise<unknown>;
   private turn: Promise<unknown> = Promise.resolve();
@@ -19,11 +20,16 @@ export class ReadBudget {
   /** Runs `read` once the earlier reads have been paid for. `bytesOf` is the size of its response. */
   spend<T>(read: () => Promise<T>, bytesOf: (answer: T) => number): Promise<T> {
     const answer = this.turn.then(read);
-    const pay = (bytes: number) => this.wait(1_000 * Math.max(1 / perSecond.requests, bytes / perSecond.bytes));
+
     this.turn = answer.then(
-      (value) => pay(headerBytes + bytesOf(value)),
-      () => pay(0),
+      (value) => this.pay(headerBytes + bytesOf(value)),
+      () => this.pay(0),
     );
     return answer;
+  }
+
+  private pay(bytes: number): Promise<unknown> {
+    const seconds = Math.max(1 / perSecond.requests, bytes / perSecond.bytes);
+    return this.wait(1_000 * seconds);
   }
 }

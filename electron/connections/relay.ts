@@ -17,13 +17,14 @@ import type { Result } from '../../member/base/result.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
 import type { MemberClient } from '../watch/member-client.ts';
 
+/** A request other than GET, which the relay's owner may send or refuse. */
 export interface RelayedChange {
   readonly member: string;
   readonly method: string;
   /** Relative to `/kapacitor/v1`. */
   readonly path: string;
   readonly body: string | null;
-  /** Null unless the program is one of ours. */
+  /** The command line that has sent it. Null unless the program is one of ours. */
   readonly command: { readonly id: string; readonly line: string } | null;
   /** Aborted when the program has stopped waiting. */
   readonly signal: AbortSignal;
@@ -34,6 +35,7 @@ export interface RelayAnswer {
   readonly body: string;
 }
 
+/** What a relay needs from its owner. */
 export interface RelayTargets {
   /** The member at `host:port`, or the relay's own if the request names none. */
   readonly memberAt: (
@@ -43,7 +45,7 @@ export interface RelayTargets {
 }
 
 export interface Relay {
-  /** It includes the relay's password. */
+  /** The address to give to the program. It includes the relay's password. */
   readonly url: string;
   /** Ends all reads, because an original may hold a lock until its answer has been read. Changes go on. */
   readonly suspend: () => void;
@@ -56,33 +58,45 @@ const stillWaitingMs = 5_000;
 const logBacklogBytes = 1 << 20;
 const namedCommand = z.tuple([z.string(), z.string()]).transform(([id, line]) => ({ id, line }));
 
+/** An error in the form of Kapacitor's API. */
 export const refusal = (status: number, error: string): RelayAnswer => ({ status, body: JSON.stringify({ error }) });
 
+/** Starts a relay on a free port. */
 export async function openRelay(targets: RelayTargets): Promise<Relay> {
   const login = `lab:${randomBytes(24).toString('hex')}`;
   const reads = new Set<AbortController>();
+
   const server = createServer((request, response) => {
-    if (!isLetIn(request, login)) return answer(response, refusal(401, 'this relay serves only its own terminal'));
+    if (!isAuthorized(request, login))
+      return respond(response, refusal(401, 'this relay serves only its own terminal'));
+
     const stop = new AbortController();
     if (request.method === 'GET') reads.add(stop);
     response.once('close', () => {
       reads.delete(stop);
       stop.abort();
     });
-    relay(request, response, targets, stop.signal).catch((error: unknown) =>
-      response.headersSent ? response.destroy() : answer(response, refusal(502, errorText(error))),
-    );
+
+    relay(request, response, targets, stop.signal).catch((error: unknown) => {
+      if (response.headersSent) response.destroy();
+      else respond(response, refusal(502, errorText(error)));
+    });
   });
+
   await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
   return {
-    url: `http://${login}@127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `http://${login}@127.0.0.1:${port}`,
     suspend: () => reads.forEach((stop) => stop.abort(new Error('this computer went to sleep'))),
     close: () => server.close().closeAllConnections(),
   };
 }
 
-/** A browser would remember the password after one visit, and then send it for any page. */
-function isLetIn({ headers }: IncomingMessage, login: string): boolean {
+/**
+ * Whether a request has the relay's password, and is not from a browser. A browser would remember the password after
+ * one visit, and then send it for any page.
+ */
+function isAuthorized({ headers }: IncomingMessage, login: string): boolean {
   const digest = (text = ''): Buffer => createHash('sha256').update(text).digest();
   const isBrowser = 'origin' in headers || 'sec-fetch-site' in headers;
   return !isBrowser && timingSafeEqual(digest(headers.authorization), digest(`Basic ${btoa(login)}`));
@@ -97,35 +111,49 @@ async function relay(
   const { pathname, search, searchParams } = new URL(request.url ?? '', 'http://relay');
   const { address, path } = relayedPath(pathname);
   const member = targets.memberAt(address);
-  if (!member.ok) return answer(response, refusal(502, member.error));
-  if (searchParams.has('p')) return answer(response, refusal(400, "leave the password out: the connection's is used"));
+  if (!member.ok) return respond(response, refusal(502, member.error));
+  if (searchParams.has('p')) return respond(response, refusal(400, "leave the password out: the connection's is used"));
+
   if (!member.value.isOurs) response.setHeader(originalHeader, 'true');
-  if (request.method === 'GET') return read(member.value.client, `${path}${search}`, response, signal);
-  if (!path.startsWith(`${basePath}/`)) return answer(response, refusal(403, `a change must be under ${basePath}`));
-  const named = request.headers[commandHeader];
+  if (request.method === 'GET') return relayRead(member.value.client, `${path}${search}`, response, signal);
+  if (!path.startsWith(`${basePath}/`)) return respond(response, refusal(403, `a change must be under ${basePath}`));
+
+  const commandText = request.headers[commandHeader];
   const change = {
     member: member.value.name,
     method: request.method ?? '',
     path: `${path.slice(basePath.length)}${search}`,
-    body: await bodyOf(request),
-    command: typeof named === 'string' ? namedCommand.parse(JSON.parse(decodeURIComponent(named))) : null,
+    body: await readBody(request),
+    command: typeof commandText === 'string' ? namedCommand.parse(JSON.parse(decodeURIComponent(commandText))) : null,
     signal,
   };
+
   // Other programs accept only a few interim answers.
-  const waiting = setInterval(() => change.command && response.writeProcessing(), stillWaitingMs);
-  answer(response, await targets.change(change).finally(() => clearInterval(waiting)));
+  const waiting = setInterval(() => {
+    if (change.command !== null) response.writeProcessing();
+  }, stillWaitingMs);
+  const answer = await targets.change(change).finally(() => clearInterval(waiting));
+  respond(response, answer);
 }
 
-async function read(client: MemberClient, path: string, response: ServerResponse, signal: AbortSignal): Promise<void> {
+async function relayRead(
+  client: MemberClient,
+  path: string,
+  response: ServerResponse,
+  signal: AbortSignal,
+): Promise<void> {
   const source = await new Promise<IncomingMessage>((resolve, reject) => {
-    const asked = client.open(path, resolve).on('error', reject).end();
-    signal.addEventListener('abort', () => asked.destroy(signal.reason));
+    const outgoing = client.open(path, resolve).on('error', reject).end();
+    signal.addEventListener('abort', () => outgoing.destroy(signal.reason));
   });
+
   const isLog = source.statusCode === 200 && path.startsWith(`${previewPath}/logs`);
   const passed = isLog ? /^(content-type|x-kapacitor-)/ : /^(content-|x-kapacitor-)/;
   const headers = Object.entries(source.headers).filter(([name]) => passed.test(name));
   response.writeHead(source.statusCode ?? 502, Object.fromEntries(headers)).flushHeaders();
-  await (isLog ? drainLog(source, response, signal) : pipeline(source, response));
+
+  if (isLog) await drainLog(source, response, signal);
+  else await pipeline(source, response);
 }
 
 /** An original stops all its work while its log stream is full. So a slow program loses lines, and is told how many. */
@@ -137,6 +165,7 @@ async function drainLog(source: IncomingMessage, response: ServerResponse, signa
     skipped = 0;
   };
   response.on('drain', reportSkipped);
+
   try {
     for await (const line of createInterface({ input: source })) {
       if (skipped > 0 || response.writableLength > logBacklogBytes) skipped += 1;
@@ -146,22 +175,26 @@ async function drainLog(source: IncomingMessage, response: ServerResponse, signa
     if (!signal.aborted) throw error;
     response.write(`lvl=warn msg="the log has ended, because ${errorText(signal.reason)}"\n`);
   }
+
   reportSkipped();
   response.end();
 }
 
-/** @throws unless the body is text of a size that a change may have. */
-async function bodyOf(request: IncomingMessage): Promise<string | null> {
+/**
+ * Reads a request's body, or returns null if it is empty. Throws unless it is text of a size that a change may have.
+ */
+async function readBody(request: IncomingMessage): Promise<string | null> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     if (bytes <= sizeLimits.documentBytes) chunks.push(chunk);
   }
+
   if (bytes > sizeLimits.documentBytes) throw new Error(`a change may have at most ${sizeLimits.documentBytes} bytes`);
   return bytes === 0 ? null : new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks));
 }
 
-function answer(response: ServerResponse, { status, body }: RelayAnswer): void {
+function respond(response: ServerResponse, { status, body }: RelayAnswer): void {
   response.writeHead(status, { 'content-type': 'application/json' }).end(body);
 }

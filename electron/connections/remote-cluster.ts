@@ -29,7 +29,7 @@ import type { ProbeNetwork } from './probe/probe-network.ts';
 import type { RemoteMembers } from './remote-comparison.ts';
 import type { RemoteLogs } from './remote-logs.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
-import { vendorList } from './vendor-list.ts';
+import { fetchVendorList } from './vendor-list.ts';
 
 /** How often to check whether a member without cluster routes, such as Kapacitor 1.5.4, still responds. */
 const foreignEveryMs = 5_000;
@@ -321,7 +321,7 @@ export class RemoteCluster {
       if (answer.ok && answer.value.status === 404) this.watch.close(member.name);
     }
     const [view] = await Promise.all([
-      member.hasVendorList ? vendorList(client) : null,
+      member.hasVendorList ? fetchVendorList(client) : null,
       this.topics.read(member.name, client),
     ]);
     if (this.isClosed || this.members.get(member.name) !== member) return;

@@ -12,6 +12,7 @@ import type { MemberClient } from '../watch/member-client.ts';
 
 const keptLines = 5_000;
 
+/** Merges the logs of a connection's members for its pages, with secrets masked. */
 export class RemoteLogs {
   private readonly ours = new Map<string, { readonly client: MemberClient; stream: LineStream | null }>();
   private readonly listeners = new Set<(line: LogLine) => void>();
@@ -19,12 +20,13 @@ export class RemoteLogs {
   private seq = 0;
   private endReading: ((why: LogReadingEnd) => void) | null = null;
 
-  /** Call this each time that a member has answered as one of ours. */
+  /** Allows following a member's log. Call this each time that a member has answered as one of ours. */
   confirm(name: string, client: MemberClient): void {
     if (!this.ours.has(name)) this.ours.set(name, { client, stream: null });
     if (this.listeners.size > 0) this.followMember(name);
   }
 
+  /** Stops following a member's log until it is confirmed again. */
   close(name: string): void {
     this.ours.get(name)?.stream?.close();
     this.ours.delete(name);
@@ -32,14 +34,16 @@ export class RemoteLogs {
 
   /** Subscribes to one member's log lines. Pass `*` for all members. */
   follow(member: string, listener: (line: LogLine) => void): () => void {
-    const wanting = (line: LogLine): void => {
+    const passIfWanted = (line: LogLine): void => {
       if (member === '*' || line.member === member) listener(line);
     };
-    this.kept.forEach(wanting);
-    this.listeners.add(wanting);
+
+    this.kept.forEach(passIfWanted);
+    this.listeners.add(passIfWanted);
     for (const name of this.ours.keys()) this.followMember(name);
+
     return () => {
-      this.listeners.delete(wanting);
+      this.listeners.delete(passIfWanted);
       if (this.listeners.size === 0) this.stop();
     };
   }
@@ -48,6 +52,7 @@ export class RemoteLogs {
   async read({ member, level }: LogReading, client: MemberClient): Promise<LogReadingEnd> {
     this.stopReading();
     if (this.listeners.size === 0) return 'cancelled';
+
     return new Promise((resolve) => {
       let linesLeft = logReadingLimits.lines;
       const end = (why: LogReadingEnd): void => {
@@ -56,6 +61,7 @@ export class RemoteLogs {
         if (this.endReading === end) this.endReading = null;
         resolve(why);
       };
+
       const timer = setTimeout(() => end('time-limit'), logReadingLimits.ms);
       const stream = new LineStream({
         ask: (answer) => client.logs(level, answer),
@@ -63,7 +69,7 @@ export class RemoteLogs {
           const taken = lines.slice(0, linesLeft);
           linesLeft -= taken.length;
           if (linesLeft === 0) end('line-limit');
-          this.take(member, taken);
+          this.publishLines(member, taken);
         },
         onRefused: () => end('refused'),
         onEnded: () => end('disconnected'),
@@ -79,12 +85,13 @@ export class RemoteLogs {
   private followMember(name: string): void {
     const source = this.ours.get(name);
     if (source === undefined || source.stream !== null) return;
+
     source.stream = new LineStream({
       ask: (answer) => source.client.logs('debug', answer),
-      onLines: (lines) => this.take(name, lines),
+      onLines: (lines) => this.publishLines(name, lines),
       onRefused: (status) => {
         source.stream?.close();
-        this.take(name, [`lvl=warn msg="this member does not send its log" status=${status}`]);
+        this.publishLines(name, [`lvl=warn msg="this member does not send its log" status=${status}`]);
       },
       // The next process at this address may be an original, so the member must be confirmed again.
       onEnded: () => this.close(name),
@@ -99,13 +106,14 @@ export class RemoteLogs {
     }
   }
 
-  private take(member: string, texts: readonly string[]): void {
+  private publishLines(member: string, texts: readonly string[]): void {
     for (const text of texts) {
       if (text === '') continue;
       const line = { member, seq: ++this.seq, at: Date.now(), level: logLevel(text), text: maskedText(text) };
       this.kept.push(line);
       for (const listener of this.listeners) listener(line);
     }
+
     if (this.kept.length > keptLines * 1.2) this.kept.splice(0, this.kept.length - keptLines);
   }
 }

@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { MemberClient } from '../watch/member-client.ts';
 import { someMember } from './testing/some-member.ts';
-import { readMemberList, vendorList } from './vendor-list.ts';
+import { readMemberList, fetchVendorList } from './vendor-list.ts';
 
 const ends: (() => Promise<void>)[] = [];
 afterEach(async () => {
@@ -56,7 +56,7 @@ it('lets the program read a member without telling it the login, even if ours co
   const client = new MemberClient(member.url, { headers: { authorization: 'Bearer right' } });
   await mkdir(join(dir, 'ours'));
   await writeFile(join(dir, 'ours/kapacitorctl'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
-  expect((await vendorList(client, join(dir, 'ours') + delimiter + dir))?.members).toHaveLength(2);
+  expect((await fetchVendorList(client, join(dir, 'ours') + delimiter + dir))?.members).toHaveLength(2);
   expect(member.asked).toEqual(['GET /kapacitor/v1/tasks']);
-  expect(await vendorList(client, join(dir, 'missing'))).toBeNull();
+  expect(await fetchVendorList(client, join(dir, 'missing'))).toBeNull();
 });

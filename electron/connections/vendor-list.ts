@@ -10,12 +10,13 @@ import { ok } from '../../member/base/result.ts';
 import type { MemberClient } from '../watch/member-client.ts';
 import { openRelay, refusal } from './relay.ts';
 
+const statuses = ['alive', 'suspect', 'dead', 'left'] as const;
 const limitMs = 5_000;
 /** The list is read every few seconds, so the program that has given it is tried first. */
 let lastUseful = '';
 
 /** Every `kapacitorctl` on the PATH, in its order. */
-function programsOn(path: string): readonly string[] {
+function findPrograms(path: string): readonly string[] {
   const name = process.platform === 'win32' ? 'kapacitorctl.exe' : 'kapacitorctl';
   const files = path
     .split(delimiter)
@@ -25,10 +26,16 @@ function programsOn(path: string): readonly string[] {
 }
 
 /** Runs `kapacitorctl member list`. Ours can't list the vendor's members and may come first, so each one is tried. */
-export async function vendorList(client: MemberClient, path = process.env['PATH'] ?? ''): Promise<ClusterView | null> {
-  for (const program of programsOn(path).toSorted((a, b) => Number(b === lastUseful) - Number(a === lastUseful))) {
+export async function fetchVendorList(
+  client: MemberClient,
+  path = process.env['PATH'] ?? '',
+): Promise<ClusterView | null> {
+  const programs = findPrograms(path).toSorted((a, b) => Number(b === lastUseful) - Number(a === lastUseful));
+
+  for (const program of programs) {
     const view = await listWith(program, client);
     if (view === null) continue;
+
     lastUseful = program;
     return view;
   }
@@ -40,6 +47,7 @@ async function listWith(program: string, client: MemberClient): Promise<ClusterV
     memberAt: () => ok({ name: '', client, isOurs: false }),
     change: async () => refusal(403, 'this relay only reads'),
   });
+
   try {
     const text = await new Promise<string>((resolve) => {
       const env = { ...process.env, KAPACITOR_URL: url };
@@ -61,15 +69,16 @@ export function readMemberList(text: string, at: number): ClusterView | null {
   const lines = text.split('\n');
   const head = lines.findIndex((line) => line.startsWith('Member ID'));
   if ((state !== 'initialized' && state !== 'uninitialized') || id === '' || head === -1) return null;
+
   const members = lines.slice(head + 1).flatMap((line) => {
     const [member = '', gossip = '', rpc = '', address = '', ...rest] = line.trim().split(/\s+/);
-    const status = /^(alive|suspect|dead|left)$/.exec(rest.at(-1) ?? '')?.[1] as
-      | ClusterView['members'][number]['status']
-      | undefined;
+    const status = statuses.find((name) => name === rest.at(-1));
     if (status === undefined) return [];
+
     const roles = rest.slice(0, -1).join(' ').split(/[ ,]+/);
     const since = new Date(at).toISOString();
     return [{ id: member, gossip, rpc, api: address, roles, status, incarnation: 0, since }];
   });
+
   return { state, 'cluster-id': fact('Cluster ID'), 'member-id': id, members };
 }

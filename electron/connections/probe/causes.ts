@@ -12,7 +12,8 @@ interface Place {
 const localNetworkAdvice =
   ' If it is in your own network, allow Kapacitor Lab under System Settings, Privacy & Security, Local Network.';
 
-export function causeOf(
+/** The likely cause of a failed step and its remedy, as sentences for the user. */
+export function explainFailure(
   step: ProbeStepName,
   { code, text }: StepFailure,
   place: Place,
@@ -20,6 +21,7 @@ export function causeOf(
 ): string {
   const { host, port } = place;
   const advice = platform === 'darwin' ? localNetworkAdvice : '';
+
   switch (step) {
     case 'tunnel':
       return 'The tunnel is closed. Check the SSH host and the login there.';
@@ -49,10 +51,12 @@ function tlsCause(code: string, text: string, host: string): string {
     return `The certificate is for another name, not for ${host}. Use the name in the certificate.`;
   if (/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|CERT_UNTRUSTED|CERT_SIGNATURE/.test(code))
     return 'The certificate comes from an authority that this computer does not know. Add the CA file for the cluster.';
+
   if (/WRONG_VERSION|PACKET_LENGTH|HTTP_REQUEST/.test(`${code} ${text}`.toUpperCase().replaceAll(' ', '_')))
     return 'This port does not use TLS. Try the address with http:// instead of https://.';
   if (/CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE|BAD_CERTIFICATE/.test(code))
     return 'The member requires a client certificate, or does not accept this one.';
+
   if (code === 'no-answer')
     return 'The member accepts connections but does not respond. It may be frozen or overloaded.';
   return 'No encrypted connection could be made. The port may belong to another program.';
@@ -64,6 +68,7 @@ function kapacitorCause(code: string, text: string, { port, protocol }: Place): 
   if (/HTTP request to an HTTPS server/i.test(text))
     return `Port ${port} expects TLS. Try the address with https:// instead of http://.`;
   if (code === 'not-kapacitor') return `Another program is responding on port ${port}. Check the port.`;
+
   return protocol === 'http:'
     ? `The connection was closed without a response. Port ${port} may need https:// instead of http://.`
     : `The connection was closed without a response. Another program may be using port ${port}.`;

@@ -12,20 +12,24 @@ export interface ProbeNetwork {
   readonly connect: (address: string, port: number, signal: AbortSignal) => Promise<Socket>;
 }
 
+/** This computer's own DNS and TCP. */
 export const realNetwork: ProbeNetwork = {
   resolve: async (host) => (await lookup(host)).address,
-  connect: (host, port, signal) => opened({ host, port }, signal),
+  connect: (host, port, signal) => openSocket({ host, port }, signal),
 };
 
-export function throughDetour(detour: NonNullable<Detour>, signal: AbortSignal): Promise<Socket> {
-  return opened('socketPath' in detour ? { path: detour.socketPath } : { ...detour }, signal);
+/** Opens a socket to the local end of a tunnel. */
+export function connectThroughDetour(detour: NonNullable<Detour>, signal: AbortSignal): Promise<Socket> {
+  const place = 'socketPath' in detour ? { path: detour.socketPath } : { ...detour };
+  return openSocket(place, signal);
 }
 
-function opened(place: NetConnectOpts, signal: AbortSignal): Promise<Socket> {
+function openSocket(place: NetConnectOpts, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect(place);
     const abort = (): void => void socket.destroy(new Error('no response'));
     signal.addEventListener('abort', abort, { once: true });
+
     socket.once('connect', () => {
       signal.removeEventListener('abort', abort);
       socket.off('error', reject);

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { ProbeReport, ProbeStepName } from '../../contract/connections.ts';
 import { testAuthority } from '../testing/certificates.contract.ts';
 import { aConnection } from '../../contract/testing/states.ts';
-import { causeOf } from './causes.ts';
+import { explainFailure } from './causes.ts';
 import { probe, type ProbeOptions } from './probe.ts';
 import { realNetwork, type ProbeNetwork } from './probe-network.ts';
 
@@ -89,7 +89,7 @@ describe('a probe', () => {
 
   it('names the Local Network permission only on macOS', () => {
     const place = { host: '10.9.8.7', port: 9092, protocol: 'http:' };
-    const causeOn = (os: NodeJS.Platform) => causeOf('route', { code: 'EHOSTUNREACH', text: '' }, place, os);
+    const causeOn = (os: NodeJS.Platform) => explainFailure('route', { code: 'EHOSTUNREACH', text: '' }, place, os);
     expect(causeOn('darwin')).toContain('Privacy & Security, Local Network');
     expect(causeOn('linux')).not.toContain('Local Network');
   });

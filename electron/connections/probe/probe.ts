@@ -16,8 +16,8 @@ import type {
 import { probeStepNames } from '../../contract/connections.ts';
 import { httpExchange } from '../../watch/http-call.ts';
 import { loginHeaders, tlsOptions, type Detour } from '../access.ts';
-import { causeOf } from './causes.ts';
-import { throughDetour, type ProbeNetwork } from './probe-network.ts';
+import { explainFailure } from './causes.ts';
+import { connectThroughDetour, type ProbeNetwork } from './probe-network.ts';
 
 export interface ProbeOptions {
   readonly url: string;
@@ -34,6 +34,7 @@ export interface StepFailure {
   readonly text: string;
 }
 
+/** Ends a probe at the step that has failed. */
 export class ProbeFailure extends Error implements StepFailure {
   readonly code: string;
   readonly text: string;
@@ -46,67 +47,76 @@ export class ProbeFailure extends Error implements StepFailure {
 
 const usualStepLimitMs = 2_300;
 
+/** Probes one address. The report's `cause` is null if every step has succeeded. */
 export async function probe(options: ProbeOptions): Promise<ProbeReport> {
   const { url } = options;
   const { hostname, port, protocol } = new URL(url);
   const host = hostname.replace(/^\[|\]$/g, '');
   const portNumber = Number(port) || (protocol === 'https:' ? 443 : 80);
-  const ladder = new Ladder(options.stepLimitMs ?? usualStepLimitMs);
+
+  const runner = new ProbeSteps(options.stepLimitMs ?? usualStepLimitMs);
   let version: string | null = null;
   let socket: Socket | null = null;
   let failure: StepFailure | null = null;
   try {
-    socket = await reach(ladder, options, host, portNumber);
+    socket = await openSocket(runner, options, host, portNumber);
     if (protocol === 'https:') {
       const plain = socket;
-      socket = await ladder.step(
+      socket = await runner.step(
         'tls',
-        () => secured(plain, host, options),
+        () => startTls(plain, host, options),
         ({ text }) => text,
       );
-    } else ladder.skip('tls', 'not used by this address');
-    version = await ladder.greet(socket, options);
+    } else {
+      runner.skip('tls', 'not used by this address');
+    }
+    version = await runner.greet(socket, options);
   } catch (error) {
     if (!(error instanceof ProbeFailure)) throw error;
     failure = error;
   } finally {
     socket?.destroy();
   }
-  const steps = ladder.report();
+
+  const steps = runner.report();
   const failed = steps.find(({ state }) => state === 'failed');
   const cause =
-    failure === null || failed === undefined ? null : causeOf(failed.id, failure, { host, port: portNumber, protocol });
+    failure === null || failed === undefined
+      ? null
+      : explainFailure(failed.id, failure, { host, port: portNumber, protocol });
   return { url, at: Date.now(), steps, cause, version };
 }
 
-async function reach(ladder: Ladder, options: ProbeOptions, host: string, port: number): Promise<Socket> {
+async function openSocket(runner: ProbeSteps, options: ProbeOptions, host: string, port: number): Promise<Socket> {
   const { detour, network } = options;
   if (detour !== null) {
     // The far end of the tunnel resolves the host name and connects. We only learn whether both succeeded, so they are
     // reported as one step.
-    const socket = await ladder.step(
+    const socket = await runner.step(
       'tunnel',
-      (signal) => throughDetour(detour, signal),
+      (signal) => connectThroughDetour(detour, signal),
       () => 'open',
     );
-    for (const id of ['name', 'route', 'port'] as const) ladder.skip(id, 'at the other end of the tunnel');
+    for (const id of ['name', 'route', 'port'] as const) runner.skip(id, 'at the other end of the tunnel');
     return socket;
   }
-  ladder.skip('tunnel', 'direct connection');
-  const address = await ladder.step(
+
+  runner.skip('tunnel', 'direct connection');
+  const address = await runner.step(
     'name',
     () => network.resolve(host),
-    (found) => found,
+    (resolved) => resolved,
   );
+
   // A single connection attempt checks both the route and the port: even a refusal proves that the host can be reached.
-  return ladder.connect((signal) => network.connect(address, port, signal), port);
+  return runner.connect((signal) => network.connect(address, port, signal), port);
 }
 
-interface Secured extends Socket {
+interface TlsSocket extends Socket {
   readonly text: string;
 }
 
-function secured(socket: Socket, host: string, { settings, secrets }: ProbeOptions): Promise<Secured> {
+function startTls(socket: Socket, host: string, { settings, secrets }: ProbeOptions): Promise<TlsSocket> {
   return new Promise((resolve, reject) => {
     const isAddress = /^[\d.]+$|:/.test(host);
     const tls = connectTls({
@@ -115,11 +125,13 @@ function secured(socket: Socket, host: string, { settings, secrets }: ProbeOptio
       host,
       ...(isAddress ? {} : { servername: host }),
     });
+
     tls.once('secureConnect', () => {
       tls.off('error', reject);
       const { issuer } = tls.getPeerCertificate();
-      const by = [issuer?.CN, issuer?.O].flat().find((name) => name !== undefined);
-      const text = `${tls.getProtocol() ?? 'TLS'}${by === undefined ? '' : `, certificate by ${by}`}`;
+      const issuerName = [issuer?.CN, issuer?.O].flat().find((name) => name !== undefined);
+      let text = tls.getProtocol() ?? 'TLS';
+      if (issuerName !== undefined) text += `, certificate by ${issuerName}`;
       resolve(Object.assign(tls, { text }));
     });
     tls.once('error', reject);
@@ -134,7 +146,7 @@ interface Greeting {
 }
 
 /** Runs the probe's steps and records their results. Throws `ProbeFailure` at the first step that fails. */
-class Ladder {
+class ProbeSteps {
   private readonly done = new Map<ProbeStepName, ProbeStep>();
   private readonly limitMs: number;
 
@@ -156,34 +168,38 @@ class Ladder {
     detailOf: (result: T) => string,
   ): Promise<T> {
     const { result, ms } = await this.timed(work);
-    if (result instanceof ProbeFailure) throw this.failed(id, result, ms);
+    if (result instanceof ProbeFailure) throw this.recordFailure(id, result, ms);
     this.done.set(id, { id, state: 'ok', detail: detailOf(result), ms });
     return result;
   }
 
   async connect(work: (signal: AbortSignal) => Promise<Socket>, port: number): Promise<Socket> {
     const { result, ms } = await this.timed(work);
-    if (result instanceof ProbeFailure && result.code !== 'ECONNREFUSED') throw this.failed('route', result, ms);
+    if (result instanceof ProbeFailure && result.code !== 'ECONNREFUSED') throw this.recordFailure('route', result, ms);
     this.done.set('route', { id: 'route', state: 'ok', detail: 'host responds', ms });
-    if (result instanceof ProbeFailure) throw this.failed('port', result, ms);
+
+    if (result instanceof ProbeFailure) throw this.recordFailure('port', result, ms);
     this.done.set('port', { id: 'port', state: 'ok', detail: String(port), ms });
     return result;
   }
 
   /** Pings the member, which needs no login, and then lists its tasks to test the login. Returns the version. */
   async greet(socket: Socket, options: ProbeOptions): Promise<string> {
-    const ping = await this.timed(() => ask(socket, options, '/ping'));
-    if (ping.result instanceof ProbeFailure) throw this.failed('kapacitor', ping.result, ping.ms);
+    const ping = await this.timed(() => sendGet(socket, options, '/ping'));
+    if (ping.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', ping.result, ping.ms);
+
     const { version, status, body } = ping.result;
-    if (status === 401) throw this.failed('login', new ProbeFailure('401', body), ping.ms);
+    if (status === 401) throw this.recordFailure('login', new ProbeFailure('401', body), ping.ms);
     if (version === null) {
       const text = `${status} ${body}`.trim().slice(0, 200);
-      throw this.failed('kapacitor', new ProbeFailure('not-kapacitor', text), ping.ms);
+      throw this.recordFailure('kapacitor', new ProbeFailure('not-kapacitor', text), ping.ms);
     }
-    const list = await this.timed(() => ask(socket, options, '/tasks?limit=1&fields=link'));
-    if (list.result instanceof ProbeFailure) throw this.failed('kapacitor', list.result, list.ms);
+
+    const list = await this.timed(() => sendGet(socket, options, '/tasks?limit=1&fields=link'));
+    if (list.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', list.result, list.ms);
     if (list.result.status === 401 || list.result.status === 403)
-      throw this.failed('login', new ProbeFailure(String(list.result.status), list.result.body), list.ms);
+      throw this.recordFailure('login', new ProbeFailure(String(list.result.status), list.result.body), list.ms);
+
     const { login, user } = options.settings;
     if (login === 'none') this.skip('login', 'not needed');
     else this.done.set('login', { id: 'login', state: 'ok', detail: user ?? 'token', ms: list.ms });
@@ -191,7 +207,7 @@ class Ladder {
     return version;
   }
 
-  private failed(id: ProbeStepName, failure: ProbeFailure, ms: number): ProbeFailure {
+  private recordFailure(id: ProbeStepName, failure: ProbeFailure, ms: number): ProbeFailure {
     this.done.set(id, { id, state: 'failed', detail: failure.text, ms });
     return failure;
   }
@@ -201,26 +217,28 @@ class Ladder {
   ): Promise<{ readonly result: T | ProbeFailure; readonly ms: number }> {
     const limit = new AbortController();
     const startedAt = performance.now();
+
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<ProbeFailure>((resolve) => {
+    const timeout = new Promise<ProbeFailure>((resolve) => {
       timer = setTimeout(() => {
         resolve(new ProbeFailure('no-answer', `no response within ${this.limitMs / 1_000} s`));
         limit.abort();
       }, this.limitMs);
     });
-    const result = await Promise.race([late, work(limit.signal).catch(failureOf)]);
+
+    const result = await Promise.race([timeout, work(limit.signal).catch(toProbeFailure)]);
     clearTimeout(timer);
     return { result, ms: Math.round(performance.now() - startedAt) };
   }
 }
 
-function failureOf(error: unknown): ProbeFailure {
+function toProbeFailure(error: unknown): ProbeFailure {
   if (error instanceof ProbeFailure) return error;
   const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
   return new ProbeFailure(code, errorText(error));
 }
 
-async function ask(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
+async function sendGet(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
   const { host, pathname } = new URL(url);
   const headers = { host, connection: 'keep-alive', ...loginHeaders(settings, secrets) };
   const answer = await httpExchange(`http://${host}${pathname.replace(/\/$/, '')}/kapacitor/v1${path}`, {
@@ -228,6 +246,7 @@ async function ask(socket: Socket, { url, settings, secrets }: ProbeOptions, pat
     headers,
   });
   if (!answer.ok) throw answer.error;
+
   const { status, body } = answer.value;
   const version = answer.value.headers['x-kapacitor-version'];
   return { status, version: typeof version === 'string' ? version : null, body: body.slice(0, 10_000).trim() };

@@ -23,14 +23,22 @@ export interface EncryptedSecrets extends SecretStore {
   has(name: string): Promise<boolean>;
 }
 
+/** Opens the store in this file. Changes are written one at a time, and reads wait for them. */
 export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets {
   let writing: Promise<unknown> = Promise.resolve();
+
   const change = async (name: string, secret: string | null): Promise<Result<void, string>> => {
-    const all = readAll(file);
-    if (!all.ok) return all;
+    const saved = readAll(file);
+    if (!saved.ok) return saved;
+
     try {
-      const { [name]: _old, ...others } = all.value;
-      const kept = secret === null ? others : { ...others, [name]: (await cipher.encrypt(secret)).toString('base64') };
+      const { [name]: _old, ...others } = saved.value;
+      let kept = others;
+      if (secret !== null) {
+        const encrypted = await cipher.encrypt(secret);
+        kept = { ...others, [name]: encrypted.toString('base64') };
+      }
+
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
       await writeWhole(file, `${JSON.stringify({ version: formatVersions.secrets, secrets: kept })}\n`);
       return ok(undefined);
@@ -38,17 +46,18 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
       return err(`the system's key store did not accept the secret: ${errorText(error)}`);
     }
   };
+
   return {
     kind: 'system',
     async has(name) {
       await writing;
-      const all = readAll(file);
-      return all.ok && Object.hasOwn(all.value, name);
+      const saved = readAll(file);
+      return saved.ok && Object.hasOwn(saved.value, name);
     },
     async get(name) {
       await writing;
-      const all = readAll(file);
-      const encrypted = all.ok ? all.value[name] : undefined;
+      const saved = readAll(file);
+      const encrypted = saved.ok ? saved.value[name] : undefined;
       if (encrypted === undefined) return null;
       try {
         return await cipher.decrypt(Buffer.from(encrypted, 'base64'));

@@ -21,21 +21,34 @@ interface BlockingCalls {
 /** On Linux, Chromium begins with this whatever it has encrypted with its fixed key, which offers no protection. */
 const fixedKeyMark = 'v10';
 
+/** Wraps the `safeStorage` of any Electron version. It counts as available only if it really protects secrets. */
 export function keyStoreOf(storage: Calls | BlockingCalls, platform: NodeJS.Platform): KeyStore {
-  const store: KeyStore =
-    'encryptStringAsync' in storage
-      ? {
-          isAvailable: () => storage.isAsyncEncryptionAvailable(),
-          encrypt: (text) => storage.encryptStringAsync(text),
-          decrypt: async (bytes) => (await storage.decryptStringAsync(bytes)).result,
-        }
-      : {
-          isAvailable: () => Promise.resolve(storage.isEncryptionAvailable()),
-          encrypt: (text) => storage.encryptString(text),
-          decrypt: (bytes) => storage.decryptString(bytes),
-        };
-  // The newer calls fall back to the fixed key if the desktop's keyring is missing or stays locked. Only a sample shows it.
-  const hasOwnKey = async (): Promise<boolean> =>
-    platform !== 'linux' || !(await store.encrypt('sample')).toString('latin1').startsWith(fixedKeyMark);
-  return { ...store, isAvailable: async () => (await store.isAvailable()) && hasOwnKey() };
+  const store = adaptStorage(storage);
+
+  const isAvailable = async (): Promise<boolean> => {
+    const canEncrypt = await store.isAvailable();
+    if (!canEncrypt || platform !== 'linux') return canEncrypt;
+
+    // The newer calls fall back to the fixed key if the desktop's keyring is missing or stays locked. Only a sample shows it.
+    const sample = await store.encrypt('sample');
+    return !sample.toString('latin1').startsWith(fixedKeyMark);
+  };
+
+  return { ...store, isAvailable };
+}
+
+function adaptStorage(storage: Calls | BlockingCalls): KeyStore {
+  if ('encryptStringAsync' in storage) {
+    return {
+      isAvailable: () => storage.isAsyncEncryptionAvailable(),
+      encrypt: (text) => storage.encryptStringAsync(text),
+      decrypt: async (bytes) => (await storage.decryptStringAsync(bytes)).result,
+    };
+  }
+
+  return {
+    isAvailable: () => Promise.resolve(storage.isEncryptionAvailable()),
+    encrypt: (text) => storage.encryptString(text),
+    decrypt: (bytes) => storage.decryptString(bytes),
+  };
 }

@@ -1,6 +1,7 @@
 import { ok } from '../../../member/base/result.ts';
 import type { SecretStore } from './secret-store.ts';
 
+/** A store that keeps secrets only until the app exits, for a system without a key store. */
 export function memorySecrets(): SecretStore {
   const secrets = new Map<string, string>();
   return {

@@ -3,25 +3,45 @@ import { memorySecrets } from './memory-secrets.ts';
 import type { SecretStore } from './secret-store.ts';
 
 /**
- * Calls `hasKeyStore` only when a secret must be stored or read, because macOS may then ask for the user's Keychain
- * password. Without a key store, secrets stay in memory and the stored ones are left alone.
+ * A store that chooses between the encrypted file and memory as late as possible. Calls `hasKeyStore` only when a
+ * secret must be stored or read, because macOS may then ask for the user's Keychain password. Without a key store,
+ * secrets stay in memory and the stored ones are left alone.
  */
 export function onDemandSecrets(stored: EncryptedSecrets, hasKeyStore: () => Promise<boolean>): SecretStore {
   const memory = memorySecrets();
   let chosen: SecretStore | null = null;
   let choosing: Promise<SecretStore> | null = null;
-  const choose = (): Promise<SecretStore> =>
-    (choosing ??= hasKeyStore()
-      // A key store that fails, for example because the user has refused access, counts as none. `kind` shows that.
-      .catch(() => false)
-      .then((hasOne) => (chosen = hasOne ? stored : memory)));
-  const storeOf = async (name: string): Promise<SecretStore> =>
-    choosing ?? ((await stored.has(name)) ? choose() : memory);
+
+  const askSystem = async (): Promise<SecretStore> => {
+    // A key store that fails, for example because the user has refused access, counts as none. `kind` shows that.
+    const isAvailable = await hasKeyStore().catch(() => false);
+    chosen = isAvailable ? stored : memory;
+    return chosen;
+  };
+
+  const chooseStore = (): Promise<SecretStore> => {
+    choosing ??= askSystem();
+    return choosing;
+  };
+
+  const findStore = async (name: string): Promise<SecretStore> => {
+    if (choosing !== null) return choosing;
+
+    const isStored = await stored.has(name);
+    return isStored ? chooseStore() : memory;
+  };
+
   return {
     get kind() {
       return (chosen ?? stored).kind;
     },
-    get: async (name) => (await storeOf(name)).get(name),
-    set: async (name, secret) => (await (secret === null ? storeOf(name) : choose())).set(name, secret),
+    async get(name) {
+      const store = await findStore(name);
+      return store.get(name);
+    },
+    async set(name, secret) {
+      const store = secret === null ? await findStore(name) : await chooseStore();
+      return store.set(name, secret);
+    },
   };
 }

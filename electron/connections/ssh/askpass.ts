@@ -34,14 +34,17 @@ export interface Askpass {
   readonly close: () => Promise<void>;
 }
 
-export async function askpass(
+/** Writes the program into `folder`, and returns the environment that makes ssh call it. */
+export async function prepareAskpass(
   folder: string,
   { password, hostKey }: { readonly password: string | null; readonly hostKey: string | null },
 ): Promise<Askpass> {
   const file = join(folder, 'askpass');
   await writeFile(file, script, { mode: 0o700 });
+
   const answers = password === null ? null : join(folder, 'answers');
-  const pipe = answers === null ? null : await answerPipe(answers, `${password ?? ''}\n`.repeat(mostQuestions));
+  const pipe = answers === null ? null : await openAnswerPipe(answers, `${password ?? ''}\n`.repeat(mostQuestions));
+
   const env = {
     ...process.env,
     SSH_ASKPASS: file,
@@ -55,7 +58,7 @@ export async function askpass(
 }
 
 /** Writes the text to a named pipe, so that it exists only in memory, and only while the returned handle is open. */
-async function answerPipe(file: string, text: string) {
+async function openAnswerPipe(file: string, text: string) {
   await promisify(execFile)('mkfifo', ['-m', '600', file]);
   // Opened for reading too, because opening a pipe write-only blocks until there is a reader.
   const pipe = await open(file, 'r+');

@@ -45,6 +45,7 @@ const causes: readonly (readonly [RegExp, string])[] = [
   [/ENOENT/, 'This computer has no ssh program.'],
 ];
 
+/** Explains what ssh has printed before it ended. */
 export function sshFailure(text: string): SshFailure {
   const cause = causes.find(([pattern]) => pattern.test(text))?.[1] ?? 'The SSH connection ended.';
   const isUnknown = text.includes('unknown host key') && !text.includes('IDENTIFICATION HAS CHANGED');

@@ -9,9 +9,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
-import { askpass } from './askpass.ts';
+import { prepareAskpass } from './askpass.ts';
 import { noTunnelsOnWindows, sshFailure, type SshFailure } from './ssh-failure.ts';
 
+/** The local end of the way to one remote port. */
 export interface Entrance {
   readonly socketPath: string;
 }
@@ -30,6 +31,7 @@ wait $ssh; code=$?
 kill $reader 2>/dev/null
 exit $code`;
 
+/** One running ssh process, to which forwarded ports are added as they are needed. */
 export class SshTunnel {
   /** Resolves with the reason when the tunnel closes. */
   readonly ended: Promise<SshFailure>;
@@ -46,34 +48,46 @@ export class SshTunnel {
     this.ended = ended;
   }
 
-  /** Host keys are added to the `knownHosts` file, which defaults to the user's known_hosts file. */
+  /**
+   * Starts ssh, and waits until it has logged in. Host keys are added to the `knownHosts` file, which defaults to the
+   * user's known_hosts file.
+   */
   static async open(
     settings: TunnelSettings,
     password: string | null,
     knownHosts: string | null = null,
   ): Promise<Result<SshTunnel, SshFailure>> {
     if (process.platform === 'win32') return err(noTunnelsOnWindows);
+
     const folder = await mkdtemp(join(tmpdir(), 'kl-ssh-'));
-    const answers = await askpass(folder, { password, hostKey: settings.hostKey });
+    const answers = await prepareAskpass(folder, { password, hostKey: settings.hostKey });
     const { env } = answers;
     const target = settings.user === null ? settings.host : `${settings.user}@${settings.host}`;
     const hosts = knownHosts === null ? [] : ['-o', `UserKnownHostsFile=${knownHosts}`];
-    const words = ['ssh', ...optionsOf(settings, folder), ...hosts, target];
+    const words = ['ssh', ...sshArguments(settings, folder), ...hosts, target];
+
     // Run ssh detached, so that Ctrl-C in a terminal does not close the tunnel while a rollback still needs it.
     const ssh = spawn('sh', ['-c', leash, 'ssh-tunnel', ...words], { env, stdio: 'pipe', detached: true });
+
     let text = '';
-    ssh.stderr.setEncoding('utf8').on('data', (part: string) => (text = (text + part).slice(-20_000)));
+    ssh.stderr.setEncoding('utf8').on('data', (part: string) => {
+      text = (text + part).slice(-20_000);
+    });
     const ended = new Promise<SshFailure>((resolve) => {
       ssh.on('error', (error) => resolve(sshFailure(error.message)));
       ssh.on('close', () => resolve(sshFailure(text)));
     });
     void ended.then(() => rm(folder, { recursive: true, force: true }));
+
     const ready = new Promise<'ready'>((resolve) => {
-      ssh.stdout.setEncoding('utf8').on('data', (part: string) => part.includes(readyWord) && resolve('ready'));
+      ssh.stdout.setEncoding('utf8').on('data', (part: string) => {
+        if (part.includes(readyWord)) resolve('ready');
+      });
     });
     const timer = setTimeout(() => ssh.kill(), openLimitMs);
     const first = await Promise.race([ready, ended]);
     clearTimeout(timer);
+
     await answers.close();
     return first === 'ready' ? ok(new SshTunnel(folder, target, ssh, ended)) : err(first);
   }
@@ -81,9 +95,10 @@ export class SshTunnel {
   /** Returns the local endpoint that forwards to this host and port at the far end of the tunnel. */
   async entranceTo(host: string, port: number): Promise<Result<Entrance, SshFailure>> {
     const key = `${host}:${port}`;
-    const known = this.entrances.get(key) ?? this.addEntrance(host, port);
-    this.entrances.set(key, known);
-    const entrance = await known;
+    const adding = this.entrances.get(key) ?? this.addEntrance(host, port);
+    this.entrances.set(key, adding);
+
+    const entrance = await adding;
     if (!entrance.ok) this.entrances.delete(key);
     return entrance;
   }
@@ -95,19 +110,21 @@ export class SshTunnel {
 
   private async addEntrance(host: string, port: number): Promise<Result<Entrance, SshFailure>> {
     const socketPath = join(this.folder, String(this.sockets++));
-    const far = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-    const added = await new Promise<string | null>((resolve) => {
+    const far = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+
+    const failure = await new Promise<string | null>((resolve) => {
       const words = ['-S', controlPath(this.folder), '-O', 'forward', '-L', `${socketPath}:${far}`, this.target];
       execFile('ssh', words, { timeout: openLimitMs }, (error, _out, text) =>
         resolve(error === null ? null : text.trim() || error.message),
       );
     });
-    if (added === null) return ok({ socketPath });
-    return err({ text: added, cause: `The tunnel is open, but ssh could not forward to ${far}.`, hostKey: null });
+
+    if (failure === null) return ok({ socketPath });
+    return err({ text: failure, cause: `The tunnel is open, but ssh could not forward to ${far}.`, hostKey: null });
   }
 }
 
-function optionsOf({ port, keyFile }: TunnelSettings, folder: string): readonly string[] {
+function sshArguments({ port, keyFile }: TunnelSettings, folder: string): readonly string[] {
   const options = {
     ControlMaster: 'yes',
     ControlPath: controlPath(folder),
@@ -121,14 +138,10 @@ function optionsOf({ port, keyFile }: TunnelSettings, folder: string): readonly 
     PermitLocalCommand: 'yes',
     LocalCommand: `echo ${readyWord}`,
   };
-  return [
-    '-N',
-    '-T',
-    '-p',
-    String(port),
-    ...(keyFile === null ? [] : ['-i', keyFile, '-o', 'IdentitiesOnly=yes']),
-    ...Object.entries(options).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
-  ];
+
+  const keyArguments = keyFile === null ? [] : ['-i', keyFile, '-o', 'IdentitiesOnly=yes'];
+  const optionArguments = Object.entries(options).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
+  return ['-N', '-T', '-p', String(port), ...keyArguments, ...optionArguments];
 }
 
 const controlPath = (folder: string): string => join(folder, 'control');

@@ -4,7 +4,8 @@ import type { TunnelSettings } from '../../contract/connections.ts';
 import { needsUser, type SshFailure } from './ssh-failure.ts';
 import { SshTunnel, type Entrance } from './ssh-tunnel.ts';
 
-const [firstRetryMs, lastRetryMs] = [2_000, 60_000];
+const firstRetryMs = 2_000;
+const lastRetryMs = 60_000;
 
 export class TunnelKeeper {
   /** Why the tunnel is closed. Null while it is open or being opened for the first time. */
@@ -27,11 +28,15 @@ export class TunnelKeeper {
     this.opening = this.open();
   }
 
+  /** The local socket that leads to a server. It waits while the tunnel is being opened. */
   async entranceTo(url: string): Promise<Result<Entrance, SshFailure>> {
     const { hostname, port, protocol } = new URL(url);
     const tunnel = await this.opening;
+    if (!tunnel.ok) return tunnel;
+
     const host = hostname.replace(/^\[|\]$/g, '');
-    return tunnel.ok ? tunnel.value.entranceTo(host, Number(port) || (protocol === 'https:' ? 443 : 80)) : tunnel;
+    const defaultPort = protocol === 'https:' ? 443 : 80;
+    return tunnel.value.entranceTo(host, Number(port) || defaultPort);
   }
 
   /** Opens the tunnel now, unless it is open or being opened. */
@@ -45,33 +50,40 @@ export class TunnelKeeper {
   close(): void {
     this.isClosed = true;
     if (this.timer !== null) clearTimeout(this.timer);
-    void this.opening.then((tunnel) => tunnel.ok && tunnel.value.close());
+    void this.opening.then((tunnel) => {
+      if (tunnel.ok) tunnel.value.close();
+    });
   }
 
   private async open(): Promise<Result<SshTunnel, SshFailure>> {
     const opened = await SshTunnel.open(this.settings, this.password);
     if (!opened.ok) {
-      this.closed(opened.error, !needsUser(opened.error));
+      this.handleFailure(opened.error, !needsUser(opened.error));
       return opened;
     }
+
     this.failures = 0;
     if (this.failure !== null) {
       this.failure = null;
       // Notify only after this function has returned the tunnel, because the listener may start using it right away.
       setImmediate(this.onChange);
     }
-    void opened.value.ended.then((failure) => this.closed(failure, true));
+
+    void opened.value.ended.then((failure) => this.handleFailure(failure, true));
     return opened;
   }
 
-  private closed(failure: SshFailure, retries: boolean): void {
+  private handleFailure(failure: SshFailure, retries: boolean): void {
     if (this.isClosed) return;
+
     this.failure = failure;
     this.opening = Promise.resolve(err(failure));
     this.isDown = true;
+
     const waitMs = Math.min(lastRetryMs, firstRetryMs * 2 ** this.failures);
     this.failures += 1;
     if (retries) this.timer = setTimeout(() => this.reopen(), waitMs);
+
     this.onChange();
   }
 }
