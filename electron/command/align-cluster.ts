@@ -1,7 +1,5 @@
 /** `kapacitor-lab align --to`: gives one member's tasks and templates to the other members of a remote cluster. */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { ruleNameOf, withRuleNames } from '../../member/base/rule-name.ts';
-import { onOneLine } from '../../member/base/terminal-text.ts';
 import { canRollOut, namesOf } from '../contract/connections.ts';
 import { checkRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
@@ -10,29 +8,32 @@ import { targetOf } from './cluster-target.ts';
 import { longWork, type Context } from './command.ts';
 import { refuse } from './output.ts';
 import { planText } from './plan-text.ts';
-import { shownChanges } from './shown-plan.ts';
+import { ruleNamer, shownChanges } from './shown-plan.ts';
 import { isAgreed, openCluster, runRollout, type OpenedCluster } from './whole-cluster.ts';
 
 interface ClusterOrder extends LikeOrder, Readonly<Record<'skipVerify' | 'isConfirmed' | 'skipsUnreachable', boolean>> {
   readonly cluster: NamedCluster;
 }
 
-/** Returns the exit code. As with `apply`, 3 means that something is left to do. */
+/** Connects to the cluster and aligns it. Returns the exit code. As with `apply`, 3 means that something is left to do. */
 export async function alignCluster(order: ClusterOrder, context: Context): Promise<number> {
   const { output, variables, home } = context;
   const target = await targetOf(order, variables, home);
   if (!target.ok) return refuse(target.error, output);
+
   const cluster = await openCluster(target.value, { ...order, changes: true }, context);
   if (!cluster.ok) return refuse(cluster.error, output);
+
   const { away, close } = cluster.value;
   const aligned = await align(order, cluster.value, context).finally(close);
   if (!aligned.ok) return refuse(aligned.error, output);
+
   output.text(aligned.value);
   for (const { problem } of away) output.trouble(`align again once every member is back. ${problem}`);
   return away.length === 0 ? 0 : 3;
 }
 
-/** Returns the closing words. */
+/** Plans and checks the changes, asks the user, and rolls them out. Returns the closing message. */
 async function align(
   order: ClusterOrder,
   { reached, isCluster, productionName }: OpenedCluster,
@@ -41,15 +42,16 @@ async function align(
   const { output, programs, variables, interrupted } = context;
   const members = await readMembers(reached, longWork(context));
   if (!members.ok) return members;
+
   const plan = planLike(members.value, order);
   if (!plan.ok) return plan;
+
   const { model, extras } = plan.value;
-  const tasks = members.value.flatMap(({ before }) => before.tasks);
-  const names = new Map(tasks.map(({ id, script }) => [id, onOneLine(ruleNameOf(id, script))]));
-  const named = (text: string): string => withRuleNames(text, (id) => names.get(id));
-  const kept =
+  const named = ruleNamer({ members: members.value, changes: [] });
+  const extrasNote =
     extras.length === 0 ? '' : ` Only other members have ${named(namesOf(extras))}, which --prune would delete.`;
-  if (plan.value.changes.length === 0) return ok(`${model} has nothing to give to the other members.${kept}`);
+  if (plan.value.changes.length === 0) return ok(`${model} has nothing to give to the other members.${extrasNote}`);
+
   output.progress('Checking the changes');
   const checked = await checkRollout(plan.value.changes, members.value, programs, {
     variables,
@@ -58,6 +60,7 @@ async function align(
     skipVerify: order.skipVerify,
   });
   if (!checked.ok) return checked;
+
   const changes = shownChanges(checked.value.changes);
   const shown = {
     members: reached.map(({ name }) => name),
@@ -68,17 +71,23 @@ async function align(
     uncompared: [],
     caveats: [],
   };
+  const namedChanges = changes.map((change) => ({ ...change, id: named(change.id) }));
   output.event({ event: 'plan', ...shown });
-  output.text(planText({ ...shown, changes: changes.map((change) => ({ ...change, id: named(change.id) })) }, false));
+  output.text(planText({ ...shown, changes: namedChanges }, false));
+
   const blocked = changes.filter((change) => !canRollOut(change));
   if (blocked.length > 0) return err(`nothing was changed. Blocked: ${named(namesOf(blocked))}`);
-  if (!order.isConfirmed && !(await Promise.race([isAgreed(productionName), interrupted])))
-    return err('nothing was changed. To align without a question, add --yes');
+
+  if (!order.isConfirmed) {
+    const hasAgreed = await Promise.race([isAgreed(productionName), interrupted]);
+    if (!hasAgreed) return err('nothing was changed. To align without a question, add --yes');
+  }
+
   // The version already runs on one member, and the members should differ no longer than they must.
   const rolled = await runRollout(
     { ...checked.value, lab: model, sharesHandlers: isCluster, watchMs: 0 },
     context,
     named,
   );
-  return rolled.ok ? ok(`Aligned with ${model}.${kept}`) : rolled;
+  return rolled.ok ? ok(`Aligned with ${model}.${extrasNote}`) : rolled;
 }

@@ -1,3 +1,4 @@
+/** `kapacitor-lab align`: makes a lab's member like another one. `align-cluster.ts` does that for a remote cluster. */
 import { isUnavailable } from '../../member/api/client.ts';
 import { getSharedTasks } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -48,17 +49,19 @@ export const alignCommand = command({
         return err('align needs two members, as in kapacitor-lab align kapacitor-3 --like kapacitor-1');
       return prunes ? err('--prune needs --to CLUSTER') : ok({ like, target: member });
     }
+
     if (member !== undefined || like === null || dir !== null)
       return err(
         'with --to, align takes only the member to copy from, as in kapacitor-lab align --like kapacitor-1 --to prod',
       );
+
     const cluster = namedCluster('--to', to);
     return cluster.ok ? ok({ like, target: cluster.value }) : cluster;
   },
-  run: ({ target, ...order }, context) =>
-    typeof target === 'string'
-      ? withLab(order, context, (client) => alignInLab(client, { ...order, member: target }, context.output))
-      : alignCluster({ ...order, cluster: target }, context),
+  run({ target, ...order }, context) {
+    if (typeof target !== 'string') return alignCluster({ ...order, cluster: target }, context);
+    return withLab(order, context, (client) => alignInLab(client, { ...order, member: target }, context.output));
+  },
 });
 
 async function alignInLab(
@@ -68,14 +71,16 @@ async function alignInLab(
 ): Promise<number> {
   const answer = await client.bridge.request('align.run', { member, like, only });
   if (!answer.ok) return refuse(answer.error.message, output);
+
   const { items } = answer.value;
-  const named = await ruleNamer(items.map(itemName), (await snapshot(client.bridge)).members, labReader(client));
+  const { members } = await snapshot(client.bridge);
+  const named = await ruleNamer(items.map(itemName), members, labReader(client));
   for (const item of items) {
+    const name = onOneLine(named(itemName(item)));
     output.event({ event: 'aligned', member, ...item });
-    output.text(
-      `${item.error === null ? 'done  ' : 'failed'}  ${onOneLine(named(itemName(item)))}${item.error === null ? '' : `: ${item.error}`}`,
-    );
+    output.text(item.error === null ? `done    ${name}` : `failed  ${name}: ${item.error}`);
   }
+
   if (items.some(({ kind }) => kind !== 'option')) await printSharing(client, member, output);
   if (items.length === 0) output.text(`${member} already matches ${like}`);
   return items.some(({ error }) => error !== null) ? 1 : 0;

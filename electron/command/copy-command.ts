@@ -15,7 +15,7 @@ import { openConnection } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { jsonFlag, savedClusterHelp } from './common-options.ts';
 import { startDetached } from './detached-lab.ts';
-import { tellList, tellSummary } from './import-command.ts';
+import { tellList, tellSummary } from './copy-summary.ts';
 import { flag, quoted, repeated } from './options.ts';
 import { refuse } from './output.ts';
 

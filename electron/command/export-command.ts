@@ -1,22 +1,21 @@
+/** `kapacitor-lab export`: writes the definitions of a lab or a cluster into a project folder. */
 import { resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { ApiClient } from '../../member/api/client.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import type { ExportResult } from '../contract/project.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
 import { readDefinitions } from '../deploy/server/definitions.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
-import type { LongWork } from '../deploy/server/reached-member.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
 import { namedCluster } from './cluster-argument.ts';
-import { ownTargetOf, targetOf } from './cluster-target.ts';
-import { command, longWork } from './command.ts';
+import { ownTargetOf, targetOf, type Target } from './cluster-target.ts';
+import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, forOption, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { orNull, valued } from './options.ts';
-import { refuse, type Output } from './output.ts';
+import { refuse } from './output.ts';
 
-export const exportCommand = command({
+const syntax = syntaxOf({
   name: 'export',
   words: 'FOLDER',
   text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
@@ -29,7 +28,7 @@ export const exportCommand = command({
       (text, name) => namedCluster(name, [text]),
       null,
     ),
-    /** It takes no login from the environment. */
+    /** The former spelling of `--from`. It takes no login from the environment. */
     connection: { ...orNull('connection', 'NAME', 'the name of a saved connection'), isFormer: true },
     original: forOption,
     skipVerify: skipVerifyFlag,
@@ -42,44 +41,63 @@ export const exportCommand = command({
     if (from !== null && (connection ?? dir) !== null) return err('export reads one cluster or one lab; choose one');
     return ok({ folder: resolve(folder) });
   },
-  run: async (order, context) => {
-    const { output, home } = context;
-    const { connection, from, folder, skipVerify } = order;
-    const cluster = connection === null ? from : { connection };
-    if (cluster !== null) {
-      const target = await (connection === null
-        ? targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home)
-        : ownTargetOf(cluster, false, home));
-      const definitions = target.ok
-        ? await fromAnyMember(target.value.settings, target.value.secrets, (api) => readAll(api, longWork(context)))
-        : target;
-      return tellExport(definitions.ok ? await exportProject(definitions.value, folder, null) : definitions, output);
-    }
-    const client = await connectLab(order, context);
-    if (!client.ok) return refuse('no lab is running; start it with kapacitor-lab up', output);
-    output.progress("Reading the lab's definitions");
-    const answer = await client.value.bridge.request('project.export', {
-      dir: folder,
-      withTests: order.original === undefined,
-    });
-    client.value.close();
-    return tellExport(answer.ok ? answer : err(answer.error.message), output);
-  },
 });
 
-const readAll = async (api: ApiClient, { signal, onProgress }: LongWork) =>
-  withSilences(await withFluxTasks(await readDefinitions(api, signal, onProgress), api), api);
+type ExportOrder = OrderOf<typeof syntax>;
+type Exported = Result<ExportResult, string>;
 
-function tellExport(exported: Result<ExportResult, string>, output: Output): number {
+export const exportCommand = command({ ...syntax, run: runExport });
+
+async function runExport(order: ExportOrder, context: Context): Promise<number> {
+  const { output, home } = context;
+  const source = await resolveSource(order, home);
+  if (!source.ok) return refuse(source.error, output);
+
+  const exported =
+    source.value === null ? await exportLab(order, context) : await exportCluster(source.value, order, context);
   if (!exported.ok) return refuse(exported.error, output);
+
   const { dir, files, secrets, notes } = exported.value;
+  const removals = secrets.map((place) => `A secret was removed from ${place}.`);
   output.event({ event: 'exported', ...exported.value });
-  output.text(
-    [
-      `Wrote ${files.length} files to ${dir}.`,
-      ...notes,
-      ...secrets.map((place) => `A secret was removed from ${place}.`),
-    ].join('\n'),
-  );
+  output.text([`Wrote ${files.length} files to ${dir}.`, ...notes, ...removals].join('\n'));
   return 0;
+}
+
+/** Finds the cluster to read. Null stands for a lab. */
+async function resolveSource(
+  { connection, from, skipVerify }: ExportOrder,
+  home: string,
+): Promise<Result<Target | null, string>> {
+  if (connection !== null) return ownTargetOf({ connection }, false, home);
+  if (from !== null) return targetOf({ cluster: from, skipVerify, isConfirmed: false }, process.env, home);
+  return ok(null);
+}
+
+async function exportCluster(
+  { settings, secrets }: Target,
+  { folder }: ExportOrder,
+  context: Context,
+): Promise<Exported> {
+  const { signal, onProgress } = longWork(context);
+  const definitions = await fromAnyMember(settings, secrets, async (api) => {
+    const basic = await readDefinitions(api, signal, onProgress);
+    const withFlux = await withFluxTasks(basic, api);
+    return withSilences(withFlux, api);
+  });
+  if (!definitions.ok) return definitions;
+
+  return exportProject(definitions.value, folder, null);
+}
+
+async function exportLab(order: ExportOrder, context: Context): Promise<Exported> {
+  const client = await connectLab(order, context);
+  if (!client.ok) return err('no lab is running; start it with kapacitor-lab up');
+
+  context.output.progress("Reading the lab's definitions");
+  const withTests = order.original === undefined;
+  const answer = await client.value.bridge.request('project.export', { dir: order.folder, withTests });
+  client.value.close();
+
+  return answer.ok ? answer : err(answer.error.message);
 }

@@ -7,7 +7,6 @@ import { ApiClient } from '../../member/api/client.ts';
 import { loginHeaders } from '../connections/access.ts';
 import { pagesText, readSharing } from '../deploy/server/script-sharing.ts';
 import { connectControl } from '../host/control/control-client.ts';
-import type { CopyResult } from '../contract/connections.ts';
 import { copyDefinitions, type CopyTarget } from '../deploy/write/copy.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
@@ -23,7 +22,7 @@ import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { ownTargetOf } from './cluster-target.ts';
 import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
-import { table } from './human.ts';
+import { tellList, tellSummary, type CopiedItem } from './copy-summary.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
 import { labDir } from './lab-client.ts';
 import { flag, orNull, valued } from './options.ts';
@@ -65,48 +64,57 @@ const syntax = syntaxOf({
     if (to !== null && dir !== null)
       return err('import takes --dir DIR (into that lab) or --to ADDRESS (into that member), not both');
     if (to === null && fillsAll) return err('--all-members needs --to, with the address of one member');
-    const target = to === null ? ok(null) : importTarget(to, skipVerify, fillsAll);
+
+    const target = to === null ? ok(null) : parseTarget(to, skipVerify, fillsAll);
     return target.ok ? ok({ from, to: target.value }) : target;
   },
 });
 
-type ImportCommand = OrderOf<typeof syntax>;
+type ImportOrder = OrderOf<typeof syntax>;
 export const importCommand = command({ ...syntax, run: runImport });
-
-type CopiedItem = CopyResult['items'][number];
 
 type Targets = readonly [CopyTarget, ...CopyTarget[]];
 
 /** The command, with the source's member that has answered, and the members to fill. Null stands for a lab. */
-type Import = Omit<ImportCommand, 'from' | 'to'> & { readonly from: ApiClient; readonly to: Targets | null };
+type Import = Omit<ImportOrder, 'from' | 'to'> & { readonly from: ApiClient; readonly to: Targets | null };
 
-/** Returns the exit code: 0 if the target now has all the definitions. */
-export async function runImport(command: ImportCommand, surroundings: Context): Promise<number> {
-  const { home, output, variables, interrupted } = surroundings;
-  const { to } = command;
-  const isDeclined = async (productionName: string | null): Promise<boolean> =>
-    productionName !== null && !(await Promise.race([isAgreed(productionName, 'import'), interrupted]));
-  if (to === null) return importInto(null, command, surroundings);
-  if (to instanceof ApiClient) {
-    const ruled = await checkTerminalRules(to, variables);
-    if (!ruled.ok) return refuse(ruled.error, output);
-    if (await isDeclined(ruled.value)) return refuse('nothing was copied', output);
-    return importInto([{ name: to.shown, api: to }], command, surroundings);
-  }
-  const target = await ownTargetOf(to, command.skipVerify, home);
+/** Copies the source's definitions into a lab, a member or a cluster. Returns the exit code: 0 if that now has them all. */
+export async function runImport(order: ImportOrder, context: Context): Promise<number> {
+  const { to } = order;
+  if (to === null) return importInto(null, order, context);
+  if (to instanceof ApiClient) return importIntoMember(to, order, context);
+  return importIntoCluster(to, order, context);
+}
+
+async function importIntoMember(api: ApiClient, order: ImportOrder, context: Context): Promise<number> {
+  const { output, variables } = context;
+  const productionName = await checkTerminalRules(api, variables);
+  if (!productionName.ok) return refuse(productionName.error, output);
+
+  const hasAgreed = await confirmImport(productionName.value, context);
+  if (!hasAgreed) return refuse('nothing was copied', output);
+
+  return importInto([{ name: api.shown, api }], order, context);
+}
+
+async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: Context): Promise<number> {
+  const { home, output } = context;
+  const target = await ownTargetOf(to, order.skipVerify, home);
   if (!target.ok) return refuse(target.error, output);
-  const cluster = await openCluster(target.value, { ...command, changes: true }, surroundings);
+
+  const cluster = await openCluster(target.value, { ...order, changes: true }, context);
   if (!cluster.ok) return refuse(cluster.error, output);
+
   try {
-    const {
-      reached: [first, ...others],
-      away,
-      isCluster,
-    } = cluster.value;
+    const { reached, away, isCluster, productionName } = cluster.value;
+    const [first, ...others] = reached;
     if (first === undefined || (others.length > 0 && !isCluster))
       return refuse('the servers in --to are not one cluster, so each would page; join them first', output);
-    if (await isDeclined(cluster.value.productionName)) return refuse('nothing was copied', output);
-    const code = await importInto([first, ...others], command, surroundings);
+
+    const hasAgreed = await confirmImport(productionName, context);
+    if (!hasAgreed) return refuse('nothing was copied', output);
+
+    const code = await importInto([first, ...others], order, context);
     for (const { problem } of away) output.trouble(`import again once every member is back. ${problem}`);
     return away.length === 0 ? code : 1;
   } finally {
@@ -114,28 +122,44 @@ export async function runImport(command: ImportCommand, surroundings: Context): 
   }
 }
 
-async function importInto(to: Import['to'], command: ImportCommand, surroundings: Context): Promise<number> {
-  const { home, output } = surroundings;
-  const source = await ownTargetOf(command.from, command.skipVerify, home);
+/** Returns whether the import may go on. Only a production cluster needs the user's confirmation. */
+async function confirmImport(productionName: string | null, { interrupted }: Context): Promise<boolean> {
+  if (productionName === null) return true;
+
+  const hasAgreed = await Promise.race([isAgreed(productionName, 'import'), interrupted]);
+  return hasAgreed === true;
+}
+
+/** Reads the definitions from the first member of the source that answers, and imports them. */
+async function importInto(to: Import['to'], order: ImportOrder, context: Context): Promise<number> {
+  const { home, output } = context;
+  const source = await ownTargetOf(order.from, order.skipVerify, home);
   if (!source.ok) return refuse(source.error, output);
-  const { signal, onProgress } = longWork(surroundings);
+
+  const { signal, onProgress } = longWork(context);
   const code = await fromAnyMember(source.value.settings, source.value.secrets, async (from) => {
-    const read = await withFluxTasks(await readDefinitions(from, signal, onProgress), from);
-    return read.ok ? ok(await importAll(read.value, { ...command, from, to }, surroundings, signal)) : read;
+    const basic = await readDefinitions(from, signal, onProgress);
+    const definitions = await withFluxTasks(basic, from);
+    if (!definitions.ok) return definitions;
+
+    const exitCode = await importAll(definitions.value, { ...order, from, to }, context, signal);
+    return ok(exitCode);
   });
   return code.ok ? code.value : refuse(`${code.error}; nothing was copied`, output);
 }
 
 async function importAll(
   definitions: Definitions,
-  command: Import,
-  surroundings: Context,
+  order: Import,
+  context: Context,
   signal: AbortSignal,
 ): Promise<number> {
-  const { output } = surroundings;
-  const { from, to } = command;
+  const { output } = context;
+  const { from, to } = order;
+  const isLab = to === null;
   const { templates, tasks, handlers, unreadable } = definitions;
-  const services = await readServices(from, to !== null);
+  const services = await readServices(from, !isLab);
+
   if ([templates, tasks, handlers, unreadable, usedIn(services)].every(({ length }) => length === 0)) {
     const left = leftBehind(services);
     output.event({ event: 'imported', items: 0, failed: 0, secretsRemoved: [], secretsToEnter: [], leftBehind: left });
@@ -143,11 +167,13 @@ async function importAll(
     tellList('Configuration that was left behind', left, output);
     return 0;
   }
-  const targets = to === null ? await labMembers(command, surroundings) : await tellPages(from, to, output);
+
+  const targets = isLab ? await prepareLab(order, context) : await printPages(from, to, output);
   if (!targets.ok) return refuse(targets.error, output);
+
   // Secrets are stripped when importing into a lab. They are kept when importing into a remote member, because that
   // member is meant to replace the source Kapacitor.
-  const clean = to === null ? withoutSecrets(definitions) : { definitions, removed: [] };
+  const clean = isLab ? withoutSecrets(definitions) : { definitions, removed: [] };
 
   const items: CopiedItem[] = [];
   const onItem = (item: CopiedItem): void => {
@@ -155,31 +181,35 @@ async function importAll(
     output.event({ event: 'import', ...item });
     output.progress(`Copied ${items.length} definitions`);
   };
+
   // When a task is defined, it looks up its endpoints and the services with `global = true`.
-  const configured = await importServices(services, targets.value, to === null);
+  const configured = await importServices(services, targets.value, isLab);
   configured.items.forEach(onItem);
-  const [secretsRemoved, secretsToEnter] =
-    to === null ? [[...clean.removed, ...configured.secrets], []] : [[], configured.secrets];
+  const secretsRemoved = isLab ? [...clean.removed, ...configured.secrets] : [];
+  const secretsToEnter = isLab ? [] : configured.secrets;
+
   const copied = await copyDefinitions(clean.definitions, {
     targets: targets.value,
-    replaces: command.replaces,
-    isLab: to === null,
+    replaces: order.replaces,
+    isLab,
     signal,
     onItem,
   });
   if (items.length > 0) {
     tellSummary(items, secretsRemoved, output);
-    tellConfiguration({ ...configured, secrets: secretsToEnter }, targets.value, output);
+    printConfiguration({ ...configured, secrets: secretsToEnter }, targets.value, output);
   }
   if (!copied.ok) {
     const next = items.length === 0 ? 'nothing was copied' : 'run the same command again to copy the rest';
     return refuse(`${copied.error}; ${next}`, output);
   }
+
   const failures = items.filter(({ outcome }) => outcome === 'failed');
   const missing = new Set(failures.flatMap(({ kind, id }) => (kind === 'task' ? [id] : [])));
   const present = tasks.filter(({ id }) => !missing.has(id));
-  const next = await prepareTakeover(command, present, output);
+  const next = await prepareTakeover(order, present, output);
   if (!next.ok) return refuse(next.error, output);
+
   const summary = { items: items.length, failed: failures.length, secretsRemoved, secretsToEnter };
   output.event({ event: 'imported', ...summary, leftBehind: configured.leftBehind });
   if (next.value !== '') output.text(next.value);
@@ -187,7 +217,7 @@ async function importAll(
 }
 
 /** Says how often each alert will page, and returns the targets. */
-async function tellPages(from: ApiClient, to: Targets, output: Output): Promise<Result<Targets, string>> {
+async function printPages(from: ApiClient, to: Targets, output: Output): Promise<Result<Targets, string>> {
   const inline = await fetchInlineTasks(from);
   if (!inline.ok) return err(`${inline.error}; nothing was copied`);
 
@@ -203,19 +233,19 @@ async function tellPages(from: ApiClient, to: Targets, output: Output): Promise<
 }
 
 /** Redirects all of a running lab's alerts to its inbox from now on, and returns the lab's members. */
-async function labMembers(command: Import, surroundings: Context): Promise<Result<Targets, string>> {
-  const dir = await labDir(command, surroundings);
-  const client = dir === null ? null : await connectControl(dir);
-  if (client === null)
-    return err(
-      `no lab is running${dir === null ? '' : ` in ${dir}`}; start it with kapacitor-lab up, then import again`,
-    );
-  const answer = await client.ask('lab.prepareImport', {
-    from: command.from.shown,
-    influx: await readInfluxSections(command.from),
-  });
+async function prepareLab(order: Import, context: Context): Promise<Result<Targets, string>> {
+  const dir = await labDir(order, context);
+  const advice = 'start it with kapacitor-lab up, then import again';
+  if (dir === null) return err(`no lab is running; ${advice}`);
+
+  const client = await connectControl(dir);
+  if (client === null) return err(`no lab is running in ${dir}; ${advice}`);
+
+  const influx = await readInfluxSections(order.from);
+  const answer = await client.ask('lab.prepareImport', { from: order.from.shown, influx });
   client.close();
   if (!answer.ok) return err(answer.error.message);
+
   // The host has already validated this value against the contract.
   const { members } = answer.value as ImportTarget;
   const targets: CopyTarget[] = [];
@@ -224,50 +254,18 @@ async function labMembers(command: Import, surroundings: Context): Promise<Resul
     if (!reached.ok) return err(`${name}: ${reached.error}`);
     targets.push({ name, api: reached.value });
   }
+
   const [first, ...others] = targets;
   return first === undefined ? err('this lab has no members') : ok([first, ...others]);
 }
 
-export function tellSummary(items: readonly CopiedItem[], removed: readonly string[], output: Output): void {
-  const count = (kind: CopiedItem['kind'], ...outcomes: readonly CopiedItem['outcome'][]): string =>
-    String(items.filter((item) => item.kind === kind && outcomes.includes(item.outcome)).length);
-  const row = (title: string, kind: CopiedItem['kind']): readonly string[] => [
-    title,
-    count(kind, 'copied', 'replaced'),
-    count(kind, 'unchanged'),
-    count(kind, 'failed'),
-  ];
-  output.text(
-    table([
-      ['', 'Copied', 'Already there', 'Not copied'],
-      row('Templates', 'template'),
-      row('Tasks', 'task'),
-      row('Topic handlers', 'handler'),
-      ...(items.some(({ kind }) => kind === 'config') ? [row('Configuration', 'config')] : []),
-    ]),
-  );
-  const failed = items.filter(({ outcome }) => outcome === 'failed');
-  tellList(
-    'Not copied',
-    failed.map((item) => `${nameOf(item)}: ${item.reason ?? ''}`),
-    output,
-  );
-  tellList('Left out, as a lab needs no secrets', removed, output);
-}
-
-export function tellList(title: string, lines: readonly string[], output: Output): void {
-  if (lines.length > 0) output.text(`\n${title}:\n  ${lines.join('\n  ')}`);
-}
-
-function tellConfiguration({ secrets, leftBehind: left }: ImportedServices, targets: Targets, output: Output): void {
+function printConfiguration({ secrets, leftBehind: left }: ImportedServices, targets: Targets, output: Output): void {
   tellList('Configuration that was left behind', left, output);
   tellList("Kapacitor doesn't give out these secrets. Enter them again before you enable the tasks", secrets, output);
-  for (const { api } of secrets.length > 0 ? targets : [])
-    output.text(`Use Chronograf, or send {"set":{"OPTION":"…"}} to ${api.shown}/kapacitor/v1/config/SECTION/NAME.`);
-}
+  if (secrets.length === 0) return;
 
-function nameOf({ kind, id, topic }: CopiedItem): string {
-  return topic === null ? `${kind} ${id}` : `${kind} ${id} of topic ${topic}`;
+  for (const { api } of targets)
+    output.text(`Use Chronograf, or send {"set":{"OPTION":"…"}} to ${api.shown}/kapacitor/v1/config/SECTION/NAME.`);
 }
 
 /** Carries the open alerts to each member. Returns what follows for the user. */
@@ -278,28 +276,39 @@ async function prepareTakeover(
 ): Promise<Result<string, string>> {
   if (to === null) return ok('\nFrom now on all alerts from this lab go to its inbox, whatever their handlers say.');
   if (copied.length === 0) return ok('');
-  const [texts, commands] = [new Set<string>(), new Array<string>()];
+
+  const texts = new Set<string>();
+  const commands: string[] = [];
   const ids = copied.map(({ id }) => id);
+
   for (const { api } of to) {
     output.progress(`Carrying the open alerts to ${api.shown}`);
     const carried = await carryAlerts(from, api, ids);
     if (!carried.ok) return err(`the open alerts were not carried: ${carried.error}; run the same command again`);
+
     output.event({ event: 'carried', ...carried.value, member: api.shown });
     texts.add(carriedText(carried.value));
+
     const running = new Set(carried.value.running);
     const waiting = copied.filter(({ id, status }) => status === 'enabled' && !running.has(id)).map(({ id }) => id);
     if (waiting.length > 0) commands.push(`\n  kapacitor -url ${api.shown} enable ${waiting.join(' ')}`);
   }
+
+  const carriedSummary = [...texts].join('\n');
+  if (commands.length === 0) return ok(carriedSummary);
+
   const start = `\n\nThe copied tasks are disabled, so that nobody gets an alert twice. Stop ${from.shown}, then start them:`;
-  return ok([...texts].join('\n') + (commands.length === 0 ? '' : start + commands.join('')));
+  return ok(carriedSummary + start + commands.join(''));
 }
 
-/** One member, or a cluster whose members are yet to be found. */
-function importTarget(text: string, skipVerify: boolean, fillsAll: boolean): Result<ApiClient | NamedCluster, string> {
+/** Parses `--to` into a client for one member, or into a cluster whose members are yet to be found. */
+function parseTarget(text: string, skipVerify: boolean, fillsAll: boolean): Result<ApiClient | NamedCluster, string> {
   const named = namedCluster('--to', [text]);
   if (!named.ok) return named;
+
   const [address, other] = 'addresses' in named.value ? named.value.addresses : [];
   if (address === undefined || other !== undefined || fillsAll) return named;
+
   const { url, user, password } = address;
   const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
   return retryingClient(url, { skipVerify, headers });

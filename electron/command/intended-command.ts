@@ -8,8 +8,8 @@ import { targetOf } from './cluster-target.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { flag } from './options.ts';
-import { refuse } from './output.ts';
-import { isAgreed, openCluster } from './whole-cluster.ts';
+import { refuse, type Output } from './output.ts';
+import { isAgreed, openCluster, type OpenedCluster } from './whole-cluster.ts';
 
 const syntax = syntaxOf({
   name: 'intended',
@@ -29,6 +29,7 @@ const syntax = syntaxOf({
     const tasks = ids.split(',').filter((id) => id !== '');
     if (tasks.length === 0 || rest.length === 0)
       return err('intended needs a task and its cluster, as in kapacitor-lab intended backup_age prod');
+
     const cluster = namedCluster('intended', rest);
     return cluster.ok ? ok({ tasks, cluster: cluster.value }) : cluster;
   },
@@ -37,36 +38,55 @@ const syntax = syntaxOf({
 export const intendedCommand = command({ ...syntax, run: runIntended });
 
 async function runIntended(order: OrderOf<typeof syntax>, context: Context): Promise<number> {
-  const [{ tasks, isConfirmed }, { home, output, variables }] = [order, context];
+  const { home, output, variables } = context;
   const target = await targetOf(order, variables, home);
   if (!target.ok) return refuse(target.error, output);
+
   const cluster = await openCluster(target.value, { changes: true, skipsUnreachable: true }, context);
   if (!cluster.ok) return refuse(cluster.error, output);
-  const { reached, away, close, productionName } = cluster.value;
+
+  const { close, productionName } = cluster.value;
   try {
-    if (productionName !== null && !isConfirmed && !(await isAgreed(productionName, 'tell its members')))
-      return refuse('nothing was changed. To go on without a question, add --yes', output);
-    const answers = await Promise.all(
-      reached.map(async (one) => ({ ...one, answer: await tellIntended(one, { tasks }) })),
-    );
-    const told = answers.flatMap(({ name, answer }) =>
-      answer.ok && answer.value ? { name, lacks: answer.value } : [],
-    );
-    const left = [
-      ...away.map(({ problem }) => problem),
-      ...answers.flatMap(({ answer }) => (answer.ok ? [] : answer.error)),
-    ];
-    if (told.length === 0)
-      return refuse(left.join('\n') || 'only members of 0.7.0 or later remember what their tasks used to have', output);
-    const unknown = tasks.filter((id) => told.every(({ lacks }) => lacks.includes(id)));
-    const [known, members] = [tasks.filter((id) => !unknown.includes(id)), told.map(({ name }) => name)];
-    output.event({ event: 'intended', tasks: known, unknown, members, left });
-    if (known.length > 0)
-      output.text(onOneLine(`Told ${inList(members)} that what is missing for ${inList(known)} is intended.`));
-    if (left.length > 0) output.trouble(`run this again for the other members:\n  ${left.join('\n  ')}`);
-    if (unknown.length > 0) return refuse(`no member has a task called ${inList(unknown)}`, output);
-    return left.length === 0 ? 0 : 3;
+    if (productionName !== null && !order.isConfirmed) {
+      const hasAgreed = await isAgreed(productionName, 'tell its members');
+      if (!hasAgreed) return refuse('nothing was changed. To go on without a question, add --yes', output);
+    }
+    return await tellMembers(cluster.value, order.tasks, output);
   } finally {
     close();
   }
+}
+
+/** Tells every member that can be reached, and prints the outcome. Returns the exit code. */
+async function tellMembers({ reached, away }: OpenedCluster, tasks: string[], output: Output): Promise<number> {
+  const answers = await Promise.all(
+    reached.map(async (member) => ({ name: member.name, answer: await tellIntended(member, { tasks }) })),
+  );
+
+  const members: string[] = [];
+  const left = away.map(({ problem }) => problem);
+  let unknown = tasks;
+  for (const { name, answer } of answers) {
+    if (!answer.ok) {
+      left.push(answer.error);
+      continue;
+    }
+
+    // An older member can't be told.
+    const lackedTasks = answer.value;
+    if (lackedTasks === null) continue;
+    members.push(name);
+    unknown = unknown.filter((id) => lackedTasks.includes(id));
+  }
+  if (members.length === 0)
+    return refuse(left.join('\n') || 'only members of 0.7.0 or later remember what their tasks used to have', output);
+
+  const existing = tasks.filter((id) => !unknown.includes(id));
+  output.event({ event: 'intended', tasks: existing, unknown, members, left });
+  if (existing.length > 0)
+    output.text(onOneLine(`Told ${inList(members)} that what is missing for ${inList(existing)} is intended.`));
+  if (left.length > 0) output.trouble(`run this again for the other members:\n  ${left.join('\n  ')}`);
+
+  if (unknown.length > 0) return refuse(`no member has a task called ${inList(unknown)}`, output);
+  return left.length === 0 ? 0 : 3;
 }

@@ -1,17 +1,18 @@
 /** `kapacitor-lab ok-to-stop`: says whether pages would still arrive without one member. It changes nothing. */
 import { isUnavailable } from '../../member/api/client.ts';
 import { getCluster, getDuties } from '../../member/api/routes/cluster.ts';
-import { err, ok } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
+import type { RemoteCluster } from '../connections/remote-cluster.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { couldNotCheck, failureCause } from '../deploy/server/read-failure.ts';
-import type { LabMember } from '../contract/state.ts';
+import type { HostState, LabMember } from '../contract/state.ts';
 import { outlookOf, outlookText, readDuties, takeoverTexts, unknowable } from '../contract/verdict/failover-outlook.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { clusterReader, ruleNamer } from './member-reading.ts';
-import { refuse } from './output.ts';
+import { refuse, type Output } from './output.ts';
 import { troubleOnce } from './trouble-once.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
@@ -29,59 +30,78 @@ const syntax = syntaxOf({
   read([member, ...rest]) {
     if (member === undefined || rest.length === 0)
       return err('ok-to-stop needs a member and its cluster, as in kapacitor-lab ok-to-stop kapacitor-2 prod');
+
     const cluster = namedCluster('ok-to-stop', rest);
     return cluster.ok ? ok({ member, cluster: cluster.value }) : cluster;
   },
 });
 
-type OkToStopCommand = OrderOf<typeof syntax>;
+type OkToStopOrder = OrderOf<typeof syntax>;
 export const okToStopCommand = command({ ...syntax, run: runOkToStop });
 
 const exitCodes = { safe: 0, unsafe: 1, unknown: 3 } as const;
 
-async function runOkToStop(command: OkToStopCommand, { home, output }: Context): Promise<number> {
-  const fail = (message: string): number => {
-    refuse(message, output);
-    return exitCodes.unknown;
-  };
-  const watched = await watchCluster(command.cluster, command.skipVerify, home, {
+async function runOkToStop(order: OkToStopOrder, { home, output }: Context): Promise<number> {
+  const watched = await watchCluster(order.cluster, order.skipVerify, home, {
     influx: { onTokenWithheld: troubleOnce(output) },
   });
-  if (!watched.ok) return fail(watched.error);
+  if (!watched.ok) return failAsUnknown(watched.error, output);
+
   const { remote, state } = watched.value;
   try {
-    const [member, other] = state.members.filter((one) => isCalled(one, command.member));
-    if (member === undefined || other !== undefined) {
-      const choice = state.members
-        .map(({ api, reason }) => `${new URL(api).host}${reason === null ? '' : ` (${reason})`}`)
-        .join(', ');
-      return fail(
-        `${member === undefined ? 'no member is' : 'several members are'} called ${command.member}; choose from ${choice}`,
-      );
-    }
-
-    const { reached } = remote.reached(() => noAudit);
-    const doubt = await confirmOriginals(reached.filter(({ name }) => remote.isForeign(name)));
-    if (doubt !== null) return fail(doubt);
-
-    const clients = new Map(reached.map(({ name, api }) => [name, api]));
-    const duties = await readDuties(member.name, state, async (name) => {
-      const read = await clients.get(name)?.send(getDuties);
-      if (read?.ok === false) output.trouble(`${name} has not told its duties: ${failureCause(read.error)}`);
-      return read?.ok === true ? read.value : null;
-    });
-
-    const outlook = outlookOf(member.name, state, duties);
-    const { answer, takeovers, losses, doubts, unchanged } = outlook;
-    const asides = unchanged.map((text) => `With or without this member: ${text}`);
-    output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
-    const lines = [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable];
-    const named = await ruleNamer(lines, state.members, clusterReader(remote));
-    output.text(lines.map(named).map(onOneLine).join('\n  '));
-    return exitCodes[answer];
+    const member = findMember(state.members, order.member);
+    if (!member.ok) return failAsUnknown(member.error, output);
+    return await printOutlook(member.value, remote, state, output);
   } finally {
     remote.close();
   }
+}
+
+function failAsUnknown(message: string, output: Output): number {
+  refuse(message, output);
+  return exitCodes.unknown;
+}
+
+/** Finds the one member that the word on the command line names. */
+function findMember(members: readonly LabMember[], word: string): Result<LabMember, string> {
+  const [member, other] = members.filter((candidate) => isCalled(candidate, word));
+  if (member !== undefined && other === undefined) return ok(member);
+
+  const problem = member === undefined ? 'no member is' : 'several members are';
+  const choices = members.map(({ api, reason }) => {
+    const { host } = new URL(api);
+    return reason === null ? host : `${host} (${reason})`;
+  });
+  return err(`${problem} called ${word}; choose from ${choices.join(', ')}`);
+}
+
+/** Asks the members for their duties, and prints what would happen without this one. Returns the exit code. */
+async function printOutlook(
+  member: LabMember,
+  remote: RemoteCluster,
+  state: HostState,
+  output: Output,
+): Promise<number> {
+  const { reached } = remote.reached(() => noAudit);
+  const doubt = await confirmOriginals(reached.filter(({ name }) => remote.isForeign(name)));
+  if (doubt !== null) return failAsUnknown(doubt, output);
+
+  const clients = new Map(reached.map(({ name, api }) => [name, api]));
+  const duties = await readDuties(member.name, state, async (name) => {
+    const read = await clients.get(name)?.send(getDuties);
+    if (read?.ok === false) output.trouble(`${name} has not told its duties: ${failureCause(read.error)}`);
+    return read?.ok === true ? read.value : null;
+  });
+
+  const outlook = outlookOf(member.name, state, duties);
+  const { answer, takeovers, losses, doubts, unchanged } = outlook;
+  const asides = unchanged.map((text) => `With or without this member: ${text}`);
+  output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
+
+  const lines = [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable];
+  const named = await ruleNamer(lines, state.members, clusterReader(remote));
+  output.text(lines.map(named).map(onOneLine).join('\n  '));
+  return exitCodes[answer];
 }
 
 /** Checks that these servers lack a list of members, and have not only failed to send it. Returns the doubt, or null. */

@@ -12,16 +12,17 @@ import { table } from './human.ts';
 
 const mostAlerts = 10;
 
-/** `isWhole` is false if a server or one of its topics could not be read. */
+/** Reads the open alerts of all servers. `isWhole` is false if a server or one of its topics could not be read. */
 export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]) {
   const reading = { now: Date.now(), onProgress: () => undefined };
-  const all = await Promise.all(
+  const answers = await Promise.all(
     reached.map(async ({ name, api }) => ({
       name,
       read: await readFiring({ ...reading, get: (request) => api.send(request).then(toHostResult) }, null, Infinity),
     })),
   );
-  const lists = new Map(all.flatMap(({ name, read }) => (read.ok ? [[name, read.value] as const] : [])));
+
+  const lists = new Map(answers.flatMap(({ name, read }) => (read.ok ? [[name, read.value] as const] : [])));
   const topics = [...lists.values()].flatMap((list) => [...(list.topics?.values() ?? [])]);
   return {
     alerts: mergeFiring(lists).map(({ topic, id, level }) => ({ topic, id, level })),
@@ -29,34 +30,41 @@ export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'a
   };
 }
 
-function surveyedName(members: readonly LabMember[], id: string): string | undefined {
-  return members.flatMap(({ survey }) => survey?.tasks.find((task) => task.id === id) ?? [])[0]?.name;
-}
+type FiringAlerts = Awaited<ReturnType<typeof firingOn>>;
 
-export function originalsText(
-  members: readonly LabMember[],
-  { alerts, isWhole }: Awaited<ReturnType<typeof firingOn>>,
-): string {
+/** Lists the open alerts, the servers, and the databases and services that their tasks use. */
+export function originalsText(members: readonly LabMember[], firing: FiringAlerts): string {
   const surveys = members.flatMap(({ survey }) => survey ?? []);
-  const used = (what: 'databases' | 'services'): string =>
-    usesOf(surveys, what)
-      .map(([name, count]) => `${name} (${count === 1 ? '1 task' : `${count} tasks`})`)
-      .join(', ') || 'none';
-  const isKnown = isWhole && members.every(({ process }) => process === 'running');
-  const doubtful = alerts.length === 0 ? 'unknown; nothing in what could be read' : `at least ${alerts.length}`;
-  const firing = [
-    `Firing: ${isKnown ? alerts.length || 'nothing' : doubtful}`,
-    ...alerts.slice(0, mostAlerts).map(({ level, id, topic }) => `${level} ${id} (${topic})`),
-    ...(alerts.length > mostAlerts ? [`and ${alerts.length - mostAlerts} more`] : []),
-  ].map((line) => onOneLine(withRuleNames(line, (id) => surveyedName(members, id))));
-  const rest = [
+  const servers = table([['Server', 'Version', 'Up', 'Tasks', 'Points/s'], ...members.map(serverRow)]);
+  const notes = [
     ...members.flatMap(({ name, reason }) => (reason === null ? [] : `${name}: ${reason}`)),
-    `Databases: ${used('databases')}`,
-    `Services: ${used('services')}`,
+    `Databases: ${usesText(usesOf(surveys, 'databases'))}`,
+    `Services: ${usesText(usesOf(surveys, 'services'))}`,
     ...unseenTexts(surveys),
   ];
-  const servers = table([['Server', 'Version', 'Up', 'Tasks', 'Points/s'], ...members.map(serverRow)]);
-  return ['', firing.join('\n  '), '', servers, '', ...rest.map(onOneLine)].join('\n');
+
+  return ['', firingText(members, firing), '', servers, '', ...notes.map(onOneLine)].join('\n');
+}
+
+function firingText(members: readonly LabMember[], { alerts, isWhole }: FiringAlerts): string {
+  const isComplete = isWhole && members.every(({ process }) => process === 'running');
+  const lines = [`Firing: ${firingCount(alerts.length, isComplete)}`];
+  for (const { level, id, topic } of alerts.slice(0, mostAlerts)) lines.push(`${level} ${id} (${topic})`);
+  if (alerts.length > mostAlerts) lines.push(`and ${alerts.length - mostAlerts} more`);
+
+  const tasks = members.flatMap(({ survey }) => survey?.tasks ?? []);
+  const ruleName = (id: string): string | undefined => tasks.find((task) => task.id === id)?.name;
+  return lines.map((line) => onOneLine(withRuleNames(line, ruleName))).join('\n  ');
+}
+
+function firingCount(count: number, isComplete: boolean): string {
+  if (isComplete) return count === 0 ? 'nothing' : String(count);
+  return count === 0 ? 'unknown; nothing in what could be read' : `at least ${count}`;
+}
+
+function usesText(uses: readonly (readonly [name: string, taskCount: number])[]): string {
+  const entries = uses.map(([name, count]) => (count === 1 ? `${name} (1 task)` : `${name} (${count} tasks)`));
+  return entries.join(', ') || 'none';
 }
 
 function serverRow({ name, survey }: LabMember): readonly string[] {

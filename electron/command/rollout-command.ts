@@ -1,13 +1,13 @@
 /** Implements `kapacitor-lab rollout`. It makes the same calls as the UI does for a saved connection. */
 import { join } from 'node:path';
-import { err, ok } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import {
   canRollOut,
   changeName,
-  oldFileName,
   type ConnectionSettings,
+  type RolloutChange,
   type RolloutState,
 } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
@@ -22,6 +22,7 @@ import { flag, oneOf, repeated, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { chosenChanges, tellChange } from './rollout-review.ts';
+import { printRolloutEnd, rolloutLogPrinter } from './whole-cluster.ts';
 
 const syntax = syntaxOf({
   name: 'rollout',
@@ -52,31 +53,37 @@ const syntax = syntaxOf({
     isJson: jsonFlag,
   },
   /** Release 0.3.0 took the lab and the connection as words, as in `rollout eu-copy prod-eu`. */
-  read(words, given) {
-    const [lab, otherLab] = [...given.lab, ...words.slice(0, 1)];
-    const clusters = [...given.cluster, ...words.slice(1)];
+  read(words, options) {
+    const [lab, otherLab] = [...options.lab, ...words.slice(0, 1)];
+    const clusters = [...options.cluster, ...words.slice(1)];
     if (lab === undefined || otherLab !== undefined || clusters.length !== 1 || !isLabName(lab))
       return err('rollout needs one lab and one cluster, as in kapacitor-lab rollout --lab eu-copy --to prod-eu');
+
     const cluster = namedCluster('--to', clusters);
     return cluster.ok ? ok({ lab, cluster: cluster.value }) : cluster;
   },
 });
 
-type RolloutCommand = OrderOf<typeof syntax>;
+type RolloutOrder = OrderOf<typeof syntax>;
 export const rolloutCommand = command({ ...syntax, run: runRollout });
 
 /** Returns the exit code: 0 if the cluster now has every change, apart from those that the user has left out. */
-async function runRollout(command: RolloutCommand, surroundings: Context): Promise<number> {
-  const { home, output, programs, variables, interrupted } = surroundings;
-  const opened = await openConnection(command.cluster, home);
+async function runRollout(order: RolloutOrder, context: Context): Promise<number> {
+  const { home, output, programs, variables, interrupted } = context;
+  const opened = await openConnection(order.cluster, home);
   if (!opened.ok) return refuse(opened.error, output);
+
   const { book, settings: saved } = opened.value;
-  // Another saved connection may lead to this terminal's cluster.
-  const ruled = command.isDryRun
-    ? ok(null)
-    : await checkTerminalRules({ settings: saved, secrets: await book.secretsOf(saved.name) }, variables);
-  if (!ruled.ok) return refuse(ruled.error, output);
-  const settings = { ...saved, isProduction: saved.isProduction || ruled.value !== null };
+  let { isProduction } = saved;
+  if (!order.isDryRun) {
+    // Another saved connection may lead to this terminal's cluster.
+    const secrets = await book.secretsOf(saved.name);
+    const productionName = await checkTerminalRules({ settings: saved, secrets }, variables);
+    if (!productionName.ok) return refuse(productionName.error, output);
+    isProduction ||= productionName.value !== null;
+  }
+
+  const settings = { ...saved, isProduction };
   const gateway = new ConnectionGateway({
     settings,
     secrets: () => book.secretsOf(settings.name),
@@ -88,15 +95,17 @@ async function runRollout(command: RolloutCommand, surroundings: Context): Promi
     checksOutputs: false,
     onTrouble: (message) => output.trouble(message),
   });
+
   const wire = wireBridge((text) => connection.receive(text));
   const connection = gateway.connect(
     (text) => wire.receive(text),
     () => wire.closed(),
   );
   wire.opened();
+
   try {
     await gateway.store.until(() => gateway.isKnown, reachLimitMs);
-    return await rollOut(command, { settings, gateway, bridge: wire.bridge, output, interrupted });
+    return await rollOut(order, { settings, gateway, bridge: wire.bridge, output, interrupted });
   } finally {
     connection.close();
   }
@@ -112,75 +121,97 @@ interface RolloutParts {
   readonly interrupted: Promise<void>;
 }
 
-async function rollOut(command: RolloutCommand, parts: RolloutParts): Promise<number> {
-  const { lab, environment, watchMs, isUndo, isDryRun, isJson } = command;
+/** Compares the lab with the cluster, lets the user review the changes, and rolls out the chosen ones. */
+async function rollOut(order: RolloutOrder, parts: RolloutParts): Promise<number> {
+  const { lab, environment, watchMs, isUndo, isDryRun, isJson } = order;
   // A pipeline that was written when subfolders were not loaded must not begin to deploy an archive.
   const isFlat = isJson || !process.stdin.isTTY || !process.stdout.isTTY;
   const source = { lab, isUndo, isFlat, isCommand: true, ...(environment === undefined ? {} : { environment }) };
-  const { settings, gateway, bridge, output, interrupted } = parts;
-  const { name, isProduction } = settings;
+  const { output } = parts;
+  const { name } = parts.settings;
+
   const compared = await compare(source, parts);
   if (!compared.ok) return refuse(compared.error.message, output);
+
   const { changes, ignored = [], project } = compared.value;
   output.event({ event: 'changes', lab, connection: name, changes, ignored, ...project });
   for (const line of [...(project?.remarks ?? []), ...(project?.left ?? [])]) output.text(line);
   for (const change of changes) tellChange(change, isDryRun, output);
-  const possible = changes.filter(canRollOut);
-  const isWhole = possible.length === changes.length;
-  const chosen = await chosenChanges(possible, command);
-  if (!chosen.ok) return refuse(chosen.error, output);
-  const items = chosen.value.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
-  const skipped = possible
-    .filter((one) => !chosen.value.includes(one))
-    .map(({ kind, id, topic }) => ({ kind, id, topic }));
-  if (skipped.length > 0) {
-    output.event({ event: 'skipped', changes: skipped });
-    output.text(`Left out: ${skipped.map(changeName).join(', ')}.`);
-  }
-  if (items.length === 0) output.text(`Nothing to roll out to ${name}.`);
-  if (items.length === 0 || isDryRun) return isWhole ? 0 : 1;
 
-  const members = gateway.store.state.members.map((member) => member.name).join(', ');
-  const confirmed = isProduction
-    ? { confirmed: await ask(`${name} is a production cluster. This changes ${members}. Type its name to confirm: `) }
-    : {};
-  let told = 0;
+  const possible = changes.filter(canRollOut);
+  const isNothingBlocked = possible.length === changes.length;
+  const chosen = await chosenChanges(possible, order);
+  if (!chosen.ok) return refuse(chosen.error, output);
+
+  const items = chosen.value.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
+  const skipped = possible.filter((change) => !chosen.value.includes(change));
+  if (skipped.length > 0) printSkipped(skipped, output);
+  if (items.length === 0) output.text(`Nothing to roll out to ${name}.`);
+  if (items.length === 0 || isDryRun) return isNothingBlocked ? 0 : 1;
+
+  const finished = await startAndFollow({ ...source, items, watchMs }, parts);
+  if (!finished.ok) return refuse(finished.error, output);
+
+  printRolloutEnd(finished.value, output);
+  if (finished.value.status !== 'done') {
+    output.text(finished.value.reason ?? '');
+    return 1;
+  }
+
+  const othersAre = isNothingBlocked ? 'left out' : 'blocked';
+  if (items.length === changes.length) output.text(`${name} has the changes.`);
+  else output.text(`${name} has ${items.length} of ${changes.length} changes. The others are ${othersAre}.`);
+  return isNothingBlocked ? 0 : 1;
+}
+
+function printSkipped(skipped: readonly RolloutChange[], output: Output): void {
+  const changes = skipped.map(({ kind, id, topic }) => ({ kind, id, topic }));
+  output.event({ event: 'skipped', changes });
+  output.text(`Left out: ${changes.map(changeName).join(', ')}.`);
+}
+
+/** Starts the rollout, and prints its log until it ends. For production, it asks first. Ctrl C rolls it back. */
+async function startAndFollow(
+  input: RequestInput<'rollout.start'>,
+  { settings, gateway, bridge, output, interrupted }: RolloutParts,
+): Promise<Result<RolloutState, string>> {
+  const request = { ...input };
+  if (settings.isProduction) {
+    const members = gateway.store.state.members.map(({ name }) => name).join(', ');
+    const question = `${settings.name} is a production cluster. This changes ${members}. Type its name to confirm: `;
+    request.confirmed = await ask(question);
+  }
+
+  const printLog = rolloutLogPrinter(output);
   const finished = new Promise<RolloutState>((resolve) => {
     gateway.store.watch(({ connection }) => {
       const rollout = connection?.rollout ?? null;
       if (rollout === null) return;
-      for (const { at, text } of rollout.log.slice(told)) {
-        output.event({ event: 'rollout', at, text });
-        output.text(text);
-      }
-      told = rollout.log.length;
-      if (/^(done|rolled-back|stuck)$/.test(rollout.status)) resolve(rollout);
+
+      printLog(rollout);
+      if (['done', 'rolled-back', 'stuck'].includes(rollout.status)) resolve(rollout);
     });
   });
-  const started = await bridge.request('rollout.start', { ...source, items, watchMs, ...confirmed });
-  if (!started.ok) return refuse(started.error.message, output);
+
+  const started = await bridge.request('rollout.start', request);
+  if (!started.ok) return err(started.error.message);
+
   void interrupted.then(() => bridge.request('rollout.control', { order: 'roll-back' }));
-  const { status, reason, oldFiles } = await finished;
-  output.event({ event: 'rolled-out', status, reason, oldFiles });
-  for (const file of oldFiles)
-    if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
-  const done =
-    items.length === changes.length
-      ? `${name} has the changes.`
-      : `${name} has ${items.length} of ${changes.length} changes. The others are ${isWhole ? 'left out' : 'blocked'}.`;
-  output.text(status === 'done' ? done : (reason ?? ''));
-  return status === 'done' && isWhole ? 0 : 1;
+  return ok(await finished);
 }
 
+/** Asks the gateway for the changes, and shows its progress meanwhile. Ctrl C cancels it. */
 async function compare(source: RequestInput<'rollout.compare'>, { bridge, interrupted, output }: RolloutParts) {
   const of = 'rollout.compare';
   void interrupted.then(() => bridge.request('connection.cancel', { of }));
+
   let isOver = false;
   const timer = setInterval(() => {
     void bridge.request('connection.progress', { of }).then((answer) => {
       if (!isOver && answer.ok && answer.value !== null) output.progress(`${answer.value}. Ctrl C cancels.`);
     });
   }, 500);
+
   const compared = await bridge.request(of, source);
   clearInterval(timer);
   isOver = true;

@@ -47,37 +47,38 @@ const syntax = syntaxOf({
     if (watchMs !== undefined && words.length === 0) return err(labIsWatched);
     if (dir !== null && words.length > 0)
       return err('status takes either a lab or a cluster; see kapacitor-lab help status');
+
     const cluster = words.length === 0 ? ok(null) : namedCluster('status', words);
     return cluster.ok ? ok({ cluster: cluster.value }) : cluster;
   },
 });
 
-type StatusCommand = OrderOf<typeof syntax>;
+type StatusOrder = OrderOf<typeof syntax>;
 export const statusCommand = command({ ...syntax, run: runStatus });
 
-/** With `--check`. An invalid command line has 2. */
+/** The exit code of `--check` for each verdict. An invalid command line has 2. */
 export const exitCodes = { good: 0, degraded: 1, 'at-risk': 1, failing: 1, unknown: 3 } as const;
 
-async function runStatus(command: StatusCommand, surroundings: Context): Promise<number> {
-  const verdict = await printStatus(command, surroundings);
+async function runStatus(order: StatusOrder, context: Context): Promise<number> {
+  const verdict = await printStatus(order, context);
 
-  if (command.isCheck) return exitCodes[verdict?.state ?? 'unknown'];
+  if (order.isCheck) return exitCodes[verdict?.state ?? 'unknown'];
   return verdict === null ? 1 : 0;
 }
 
 /** Prints the status of what the command names. Returns null if that could not be asked. */
-async function printStatus(command: StatusCommand, surroundings: Context): Promise<Verdict | null> {
-  const { cluster, watchMs } = command;
-  if (cluster === null) return labStatus(command, surroundings);
+async function printStatus(order: StatusOrder, context: Context): Promise<Verdict | null> {
+  const { cluster, watchMs } = order;
+  if (cluster === null) return printLabStatus(order, context);
 
-  const dir = await findNamedLab(cluster, surroundings.home);
-  if (dir === null) return clusterStatus(cluster, command, surroundings);
+  const dir = await findNamedLab(cluster, context.home);
+  if (dir === null) return printClusterStatus(cluster, order, context);
 
   if (watchMs !== undefined) {
-    refuse(labIsWatched, surroundings.output);
+    refuse(labIsWatched, context.output);
     return null;
   }
-  return labStatus({ ...command, dir }, surroundings);
+  return printLabStatus({ ...order, dir }, context);
 }
 
 /** The folder of the lab that the word on the command line names. A saved connection of that name comes first. */
@@ -88,18 +89,20 @@ async function findNamedLab(cluster: NamedCluster, home: string): Promise<string
   return connections.includes(cluster.connection) ? null : join(home, cluster.connection);
 }
 
-async function labStatus(command: StatusCommand, surroundings: Context): Promise<Verdict | null> {
-  const { output } = surroundings;
-  const client = await connectLab(command, surroundings);
+async function printLabStatus(order: StatusOrder, context: Context): Promise<Verdict | null> {
+  const { output } = context;
+  const client = await connectLab(order, context);
   if (!client.ok) {
     output.trouble(client.error);
     return null;
   }
+
   const { bridge, pid } = client.value;
   const reading = snapshot(bridge).then((state) => readAccount(state, labReader(client.value)));
   const [account, link] = await Promise.all([reading, client.value.control('link', null)]).finally(() =>
     client.value.close(),
   );
+
   const { state, verdict } = account;
   const ui = link.ok && typeof link.value === 'string' ? link.value : null;
   const { lab, faults, members } = state;
@@ -114,6 +117,7 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
     ui,
     ...accountFacts(account),
   });
+
   output.text(`Lab ${lab.plan.name} in ${lab.plan.dir}: ${lab.status}, supervised by process ${pid}`);
   output.text(
     `Cluster ${clusterIdOf(members) ?? '-'}, inbox ${lab.inbox ?? '-'}, ${lab.deliveries} deliveries, data: ${state.data.title}\n`,
@@ -121,16 +125,17 @@ async function labStatus(command: StatusCommand, surroundings: Context): Promise
   output.text(membersTable(state));
   if (lab.plan.keepsAlerts) output.text('This lab holds copied or untrusted tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
+
   output.text(accountText(account));
   output.text(writeText(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
 }
 
-/** Null if no member could be asked. */
-async function clusterStatus(
+/** Prints a remote cluster's status, and returns its verdict. Null if no member could be asked. */
+async function printClusterStatus(
   cluster: NamedCluster,
-  { skipVerify, watchMs }: StatusCommand,
+  { skipVerify, watchMs }: StatusOrder,
   { home, output, interrupted }: Context,
 ): Promise<Verdict | null> {
   const linger = () => Promise.race([pause(watchMs, undefined, { ref: false }), interrupted]);
@@ -144,13 +149,16 @@ async function clusterStatus(
     refuse(watched.error, output);
     return null;
   }
+
   const { remote, state } = watched.value;
   // Reading changes nothing, so there is nothing to audit.
   const firing = areOriginals(state) ? await firingOn(remote.reached(() => noAudit).reached) : null;
   const account = await readAccount(state, clusterReader(remote));
   remote.close();
+
   const members = state.members.map((member) => memberFacts(member, state));
   output.event({ event: 'status', members, ...accountFacts(account), ...(firing && { firing: firing.alerts }) });
+
   if (firing === null) {
     output.text(
       table([['Member', 'Release', 'Up', 'Ready', 'Last point', 'CPU', 'Memory'], ...members.map(memberRow)]),
@@ -159,6 +167,7 @@ async function clusterStatus(
   }
   output.text(accountText(account));
   if (firing !== null) output.text(originalsText(state.members, firing));
+
   return members.some(({ responds }) => responds) ? account.verdict : null;
 }
 
@@ -177,23 +186,21 @@ function memberFacts({ name, api, process, reason, report, survey }: LabMember, 
   };
 }
 
-function memberRow({
-  name,
-  release,
-  started,
-  ready,
-  lastPoint,
-  cpu,
-  memoryBytes,
-}: ReturnType<typeof memberFacts>): readonly string[] {
-  const ago = (time: string): string => ageText(Date.now() - Date.parse(time));
-  return [
+function memberRow(facts: ReturnType<typeof memberFacts>): readonly string[] {
+  const { name, release, started, ready, lastPoint, cpu, memoryBytes } = facts;
+  const age = (time: string): string => ageText(Date.now() - Date.parse(time));
+  const readiness = ready ? 'yes' : 'no';
+  // Only a member that has reported is known to have had no point.
+  const withoutPoint = started === null ? null : 'none';
+
+  const cells = [
     name,
     release,
-    started && ago(started),
-    ready === null ? null : ready ? 'yes' : 'no',
-    lastPoint === null ? started && 'none' : `${ago(lastPoint)} ago`,
+    started === null ? null : age(started),
+    ready === null ? null : readiness,
+    lastPoint === null ? withoutPoint : `${age(lastPoint)} ago`,
     cpu === null ? null : `${Math.round(100 * cpu)}%`,
     memoryBytes === null ? null : `${Math.round(memoryBytes / 2 ** 20)} MiB`,
-  ].map((cell) => cell ?? 'unknown');
+  ];
+  return cells.map((cell) => cell ?? 'unknown');
 }

@@ -1,3 +1,4 @@
+/** Reads a remote cluster's state for the commands that judge it: `status` and `ok-to-stop`. */
 import { ok, type Result } from '../../member/base/result.ts';
 import { realNetwork } from '../connections/probe/probe-network.ts';
 import { ReadBudget } from '../connections/read-budget.ts';
@@ -12,7 +13,7 @@ import { targetOf } from './cluster-target.ts';
 
 const reachLimitMs = 30_000;
 
-interface Watching {
+interface WatchOptions {
   /** The cluster is watched until this has resolved. */
   readonly linger?: (() => Promise<void>) | undefined;
   /** How the environment's login is used for the InfluxDB that a server names. */
@@ -24,27 +25,37 @@ export async function watchCluster(
   cluster: NamedCluster,
   skipVerify: boolean,
   home: string,
-  { linger, influx }: Watching = {},
+  { linger, influx }: WatchOptions = {},
 ): Promise<Result<{ readonly remote: RemoteCluster; readonly state: HostState }, string>> {
   const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
   if (!target.ok) return target;
+
   const store = new StateStore(connectionHost(target.value.settings));
   const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
   await store.until(() => remote.isKnown, reachLimitMs);
+
   // A busy member may need longer than one probe allows to check a login for the first time.
   if (store.state.members.some(({ process }) => process === 'unreachable')) await remote.probeNow();
   await store.until(() => remote.isKnown, reachLimitMs);
   await remote.readNow();
+
   // Another tool may have set the variable to something else. The servers' own InfluxDB is then asked.
-  const given = givenInflux(undefined, process.env);
-  const access = { ...influx, address: given.ok ? given.value : undefined, variables: process.env, skipVerify };
+  const fromVariable = givenInflux(undefined, process.env);
+  const access = {
+    ...influx,
+    address: fromVariable.ok ? fromVariable.value : undefined,
+    variables: process.env,
+    skipVerify,
+  };
   const surveys = new Surveys({ store, cluster: remote, influxAccess: () => access });
   await surveys.readNow();
+
   if (linger !== undefined) {
     const budgets = new Map(store.state.members.map(({ name }) => [name, new ReadBudget()]));
     surveys.follow((member) => budgets.get(member) ?? null);
     await linger();
     surveys.close();
   }
+
   return ok({ remote, state: store.state });
 }

@@ -8,7 +8,7 @@ import type { Audit } from '../../member/api/client.ts';
 import { reachAllMembers, type AllMembers } from '../connections/all-members.ts';
 import { changeLog } from '../connections/change-log.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
-import { oldFileName } from '../contract/connections.ts';
+import { oldFileName, type RolloutState } from '../contract/connections.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
@@ -17,12 +17,13 @@ import type { Context } from './command.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
 
+/** A remote cluster with a client for each member that answers. */
 export interface OpenedCluster extends AllMembers {
   /** What the user must type to confirm a change. Null unless it is a production cluster. */
   readonly productionName: string | null;
 }
 
-/** The caller must close the result. */
+/** Connects to every member. With `changes`, it checks that changes are allowed, and logs them. The caller must close it. */
 export async function openCluster(
   target: Target,
   { changes, skipsUnreachable }: Readonly<Record<'changes' | 'skipsUnreachable', boolean>>,
@@ -30,23 +31,26 @@ export async function openCluster(
 ): Promise<Result<OpenedCluster, string>> {
   const { settings } = target;
   if (changes && settings.isReadOnly) return err(`${settings.name} is read-only, so nothing was changed`);
-  const ruled = changes ? await checkTerminalRules(target, variables) : ok(null);
-  if (!ruled.ok) return ruled;
-  const productionName = settings.isProduction ? settings.name : ruled.value;
-  const file = changes ? await changeLogFile(home, output) : null;
-  const auditOf = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
+
+  const terminalRules = changes ? await checkTerminalRules(target, variables) : ok(null);
+  if (!terminalRules.ok) return terminalRules;
+  const productionName = settings.isProduction ? settings.name : terminalRules.value;
+
+  const file = changes ? await createChangeLog(home, output) : null;
+  const createAudit = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
   const members = await reachAllMembers(
     { ...target, store: new StateStore(connectionHost(settings)) },
-    auditOf,
+    createAudit,
     skipsUnreachable,
   );
   return members.ok ? ok({ ...members.value, productionName }) : members;
 }
 
+/** An audit that logs nothing. */
 export const noAudit: Audit = async () => async () => undefined;
 
-/** Null if the log can't be written. In CI, the home folder may be read-only. */
-async function changeLogFile(home: string, output: Output): Promise<string | null> {
+/** Creates the log of changes, and returns its path. Null if that fails, as in CI with a read-only home folder. */
+async function createChangeLog(home: string, output: Output): Promise<string | null> {
   const file = join(home, 'changes.jsonl');
   try {
     await mkdir(home, { recursive: true, mode: 0o700 });
@@ -58,9 +62,11 @@ async function changeLogFile(home: string, output: Output): Promise<string | nul
   }
 }
 
-export async function isAgreed(productionName: string | null, what = 'apply this plan'): Promise<boolean> {
+/** Asks the user to type yes, or the name of a production cluster. Returns whether they have. */
+export async function isAgreed(productionName: string | null, action = 'apply this plan'): Promise<boolean> {
   const question = productionName !== null ? `${productionName} is a production cluster. Type its name` : 'Type yes';
-  return (await ask(`\n${question} to ${what}: `)).trim() === (productionName ?? 'yes');
+  const answer = await ask(`\n${question} to ${action}: `);
+  return answer.trim() === (productionName ?? 'yes');
 }
 
 type RolloutOrder = Omit<ConstructorParameters<typeof Rollout>[0], 'now' | 'wait' | 'record' | 'onState'>;
@@ -71,7 +77,6 @@ export async function runRollout(
   { output, interrupted }: Context,
   named = (text: string): string => text,
 ): Promise<Result<Rollout, string>> {
-  let told = 0;
   const rollout = new Rollout({
     ...order,
     now: Date.now,
@@ -79,21 +84,42 @@ export async function runRollout(
     // The way back is to deploy the earlier version.
     record: async () => ok(undefined),
     onProgress: (text) => output.progress(text),
-    onState({ log }) {
-      for (const { at, text } of log.slice(told)) {
-        output.event({ event: 'rollout', at, text });
-        output.text(named(text));
-      }
-      told = log.length;
-    },
+    onState: rolloutLogPrinter(output, named),
   });
+
   void interrupted.then(() => rollout.rollBack());
   await rollout.run();
-  const { status, reason, oldFiles } = rollout.state;
-  output.event({ event: 'rolled-out', status, reason, oldFiles });
-  for (const file of oldFiles)
-    if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
+  printRolloutEnd(rollout.state, output);
+
+  const { status, reason } = rollout.state;
   if (status === 'done') return ok(rollout);
-  const undone = `${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back`;
-  return err(`${status === 'stuck' ? 'the rollback is incomplete' : undone}. ${named(reason ?? '')}`);
+
+  const cause = named(reason ?? '');
+  if (status === 'stuck') return err(`the rollback is incomplete. ${cause}`);
+  return err(`${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back. ${cause}`);
+}
+
+/** Returns a function that prints the entries of a rollout's log that are new since its last call. */
+export function rolloutLogPrinter(
+  output: Output,
+  named = (text: string): string => text,
+): (state: RolloutState) => void {
+  let printedCount = 0;
+
+  return ({ log }) => {
+    for (const { at, text } of log.slice(printedCount)) {
+      output.event({ event: 'rollout', at, text });
+      output.text(named(text));
+    }
+    printedCount = log.length;
+  };
+}
+
+/** Prints a finished rollout's JSON line, and the old versions that it hands back as files. */
+export function printRolloutEnd({ status, reason, oldFiles }: RolloutState, output: Output): void {
+  output.event({ event: 'rolled-out', status, reason, oldFiles });
+
+  for (const file of oldFiles) {
+    if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
+  }
 }
