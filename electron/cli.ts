@@ -8,7 +8,7 @@ import { standardAnswer } from '../member/base/standard-answer.ts';
 import { flushed, print } from '../member/base/terminal-text.ts';
 import { parseLine } from './command/command-line.ts';
 import { commandNamed } from './command/commands.ts';
-import { outputTo } from './command/output.ts';
+import { createOutput } from './command/output.ts';
 import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './lab/storage/lab-files.ts';
 import { findPrograms } from './system/programs.ts';
@@ -45,7 +45,7 @@ async function main(): Promise<number> {
   }
   const { command, isJson, run } = line.value;
   if (!command.handsOver) readFromConsole();
-  const output = outputTo(process.stdout, process.stderr, isJson);
+  const output = createOutput(process.stdout, process.stderr, isJson);
   const running = run({
     home: labHome(),
     programs: findPrograms(fileURLToPath(import.meta.url)),

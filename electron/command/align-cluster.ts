@@ -4,12 +4,12 @@ import { canRollOut, namesOf } from '../contract/connections.ts';
 import { checkRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
 import type { NamedCluster } from './cluster-argument.ts';
-import { targetOf } from './cluster-target.ts';
+import { resolveTarget } from './cluster-target.ts';
 import { longWork, type Context } from './command.ts';
 import { refuse } from './output.ts';
 import { planText } from './plan-text.ts';
 import { ruleNamer, shownChanges } from './shown-plan.ts';
-import { isAgreed, openCluster, runRollout, type OpenedCluster } from './whole-cluster.ts';
+import { askToConfirm, openCluster, runRollout, type OpenedCluster } from './whole-cluster.ts';
 
 interface ClusterOrder extends LikeOrder, Readonly<Record<'skipVerify' | 'isConfirmed' | 'skipsUnreachable', boolean>> {
   readonly cluster: NamedCluster;
@@ -18,7 +18,7 @@ interface ClusterOrder extends LikeOrder, Readonly<Record<'skipVerify' | 'isConf
 /** Connects to the cluster and aligns it. Returns the exit code. As with `apply`, 3 means that something is left to do. */
 export async function alignCluster(order: ClusterOrder, context: Context): Promise<number> {
   const { output, variables, home } = context;
-  const target = await targetOf(order, variables, home);
+  const target = await resolveTarget(order, variables, home);
   if (!target.ok) return refuse(target.error, output);
 
   const cluster = await openCluster(target.value, { ...order, changes: true }, context);
@@ -79,7 +79,7 @@ async function align(
   if (blocked.length > 0) return err(`nothing was changed. Blocked: ${named(namesOf(blocked))}`);
 
   if (!order.isConfirmed) {
-    const hasAgreed = await Promise.race([isAgreed(productionName), interrupted]);
+    const hasAgreed = await Promise.race([askToConfirm(productionName), interrupted]);
     if (!hasAgreed) return err('nothing was changed. To align without a question, add --yes');
   }
 

@@ -10,8 +10,8 @@ import { alignCluster } from './align-cluster.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
-import { snapshot, withLab } from './lab-client.ts';
-import { labReader, ruleNamer } from './member-reading.ts';
+import { fetchLabState, withLab } from './lab-client.ts';
+import { labReader, fetchRuleNamer } from './member-reading.ts';
 import { flag, orNull, repeated } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -73,8 +73,8 @@ async function alignInLab(
   if (!answer.ok) return refuse(answer.error.message, output);
 
   const { items } = answer.value;
-  const { members } = await snapshot(client.bridge);
-  const named = await ruleNamer(items.map(itemName), members, labReader(client));
+  const { members } = await fetchLabState(client.bridge);
+  const named = await fetchRuleNamer(items.map(itemName), members, labReader(client));
   for (const item of items) {
     const name = onOneLine(named(itemName(item)));
     output.event({ event: 'aligned', member, ...item });

@@ -16,10 +16,10 @@ import { followBacktest } from '../host/backtests.ts';
 import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDeployedTask } from '../connections/read-connection.ts';
 import { chooseInflux, givenInflux } from '../deploy/server/influx-access.ts';
-import { timeText } from './backtest-text.ts';
+import { localTimeText } from './backtest-text.ts';
 import { namedCluster } from './cluster-argument.ts';
-import { ownTargetOf } from './cluster-target.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { resolveOwnTarget } from './cluster-target.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import {
   clusterHelp,
   dbrpArgument,
@@ -33,13 +33,13 @@ import {
 import { durationMs } from './duration-argument.ts';
 import { readGivenFile } from './given-file.ts';
 import { failureSummary, fenced, withinSummary } from './markdown.ts';
-import { orNull, quoted, repeated, valued } from './options.ts';
+import { orNull, quotedArgument, repeated, valued } from './options.ts';
 import { refuse } from './output.ts';
 import { handlerSummary, pagesThatAre, projectReport } from './project-report.ts';
 import { scriptReport } from './script-report.ts';
-import { outcomesOf } from './sent-comparison.ts';
+import { toOutcomes } from './sent-comparison.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'backtest',
   words: 'SCRIPT|FOLDER --influx URL',
   text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
@@ -152,7 +152,7 @@ async function backtestProject(order: BacktestOrder, range: Range, context: Cont
   });
   if (report.reachedMs <= report.fromMs) return toResult(report);
 
-  const outcomes = outcomesOf(differences.flat());
+  const outcomes = toOutcomes(differences.flat());
   for (const outcome of outcomes)
     output.event({ event: 'difference', ...outcome, at: new Date(outcome.at).toISOString() });
 
@@ -207,7 +207,7 @@ function toResult({ status, error, fromMs, reachedMs }: BacktestReport): Ended {
   if (status === 'done') return ok(undefined);
 
   const cause = error ?? 'cancelled';
-  return err(reachedMs > fromMs ? `${cause}. The figures end at ${timeText(reachedMs)}` : cause);
+  return err(reachedMs > fromMs ? `${cause}. The figures end at ${localTimeText(reachedMs)}` : cause);
 }
 
 async function prepareScriptJob(
@@ -273,7 +273,7 @@ async function readComparedVersion(
   const cluster = namedCluster('--against', [source]);
   if (!cluster.ok) return cluster;
 
-  const target = await ownTargetOf(cluster.value, order.skipVerify, context.home);
+  const target = await resolveOwnTarget(cluster.value, order.skipVerify, context.home);
   if (!target.ok) return target;
 
   const { settings, secrets } = target.value;
@@ -301,7 +301,7 @@ function runJob(
 
       const percent = Math.floor((100 * (report.reachedMs - job.fromMs)) / (job.toMs - job.fromMs));
       output.progress(
-        `${percent} %, at ${timeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
+        `${percent} %, at ${localTimeText(report.reachedMs)}, ${report.points.toLocaleString('en')} points. Ctrl C cancels.`,
       );
       if (report.status !== 'running') resolve(report);
     });
@@ -315,5 +315,7 @@ function runJob(
 
 function parseTime(text: string, name: string): Result<number, string> {
   const ms = /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
-  return Number.isNaN(ms) ? err(`${name} must be a time such as 2026-03-02T10:00:00Z, not ${quoted(text)}`) : ok(ms);
+  return Number.isNaN(ms)
+    ? err(`${name} must be a time such as 2026-03-02T10:00:00Z, not ${quotedArgument(text)}`)
+    : ok(ms);
 }

@@ -14,7 +14,7 @@ export function namedCluster(option: string, texts: readonly string[]): Result<N
 
   const addresses: Address[] = [];
   for (const word of words) {
-    const address = addressOf(word);
+    const address = parseClusterAddress(word);
     if (!address.ok) return err(`${option}: ${address.error}`);
     addresses.push(address.value);
   }
@@ -33,7 +33,7 @@ function separatorIn(text: string): RegExp {
 }
 
 /** Parses one address. As in KAPACITOR_URL, a whole URL without a port means the scheme's own port. */
-export function addressOf(text: string): Result<Address, string> {
+export function parseClusterAddress(text: string): Result<Address, string> {
   const address = readAddress(text);
   if (!address.ok || !/^https?:\/\//i.test(text) || !URL.canParse(text)) return address;
 

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
 import { parseCommand } from '../testing/parse-command.ts';
-import { openConnection, targetOf } from './cluster-target.ts';
+import { openConnection, resolveTarget } from './cluster-target.ts';
 
 // Keeps the tests away from this computer's key store.
 vi.mock('../connections/secrets/desktop-secrets.ts', () => ({ desktopSecrets: async () => null }));
 
 async function target(line: string, environment = {}) {
   const command = parseCommand(['apply', '--yes', ...line.split(' ').filter(Boolean)], environment);
-  const found = command.ok ? await targetOf(command.value, environment, '/nonexistent') : command;
+  const found = command.ok ? await resolveTarget(command.value, environment, '/nonexistent') : command;
   return found.ok ? { ...found.value.settings, ...found.value.secrets } : found.error;
 }
 

@@ -8,12 +8,12 @@ import { ConnectionBook } from '../connections/connection-book.ts';
 import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
-import { addressOf, type NamedCluster } from './cluster-argument.ts';
+import { parseClusterAddress, type NamedCluster } from './cluster-argument.ts';
 import type { Variables } from './options.ts';
 import { ask } from './questions.ts';
 
 /** Everything that is needed to connect to a cluster. */
-export interface Target {
+export interface ClusterTarget {
   readonly settings: ConnectionSettings;
   readonly secrets: ConnectionSecrets;
 }
@@ -34,11 +34,11 @@ interface OpenedConnection {
  * Finds a cluster's settings and login, and prompts for a missing password or token. What the environment sets wins over
  * what is saved. A login in an address wins over both.
  */
-export async function targetOf(
+export async function resolveTarget(
   order: TargetOrder,
   environment: Variables,
   home: string,
-): Promise<Result<Target, string>> {
+): Promise<Result<ClusterTarget, string>> {
   const target = await loadWithEnvironment(order.cluster, environment, home);
   if (!target.ok) return target;
 
@@ -59,7 +59,7 @@ async function loadWithEnvironment(
   cluster: NamedCluster,
   environment: Variables,
   home: string,
-): Promise<Result<Target, string>> {
+): Promise<Result<ClusterTarget, string>> {
   if ('addresses' in cluster)
     return withEnvironment(addressedTarget(cluster.addresses, environment), environment, false);
 
@@ -76,11 +76,11 @@ function askForSecret({ login, name, user }: ConnectionSettings): Promise<string
 }
 
 /** Finds a cluster's settings, with only the login in its address or connection. The environment's may be another cluster's. */
-export async function ownTargetOf(
+export async function resolveOwnTarget(
   cluster: NamedCluster,
   skipVerify: boolean,
   home: string,
-): Promise<Result<Target, string>> {
+): Promise<Result<ClusterTarget, string>> {
   if ('addresses' in cluster) return ok(withSkipVerify(addressedTarget(cluster.addresses, {}), skipVerify));
 
   const opened = await openConnection(cluster, home);
@@ -90,11 +90,11 @@ export async function ownTargetOf(
   return ok(withSkipVerify(saved, skipVerify));
 }
 
-function withSkipVerify({ settings, secrets }: Target, skipVerify: boolean): Target {
+function withSkipVerify({ settings, secrets }: ClusterTarget, skipVerify: boolean): ClusterTarget {
   return { settings: { ...settings, skipVerify: settings.skipVerify || skipVerify }, secrets };
 }
 
-async function loadSecrets({ book, settings }: OpenedConnection): Promise<Target> {
+async function loadSecrets({ book, settings }: OpenedConnection): Promise<ClusterTarget> {
   const secrets = await book.secretsOf(settings.name);
   return { settings, secrets };
 }
@@ -163,10 +163,10 @@ function choiceHint(connections: readonly ConnectionSettings[]): string {
 }
 
 /** Makes up a connection for addresses. It takes the login in KAPACITOR_URL only if that names one of them. */
-function addressedTarget(addresses: readonly Address[], environment: Variables): Target {
+function addressedTarget(addresses: readonly Address[], environment: Variables): ClusterTarget {
   const urls = [...new Set(addresses.map(({ url }) => url))];
   const login = addresses.find(({ user }) => user !== null);
-  const fromVariable = addressOf(environment['KAPACITOR_URL'] ?? '');
+  const fromVariable = parseClusterAddress(environment['KAPACITOR_URL'] ?? '');
   const fallbackLogin = fromVariable.ok && urls.includes(fromVariable.value.url) ? fromVariable.value : undefined;
   const { user = null, password = null } = login ?? fallbackLogin ?? {};
 
@@ -189,10 +189,10 @@ function addressedTarget(addresses: readonly Address[], environment: Variables):
 
 /** Lays the login and the certificates from the `KAPACITOR_…` variables over a target. */
 function withEnvironment(
-  { settings, secrets }: Target,
+  { settings, secrets }: ClusterTarget,
   environment: Variables,
   isSaved: boolean,
-): Result<Target, string> {
+): Result<ClusterTarget, string> {
   // CI systems set a secret that does not exist to an empty text.
   const variable = (name: string): string | null => environment[`KAPACITOR_${name}`] || null;
 

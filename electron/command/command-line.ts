@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { nearest } from '../../member/config/nearest.ts';
 import type { Command, Invocation } from './command.ts';
 import { commandNamed, commands } from './commands.ts';
-import { quoted, type Variables } from './options.ts';
+import { quotedArgument, type Variables } from './options.ts';
 
 /** A request for help, on one command or on all, or a command that is ready to run. */
 type CommandLine =
@@ -32,7 +32,7 @@ export function parseLine(line: readonly string[], variables: Variables): Result
   if (name === undefined) return ok({ help: null });
 
   const command = commandNamed(name);
-  if (command === undefined) return err(`there is no command ${quoted(name)}${commandHint(name)}`);
+  if (command === undefined) return err(`there is no command ${quotedArgument(name)}${commandHint(name)}`);
   if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: name });
 
   const optionNames = command.options.map((option) => option.name);
@@ -70,7 +70,7 @@ function readFlags(line: readonly string[]): Result<Flags, string> {
 
     if (value === undefined) return err(`--${name} needs a value: ${option?.text ?? ''}`);
     if (isSwitch && value !== 'true' && value !== 'false')
-      return err(`--${name} must be true or false, not ${quoted(value)}`);
+      return err(`--${name} must be true or false, not ${quotedArgument(value)}`);
     if (!isSwitch || value === 'true') values.set(name, [...(values.get(name) ?? []), value]);
   }
 

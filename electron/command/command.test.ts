@@ -4,7 +4,7 @@ import type { AlertRecord } from '../contract/state.ts';
 import { anAlert } from '../contract/testing/states.ts';
 import { parseCommand } from '../testing/parse-command.ts';
 import { hostState, labMemberState } from '../testing/states.ts';
-import { beliefs, EventLines } from './event-lines.ts';
+import { currentView, EventLines } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
 import { humanLine, membersTable } from './human.ts';
@@ -283,7 +283,7 @@ describe('event lines', () => {
   test.each(['crashed', 'frozen', 'stopped'] as const)('does not show the stale views of a %s member', (process) => {
     const members = [labMemberState(1, { process, pid: null })];
     expect(membersTable(hostState({ members })).split('\n')[1]).toMatch(/19090 +- +-$/);
-    expect(members.map(beliefs)).toEqual([{ clusterState: null, views: [] }]);
+    expect(members.map(currentView)).toEqual([{ clusterState: null, views: [] }]);
   });
 });
 

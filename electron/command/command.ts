@@ -3,7 +3,7 @@ import type { CommandHelp } from '../../member/base/command-help.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
 import type { Programs } from '../system/programs.ts';
-import { quoted, type Given, type Option, type Variables } from './options.ts';
+import { quotedArgument, type OptionValues, type Option, type Variables } from './options.ts';
 import type { Output } from './output.ts';
 
 /** What every command gets from the process that runs it. */
@@ -42,11 +42,11 @@ export interface Syntax<O, R> extends Omit<CommandHelp, 'options'> {
   /** True if another program takes over the terminal and its signals. */
   readonly handsOver?: true;
   /** Reads the words, and checks what concerns several options. Its result is laid over the options' values. */
-  readonly read?: (words: readonly string[], options: Given<O>, variables: Variables) => Result<R, string>;
+  readonly read?: (words: readonly string[], options: OptionValues<O>, variables: Variables) => Result<R, string>;
 }
 
 /** A command's parsed arguments: the values of its options, with the result of `read` laid over them. */
-export type Order<O, R> = NoInfer<Omit<Given<O>, keyof R> & Readonly<R>>;
+export type Order<O, R> = NoInfer<Omit<OptionValues<O>, keyof R> & Readonly<R>>;
 export type OrderOf<S> = S extends Syntax<infer O, infer R> ? Order<O, R> : never;
 
 /** A command with its parsed arguments. */
@@ -62,7 +62,7 @@ export interface Command extends Omit<Syntax<readonly Option<unknown>[], never>,
 }
 
 /** Declares a syntax apart from its `run`, for a command whose functions need the type of its order. */
-export const syntaxOf = <O extends Options, R = object>(syntax: Syntax<O, R>): Syntax<O, R> => syntax;
+export const defineSyntax = <O extends Options, R = object>(syntax: Syntax<O, R>): Syntax<O, R> => syntax;
 
 /** Defines a command from its syntax and the function that runs it. */
 export function command<O extends Options, R = object>(
@@ -77,7 +77,8 @@ export function command<O extends Options, R = object>(
   const parse: Command['parse'] = (words, line, variables) => {
     const surplus = words[mostWords];
     if (takesPaths && words.includes('')) return err(`${name} got an empty path; write . for the current folder`);
-    if (surplus !== undefined) return err(`${name} does not take ${quoted(surplus)}; see kapacitor-lab help ${name}`);
+    if (surplus !== undefined)
+      return err(`${name} does not take ${quotedArgument(surplus)}; see kapacitor-lab help ${name}`);
 
     const values: Record<string, unknown> = {};
     for (const [key, option] of Object.entries(options)) {
@@ -87,7 +88,7 @@ export function command<O extends Options, R = object>(
     }
 
     // The casts are safe, because each key of `options` now has the value that its option has read.
-    const rest = read?.(words, values as Given<O>, variables) ?? ok({});
+    const rest = read?.(words, values as OptionValues<O>, variables) ?? ok({});
     if (!rest.ok) return rest;
 
     const order = { ...values, ...rest.value } as Order<O, R>;

@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { labHome } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { durationMs } from './duration-argument.ts';
-import { flag, oneOf, optional, orNull, quoted, valued, type Option, type Variables } from './options.ts';
+import { flag, oneOf, optional, orNull, quotedArgument, valued, type Option, type Variables } from './options.ts';
 
 export const jsonFlag = flag('json', 'print one JSON object per line');
 export const markdownFlag = flag('markdown', 'write the result as Markdown, for a pull request');
@@ -60,7 +60,7 @@ export function labFolder(
   variables: Variables,
 ): Result<string | null, string> {
   if (name === undefined) return ok(dir);
-  if (!isLabName(name)) return err(`${quoted(name)} is not a valid lab name; use --dir DIR for a folder`);
+  if (!isLabName(name)) return err(`${quotedArgument(name)} is not a valid lab name; use --dir DIR for a folder`);
 
   const namedDir = join(labHome(variables), name);
   if (dir !== null && dir !== namedDir) return err(`choose the lab by ${name} or by --dir, not both`);

@@ -12,14 +12,14 @@ import { readPlan } from '../lab/storage/lab-files.ts';
 import { isLabName, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { jsonFlag, savedClusterHelp } from './common-options.ts';
 import { startDetached } from './detached-lab.ts';
-import { tellList, tellSummary } from './copy-summary.ts';
-import { flag, quoted, repeated } from './options.ts';
+import { printList, printCopySummary } from './copy-summary.ts';
+import { flag, quotedArgument, repeated } from './options.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'copy',
   synonyms: ['cp', 'clone'],
   words: '--from CLUSTER',
@@ -40,7 +40,7 @@ const syntax = syntaxOf({
     const [lab = null, otherLab] = [...options.lab, ...words.slice(1)];
     if (clusters.length !== 1 || otherLab !== undefined)
       return err('copy needs one cluster and may name a lab, as in kapacitor-lab copy --from prod-eu --lab eu-copy');
-    if (lab !== null && !isLabName(lab)) return err(`${quoted(lab)} is not a valid lab name`);
+    if (lab !== null && !isLabName(lab)) return err(`${quotedArgument(lab)} is not a valid lab name`);
 
     const cluster = namedCluster('--from', clusters);
     return cluster.ok ? ok({ cluster: cluster.value, lab }) : cluster;
@@ -75,8 +75,8 @@ async function runCopy({ cluster, lab, sharesScriptHandlers }: CopyOrder, contex
   const results = [...copied.value.result.items, ...unreadable];
   const failed = results.filter(({ outcome }) => outcome === 'failed').length;
   output.event({ event: 'copied', lab: copied.value.lab, items: results, failed, secretsRemoved: secrets, leftBehind });
-  tellSummary(results, secrets, output);
-  tellList('Configuration that was left behind', leftBehind, output);
+  printCopySummary(results, secrets, output);
+  printList('Configuration that was left behind', leftBehind, output);
 
   const unrunnable = copied.value.result.items.filter(({ caveat }) => caveat !== undefined);
   if (unrunnable.length > 0) output.text("\nCopied, but these tasks can't run in the lab:");

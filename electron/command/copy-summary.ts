@@ -4,10 +4,14 @@ import { table } from './human.ts';
 import type { Output } from './output.ts';
 
 /** A definition or an alert service, and what has become of it. */
-export type CopiedItem = CopyResult['items'][number];
+export type SummaryItem = CopyResult['items'][number];
 
 /** Prints a table of the counts for each kind, then the failures, and then the secrets that were left out. */
-export function tellSummary(items: readonly CopiedItem[], removedSecrets: readonly string[], output: Output): void {
+export function printCopySummary(
+  items: readonly SummaryItem[],
+  removedSecrets: readonly string[],
+  output: Output,
+): void {
   const rows = [
     ['', 'Copied', 'Already there', 'Not copied'],
     countRow('Templates', 'template', items),
@@ -18,24 +22,24 @@ export function tellSummary(items: readonly CopiedItem[], removedSecrets: readon
   output.text(table(rows));
 
   const failures = items.filter(({ outcome }) => outcome === 'failed');
-  tellList('Not copied', failures.map(failureLine), output);
-  tellList('Left out, as a lab needs no secrets', removedSecrets, output);
+  printList('Not copied', failures.map(failureLine), output);
+  printList('Left out, as a lab needs no secrets', removedSecrets, output);
 }
 
 /** Prints indented lines under a title. Prints nothing if there are none. */
-export function tellList(title: string, lines: readonly string[], output: Output): void {
+export function printList(title: string, lines: readonly string[], output: Output): void {
   if (lines.length > 0) output.text(`\n${title}:\n  ${lines.join('\n  ')}`);
 }
 
-function countRow(title: string, kind: CopiedItem['kind'], items: readonly CopiedItem[]): readonly string[] {
-  const count = (outcome: CopiedItem['outcome']): number =>
+function countRow(title: string, kind: SummaryItem['kind'], items: readonly SummaryItem[]): readonly string[] {
+  const count = (outcome: SummaryItem['outcome']): number =>
     items.filter((item) => item.kind === kind && item.outcome === outcome).length;
 
   const counts = [count('copied') + count('replaced'), count('unchanged'), count('failed')];
   return [title, ...counts.map(String)];
 }
 
-function failureLine({ kind, id, topic, reason }: CopiedItem): string {
+function failureLine({ kind, id, topic, reason }: SummaryItem): string {
   const name = topic === null ? `${kind} ${id}` : `${kind} ${id} of topic ${topic}`;
   return `${name}: ${reason ?? ''}`;
 }

@@ -4,10 +4,10 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { shape } from '../contract/sample-data.ts';
 import { dbrpArgument, inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { sendFaults, type FaultCall } from './lab-calls.ts';
+import { sendFaults, type LabCall } from './lab-calls.ts';
 import { readGivenFile } from './given-file.ts';
 import { labCommand } from './lab-client.ts';
-import { optional, quoted, valued, type Given } from './options.ts';
+import { optional, quotedArgument, valued, type OptionValues } from './options.ts';
 
 const options = {
   afterSeconds: valued('after', 'DURATION', 'how long to wait before the shape begins (0s)', parseWholeSeconds, 0),
@@ -35,11 +35,11 @@ export const dataCommand = labCommand({
   run: (client, order, { output }) => sendFaults(client, dataCalls(order, readGivenFile), output),
 });
 
-type DataOrder = Given<typeof options> & { readonly words: readonly string[] };
+type DataOrder = OptionValues<typeof options> & { readonly words: readonly string[] };
 type ReadFile = (file: string) => Result<string, string>;
 
 /** Translates the arguments into calls to the lab. If they are invalid, the error shows the correct syntax. */
-export function dataCalls(order: DataOrder, read: ReadFile): Result<FaultCall[], string> {
+export function dataCalls(order: DataOrder, read: ReadFile): Result<LabCall[], string> {
   const { words, afterSeconds } = order;
   const [host = '', shapeName] = words;
   if (order.dbrp !== undefined && host !== 'write') return err('--dbrp applies only to kapacitor-lab data write');
@@ -55,7 +55,7 @@ export function dataCalls(order: DataOrder, read: ReadFile): Result<FaultCall[],
 }
 
 /** The call for `write` or `stop`. A series is named after its file, so that `stop` takes either. */
-function seriesCalls({ words, afterSeconds, dbrp }: DataOrder, read: ReadFile): Result<FaultCall[], string> {
+function seriesCalls({ words, afterSeconds, dbrp }: DataOrder, read: ReadFile): Result<LabCall[], string> {
   const [action = '', file = ''] = words;
   if (words.length !== 2) return err(`usage: kapacitor-lab data ${action} FILE, as in queue.series`);
   if (afterSeconds > 0) return err('--after applies only to a shape. Begin the series with a gap instead');
@@ -77,5 +77,7 @@ function seriesCalls({ words, afterSeconds, dbrp }: DataOrder, read: ReadFile): 
 function parseWholeSeconds(text: string, name: string): Result<number, string> {
   const ms = durationMs(name, text, { example: '30s', most: '1h', bareUnit: 's' });
   if (!ms.ok) return ms;
-  return ms.value % 1_000 === 0 ? ok(ms.value / 1_000) : err(`${name} must be whole seconds, not ${quoted(text)}`);
+  return ms.value % 1_000 === 0
+    ? ok(ms.value / 1_000)
+    : err(`${name} must be whole seconds, not ${quotedArgument(text)}`);
 }

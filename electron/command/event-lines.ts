@@ -65,7 +65,7 @@ export class EventLines {
  * Returns a member's view of the cluster. Empty if the member is not running, because its last response may be out of
  * date.
  */
-export function beliefs({ process, clusterState, views }: LabMember): Pick<LabMember, 'clusterState' | 'views'> {
+export function currentView({ process, clusterState, views }: LabMember): Pick<LabMember, 'clusterState' | 'views'> {
   return process === 'running' ? { clusterState, views } : { clusterState: null, views: [] };
 }
 

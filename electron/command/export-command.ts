@@ -8,14 +8,14 @@ import { readDefinitions } from '../deploy/server/definitions.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
 import { namedCluster } from './cluster-argument.ts';
-import { ownTargetOf, targetOf, type Target } from './cluster-target.ts';
-import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { resolveOwnTarget, resolveTarget, type ClusterTarget } from './cluster-target.ts';
+import { command, longWork, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, forOption, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { orNull, valued } from './options.ts';
 import { refuse } from './output.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'export',
   words: 'FOLDER',
   text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
@@ -68,14 +68,14 @@ async function runExport(order: ExportOrder, context: Context): Promise<number> 
 async function resolveSource(
   { connection, from, skipVerify }: ExportOrder,
   home: string,
-): Promise<Result<Target | null, string>> {
-  if (connection !== null) return ownTargetOf({ connection }, false, home);
-  if (from !== null) return targetOf({ cluster: from, skipVerify, isConfirmed: false }, process.env, home);
+): Promise<Result<ClusterTarget | null, string>> {
+  if (connection !== null) return resolveOwnTarget({ connection }, false, home);
+  if (from !== null) return resolveTarget({ cluster: from, skipVerify, isConfirmed: false }, process.env, home);
   return ok(null);
 }
 
 async function exportCluster(
-  { settings, secrets }: Target,
+  { settings, secrets }: ClusterTarget,
   { folder }: ExportOrder,
   context: Context,
 ): Promise<Exported> {

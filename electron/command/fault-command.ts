@@ -7,9 +7,9 @@ import { incident as incidents } from '../contract/sample-data.ts';
 import type { HostState } from '../contract/state.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { sendFaults, type FaultCall } from './lab-calls.ts';
-import { labCommand, snapshot } from './lab-client.ts';
-import { flag, orNull, valued, type Given } from './options.ts';
+import { sendFaults, type LabCall } from './lab-calls.ts';
+import { labCommand, fetchLabState } from './lab-client.ts';
+import { flag, orNull, valued, type OptionValues } from './options.ts';
 
 /** Syntax of `fault`: the arguments for each kind, how many are allowed, and what the fault does. */
 const faultForms: Readonly<
@@ -72,7 +72,7 @@ export const faultCommand = labCommand({
     return calls.ok ? ok({ words }) : calls;
   },
   run: async (client, order, { output }) => {
-    const state = await snapshot(client.bridge);
+    const state = await fetchLabState(client.bridge);
     const calls = faultCalls(order, state);
     if (calls.ok && calls.value.length === 0) output.text(`${order.words[1] ?? ''} has no fault.`);
     return sendFaults(client, calls, output);
@@ -83,9 +83,9 @@ type FaultState = Pick<HostState, 'links' | 'members' | 'faults'>;
 
 /** Translates the arguments into calls to the lab. If they are invalid, the error shows the correct syntax. */
 export function faultCalls(
-  order: Given<typeof options> & { readonly words: readonly string[] },
+  order: OptionValues<typeof options> & { readonly words: readonly string[] },
   state: FaultState,
-): Result<FaultCall[], string> {
+): Result<LabCall[], string> {
   const [kind = '', ...words] = order.words;
   const [first = '', second = '', third = ''] = words;
   const form = Object.hasOwn(faultForms, kind) ? faultForms[kind] : undefined;
@@ -93,7 +93,7 @@ export function faultCalls(
     return err(`usage: kapacitor-lab fault ${kind} ${form.words}`.trimEnd());
   if (order.member !== null && kind !== 'inbox') return err('--for applies only to kapacitor-lab fault inbox');
 
-  const link = (fault: LinkSettings | null): Result<FaultCall[], string> =>
+  const link = (fault: LinkSettings | null): Result<LabCall[], string> =>
     ok(linkCalls(first, second, fault, order.isOneWay));
 
   switch (kind) {
@@ -142,7 +142,7 @@ function faultDelayMs(name: string, text: string): Result<number, string> {
   return durationMs(name, text, { example: '200ms', most: '1m', bareUnit: 'ms' });
 }
 
-function incidentCalls(host: string, word: string): Result<FaultCall[], string> {
+function incidentCalls(host: string, word: string): Result<LabCall[], string> {
   const incident = word === 'none' ? null : incidents.safeParse(word).data;
   if (incident === undefined)
     return err(
@@ -152,7 +152,7 @@ function incidentCalls(host: string, word: string): Result<FaultCall[], string> 
   return ok([{ name: 'data.incident', input: { host, incident } }]);
 }
 
-function clockCalls([member = '', word, amount]: readonly string[]): Result<FaultCall[], string> {
+function clockCalls([member = '', word, amount]: readonly string[]): Result<LabCall[], string> {
   if (word === 'ok' && amount === undefined) return ok([memberCall(member, { clockAheadMs: 0 })]);
   if ((word !== 'ahead' && word !== 'behind') || amount === undefined)
     return err('A clock can be ahead or behind by a duration, as in "ahead 5m", or ok.');
@@ -164,11 +164,11 @@ function clockCalls([member = '', word, amount]: readonly string[]): Result<Faul
   return ok([memberCall(member, { clockAheadMs })]);
 }
 
-function memberCall(member: string, change: MemberChange): FaultCall {
+function memberCall(member: string, change: MemberChange): LabCall {
   return { name: 'faults.member', input: { member, change } };
 }
 
-function inboxCalls([word, amount]: readonly string[], member: string | null): Result<FaultCall[], string> {
+function inboxCalls([word, amount]: readonly string[], member: string | null): Result<LabCall[], string> {
   const mode = inboxModes.find((one) => one === word);
   if (mode === undefined && word !== 'ok')
     return err(`The inbox can be ${inboxModes.join(', ')} or ok, not ${JSON.stringify(word)}.`);
@@ -182,18 +182,18 @@ function inboxCalls([word, amount]: readonly string[], member: string | null): R
   return ok([{ name: 'faults.inbox', input: { member, fault } }]);
 }
 
-function linkCalls(from: string, to: string, fault: LinkSettings | null, isOneWay: boolean): FaultCall[] {
+function linkCalls(from: string, to: string, fault: LinkSettings | null, isOneWay: boolean): LabCall[] {
   const links = [{ from, to }];
   if (!isOneWay) links.push({ from: to, to: from });
   return [{ name: 'link.fault', input: { links, fault } }];
 }
 
 /** The calls that end a member's faults, its links' and the inbox's for it, and that restart or thaw its process. */
-function healingCalls(name: string, state: FaultState): FaultCall[] {
+function healingCalls(name: string, state: FaultState): LabCall[] {
   const links = state.links
     .filter(({ from, to }) => from === name || to === name)
     .map(({ from, to }) => ({ from, to }));
-  const calls: FaultCall[] = links.length === 0 ? [] : [{ name: 'link.fault', input: { links, fault: null } }];
+  const calls: LabCall[] = links.length === 0 ? [] : [{ name: 'link.fault', input: { links, fault: null } }];
 
   if (state.faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
     calls.push({ name: 'faults.inbox', input: { member: name, fault: null } });

@@ -3,7 +3,7 @@ import { preciseText } from '../../member/base/duration.ts';
 import { portNews } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
 import { writeExamples } from '../contract/write-examples.ts';
-import { beliefs, type EventLine } from './event-lines.ts';
+import { currentView, type EventLine } from './event-lines.ts';
 
 /** An event as a sentence. Null for events that are not worth printing to a terminal. */
 export function humanLine(line: EventLine): string | null {
@@ -47,7 +47,7 @@ export function table(rows: readonly (readonly string[])[]): string {
 export function membersTable(state: HostState): string {
   const rows = state.members.map((member) => {
     const { name, process, pid, api, rpc, gossip } = member;
-    const { clusterState, views } = beliefs(member);
+    const { clusterState, views } = currentView(member);
     const alive = views.filter(({ status }) => status === 'alive').length;
 
     return [
@@ -66,7 +66,7 @@ export function membersTable(state: HostState): string {
 }
 
 /** Describes the lab that `up` is about to start: its folder, settings and ports. */
-export function planText(state: HostState): string {
+export function labPlanText(state: HostState): string {
   const { plan } = state.lab;
   const rows = plan.members.map(({ name, gossip, rpc, api }) => [name, String(gossip), String(rpc), String(api)]);
   const busy = portNews(plan);
@@ -80,7 +80,7 @@ export function planText(state: HostState): string {
 }
 
 /** Tells the user how to write points to the lab. */
-export function writeText({ lab }: HostState): string {
+export function writingHint({ lab }: HostState): string {
   const { url, command, telegraf } = writeExamples(lab.plan);
   const examples = `${command}\n${telegraf}`.replaceAll(/^/gm, '  ');
   return `\nWrite to ${url} as to InfluxDB, with curl or from Telegraf:\n${examples}`;

@@ -19,17 +19,17 @@ import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { readInfluxSections } from '../connections/used-influx.ts';
 import { carriedText, carryAlerts, fetchInlineTasks } from '../deploy/write/import-alerts.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
-import { ownTargetOf } from './cluster-target.ts';
-import { command, longWork, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { resolveOwnTarget } from './cluster-target.ts';
+import { command, longWork, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
-import { tellList, tellSummary, type CopiedItem } from './copy-summary.ts';
+import { printList, printCopySummary, type SummaryItem } from './copy-summary.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
-import { labDir } from './lab-client.ts';
+import { findLabDir } from './lab-client.ts';
 import { flag, orNull, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
-import { isAgreed, openCluster } from './whole-cluster.ts';
+import { askToConfirm, openCluster } from './whole-cluster.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'import',
   words: '--from CLUSTER',
   text: 'Copy tasks, templates, topic handlers and alert services from a running Kapacitor into a lab.',
@@ -99,7 +99,7 @@ async function importIntoMember(api: ApiClient, order: ImportOrder, context: Con
 
 async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: Context): Promise<number> {
   const { home, output } = context;
-  const target = await ownTargetOf(to, order.skipVerify, home);
+  const target = await resolveOwnTarget(to, order.skipVerify, home);
   if (!target.ok) return refuse(target.error, output);
 
   const cluster = await openCluster(target.value, { ...order, changes: true }, context);
@@ -126,14 +126,14 @@ async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: 
 async function confirmImport(productionName: string | null, { interrupted }: Context): Promise<boolean> {
   if (productionName === null) return true;
 
-  const hasAgreed = await Promise.race([isAgreed(productionName, 'import'), interrupted]);
+  const hasAgreed = await Promise.race([askToConfirm(productionName, 'import'), interrupted]);
   return hasAgreed === true;
 }
 
 /** Reads the definitions from the first member of the source that answers, and imports them. */
 async function importInto(to: Import['to'], order: ImportOrder, context: Context): Promise<number> {
   const { home, output } = context;
-  const source = await ownTargetOf(order.from, order.skipVerify, home);
+  const source = await resolveOwnTarget(order.from, order.skipVerify, home);
   if (!source.ok) return refuse(source.error, output);
 
   const { signal, onProgress } = longWork(context);
@@ -164,7 +164,7 @@ async function importAll(
     const left = leftBehind(services);
     output.event({ event: 'imported', items: 0, failed: 0, secretsRemoved: [], secretsToEnter: [], leftBehind: left });
     output.text(`${from.shown} has no templates, tasks or topic handlers.`);
-    tellList('Configuration that was left behind', left, output);
+    printList('Configuration that was left behind', left, output);
     return 0;
   }
 
@@ -175,8 +175,8 @@ async function importAll(
   // member is meant to replace the source Kapacitor.
   const clean = isLab ? withoutSecrets(definitions) : { definitions, removed: [] };
 
-  const items: CopiedItem[] = [];
-  const onItem = (item: CopiedItem): void => {
+  const items: SummaryItem[] = [];
+  const onItem = (item: SummaryItem): void => {
     items.push(item);
     output.event({ event: 'import', ...item });
     output.progress(`Copied ${items.length} definitions`);
@@ -196,7 +196,7 @@ async function importAll(
     onItem,
   });
   if (items.length > 0) {
-    tellSummary(items, secretsRemoved, output);
+    printCopySummary(items, secretsRemoved, output);
     printConfiguration({ ...configured, secrets: secretsToEnter }, targets.value, output);
   }
   if (!copied.ok) {
@@ -234,7 +234,7 @@ async function printPages(from: ApiClient, to: Targets, output: Output): Promise
 
 /** Redirects all of a running lab's alerts to its inbox from now on, and returns the lab's members. */
 async function prepareLab(order: Import, context: Context): Promise<Result<Targets, string>> {
-  const dir = await labDir(order, context);
+  const dir = await findLabDir(order, context);
   const advice = 'start it with kapacitor-lab up, then import again';
   if (dir === null) return err(`no lab is running; ${advice}`);
 
@@ -260,8 +260,8 @@ async function prepareLab(order: Import, context: Context): Promise<Result<Targe
 }
 
 function printConfiguration({ secrets, leftBehind: left }: ImportedServices, targets: Targets, output: Output): void {
-  tellList('Configuration that was left behind', left, output);
-  tellList("Kapacitor doesn't give out these secrets. Enter them again before you enable the tasks", secrets, output);
+  printList('Configuration that was left behind', left, output);
+  printList("Kapacitor doesn't give out these secrets. Enter them again before you enable the tasks", secrets, output);
   if (secrets.length === 0) return;
 
   for (const { api } of targets)

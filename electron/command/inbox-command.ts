@@ -7,7 +7,7 @@ import { longWork, type Context } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { table } from './human.ts';
-import { sendCall, type FaultCall } from './lab-calls.ts';
+import { sendCall, type LabCall } from './lab-calls.ts';
 import { labCommand } from './lab-client.ts';
 import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
@@ -37,14 +37,14 @@ export const inboxCommand = labCommand({
   },
 });
 
-const calls: ReadonlyMap<string, FaultCall> = new Map<string, FaultCall>([
+const calls: ReadonlyMap<string, LabCall> = new Map<string, LabCall>([
   ['on', { name: 'inbox.catch', input: { isOn: true } }],
   ['off', { name: 'inbox.catch', input: { isOn: false } }],
   ['empty', { name: 'inbox.empty', input: { isEmpty: true } }],
   ['restore', { name: 'inbox.empty', input: { isEmpty: false } }],
 ]);
 
-function inboxCall(words: readonly string[]): Result<FaultCall, string> {
+function inboxCall(words: readonly string[]): Result<LabCall, string> {
   const call = calls.get(words[0] ?? '');
   if (call !== undefined && words.length === 1) return ok(call);
   return err(`inbox needs one of ${[...calls.keys()].join(', ')}, list, wait; see kapacitor-lab help inbox`);

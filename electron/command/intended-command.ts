@@ -4,14 +4,14 @@ import { onOneLine } from '../../member/base/terminal-text.ts';
 import { inList } from '../contract/verdict/problem.ts';
 import { tellIntended } from '../deploy/server/intended.ts';
 import { namedCluster } from './cluster-argument.ts';
-import { targetOf } from './cluster-target.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { resolveTarget } from './cluster-target.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { flag } from './options.ts';
 import { refuse, type Output } from './output.ts';
-import { isAgreed, openCluster, type OpenedCluster } from './whole-cluster.ts';
+import { askToConfirm, openCluster, type OpenedCluster } from './whole-cluster.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'intended',
   words: 'TASKS CLUSTER',
   text: 'Say that these tasks are meant to lack the data or the handlers that they lack now. No alert is held back.',
@@ -39,7 +39,7 @@ export const intendedCommand = command({ ...syntax, run: runIntended });
 
 async function runIntended(order: OrderOf<typeof syntax>, context: Context): Promise<number> {
   const { home, output, variables } = context;
-  const target = await targetOf(order, variables, home);
+  const target = await resolveTarget(order, variables, home);
   if (!target.ok) return refuse(target.error, output);
 
   const cluster = await openCluster(target.value, { changes: true, skipsUnreachable: true }, context);
@@ -48,7 +48,7 @@ async function runIntended(order: OrderOf<typeof syntax>, context: Context): Pro
   const { close, productionName } = cluster.value;
   try {
     if (productionName !== null && !order.isConfirmed) {
-      const hasAgreed = await isAgreed(productionName, 'tell its members');
+      const hasAgreed = await askToConfirm(productionName, 'tell its members');
       if (!hasAgreed) return refuse('nothing was changed. To go on without a question, add --yes', output);
     }
     return await tellMembers(cluster.value, order.tasks, output);

@@ -10,7 +10,7 @@ import type { ControlClient } from '../host/control/control-client.ts';
 import { refuse, type Output } from './output.ts';
 
 /** One request of the host's contract, with its input. */
-export type FaultCall = {
+export type LabCall = {
   readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };
 }[RequestName];
 
@@ -24,7 +24,7 @@ const incidentWords = {
 /** Makes the calls in order until one fails, and prints the outcome of each. Returns the exit code. */
 export async function sendFaults(
   client: ControlClient,
-  calls: Result<FaultCall[], string>,
+  calls: Result<LabCall[], string>,
   output: Output,
 ): Promise<number> {
   if (!calls.ok) return refuse(calls.error, output);
@@ -45,7 +45,7 @@ export async function sendFaults(
 export async function sendCall(
   client: ControlClient,
   event: 'mark' | 'inbox',
-  { name, input }: FaultCall,
+  { name, input }: LabCall,
   output: Output,
 ): Promise<number> {
   const answer = await client.ask(name, input);
@@ -56,7 +56,7 @@ export async function sendCall(
 }
 
 /** Says what a call has done. `value` is the host's answer. Null for calls that are not faults. */
-export function outcomeText(call: FaultCall, value: unknown): string | null {
+export function outcomeText(call: LabCall, value: unknown): string | null {
   const answer = isObject(value) ? value : {};
 
   switch (call.name) {

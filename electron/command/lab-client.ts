@@ -10,7 +10,7 @@ import { labFiles, lastLab } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { command, type Command, type Context, type Options, type Order, type Syntax } from './command.ts';
 import type { inLab } from './common-options.ts';
-import type { Given } from './options.ts';
+import type { OptionValues } from './options.ts';
 import { watchSlowStarts } from './slow-starts.ts';
 
 const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
@@ -22,7 +22,7 @@ export async function connectLab(
   order: { readonly dir: string | null },
   context: Context,
 ): Promise<Result<ControlClient, string>> {
-  const dir = await labDir(order, context);
+  const dir = await findLabDir(order, context);
   if (dir === null) return err(noLab);
 
   const client = await connectControl(dir);
@@ -36,7 +36,7 @@ export async function withLab(
   work: (client: ControlClient) => Promise<number>,
   ifStopped?: (dir: string) => Promise<number>,
 ): Promise<number> {
-  const dir = await labDir(order, context);
+  const dir = await findLabDir(order, context);
   if (dir === null) {
     context.output.trouble(noLab);
     return 1;
@@ -50,7 +50,7 @@ export async function withLab(
   }
 
   const stopWatching = watchSlowStarts(
-    () => snapshot(client.bridge),
+    () => fetchLabState(client.bridge),
     (text) => context.output.trouble(text),
   );
   try {
@@ -62,7 +62,7 @@ export async function withLab(
 }
 
 /** Finds the folder of the lab that a command is for. Null if none is named, and none has been used yet. */
-export async function labDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
+export async function findLabDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
   if (dir !== null) return resolve(dir);
 
   // A lab sets this variable in its own terminals, so that commands typed there target that lab.
@@ -75,7 +75,7 @@ export function hasLab(home: string, name: string): boolean {
 }
 
 /** Asks a running lab for its whole state, once. */
-export function snapshot(bridge: LabBridge): Promise<HostState> {
+export function fetchLabState(bridge: LabBridge): Promise<HostState> {
   return new Promise((resolve) => {
     const unsubscribe = bridge.subscribe('state', null, (notice) => {
       if (notice.kind !== 'snapshot') return;
@@ -93,6 +93,6 @@ export function labCommand<O extends Options & typeof inLab, R = object>(
     ...definition,
     // The cast is safe, because the options include those of `inLab`.
     run: (order, context) =>
-      withLab(order as Given<typeof inLab>, context, (lab) => definition.run(lab, order, context)),
+      withLab(order as OptionValues<typeof inLab>, context, (lab) => definition.run(lab, order, context)),
   });
 }

@@ -6,13 +6,13 @@ import type { LogLine } from '../contract/notices.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { logLevel } from '../watch/log-level.ts';
 import { labFiles, readPlan } from '../lab/storage/lab-files.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { inLab } from './common-options.ts';
-import { snapshot, withLab } from './lab-client.ts';
+import { fetchLabState, withLab } from './lab-client.ts';
 import { flag } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'logs',
   synonyms: ['tail'],
   words: '[MEMBER]',
@@ -39,7 +39,7 @@ async function printLiveLogs(
   { member, isFollowing }: LogsOrder,
   { output, interrupted }: Context,
 ): Promise<number> {
-  const { members } = await snapshot(client.bridge);
+  const { members } = await fetchLabState(client.bridge);
   const names = [...members.map(({ name }) => name), 'influxd'];
   if (member !== undefined && !names.includes(member)) return refuse(noMember(member, names), output);
 
@@ -51,7 +51,7 @@ async function printLiveLogs(
   } else {
     // The snapshot itself is not needed, but once it arrives, the host has started sending the recent log lines. Wait a
     // little longer for the rest of them.
-    await snapshot(client.bridge);
+    await fetchLabState(client.bridge);
     await pause(200);
   }
 

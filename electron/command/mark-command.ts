@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { markNameLength } from '../contract/marks.ts';
 import { inLab } from './common-options.ts';
-import { sendCall, type FaultCall } from './lab-calls.ts';
+import { sendCall, type LabCall } from './lab-calls.ts';
 import { labCommand } from './lab-client.ts';
 
 export const markCommand = labCommand({
@@ -18,7 +18,7 @@ export const markCommand = labCommand({
   run: (client, { call }, { output }) => sendCall(client, 'mark', call, output),
 });
 
-function markCall([name = '', time, surplus]: readonly string[], now: number): Result<FaultCall, string> {
+function markCall([name = '', time, surplus]: readonly string[], now: number): Result<LabCall, string> {
   if (name === '' || name.length > markNameLength || surplus !== undefined)
     return err(`mark needs one name with at most ${markNameLength} characters; see kapacitor-lab help mark`);
   if (time === undefined) return ok({ name: 'lab.mark', input: { name, at: now } });

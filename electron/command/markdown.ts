@@ -1,7 +1,7 @@
 /** Puts names and messages into Markdown. They come from files, members and data, and must stay text. */
 
 /** Escapes Markdown's special characters, and puts the text on one line. */
-export function escaped(text: string): string {
+export function escapeMarkdown(text: string): string {
   const special = /[\\`*[\]<>&|~#$@]|(?<![a-z\d])_|_(?![a-z\d])/gi;
   return text.replace(special, String.raw`\$&`).replace(/\s*[\r\n]\s*/g, ' ');
 }
@@ -16,7 +16,7 @@ export function fenced(language: string, text: string): string {
 
 /** Formats rows as a table. The first row has the headings. */
 export function markdownTable([headings = [], ...rows]: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.map(escaped).join(' | ')} |`;
+  const line = (cells: readonly string[]): string => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
   return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n');
 }
 

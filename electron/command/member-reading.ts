@@ -35,7 +35,7 @@ function unreachable(message: string): ApiResult<never> {
 }
 
 /** Returns a function that calls the rules in these texts by their names. One whose script can't be read keeps its ID. */
-export async function ruleNamer(
+export async function fetchRuleNamer(
   texts: readonly string[],
   members: readonly LabMember[],
   read: ReadMember,

@@ -9,15 +9,15 @@ import { couldNotCheck, failureCause } from '../deploy/server/read-failure.ts';
 import type { HostState, LabMember } from '../contract/state.ts';
 import { outlookOf, outlookText, readDuties, takeoverTexts, unknowable } from '../contract/verdict/failover-outlook.ts';
 import { namedCluster } from './cluster-argument.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, jsonFlag, loginHelp, skipVerifyFlag } from './common-options.ts';
-import { clusterReader, ruleNamer } from './member-reading.ts';
+import { clusterReader, fetchRuleNamer } from './member-reading.ts';
 import { refuse, type Output } from './output.ts';
 import { troubleOnce } from './trouble-once.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'ok-to-stop',
   words: 'MEMBER CLUSTER',
   text: 'Say whether pages would still arrive without this member. It changes nothing.',
@@ -99,7 +99,7 @@ async function printOutlook(
   output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
 
   const lines = [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable];
-  const named = await ruleNamer(lines, state.members, clusterReader(remote));
+  const named = await fetchRuleNamer(lines, state.members, clusterReader(remote));
   output.text(lines.map(named).map(onOneLine).join('\n  '));
   return exitCodes[answer];
 }

@@ -14,12 +14,12 @@ export interface Option<T> extends OptionHelp {
 }
 
 /** The parsed values for a record of options. */
-export type Given<O> = { readonly [K in keyof O]: O[K] extends Option<infer T> ? T : never };
+export type OptionValues<O> = { readonly [K in keyof O]: O[K] extends Option<infer T> ? T : never };
 
 /** Parses one value. `name` is the option with its dashes, and begins the error message. */
 type Parser<T> = (text: string, name: string) => Result<T, string>;
 
-export const quoted = (text: string): string => JSON.stringify(text);
+export const quotedArgument = (text: string): string => JSON.stringify(text);
 
 /** An option without a value, which is true if it is there. */
 export function flag(name: string, text: string): Option<boolean> {
@@ -70,7 +70,9 @@ export function parseEach<T>(
 export function oneOf<const T extends string>(...choices: T[]): Parser<T> {
   return (text, name) => {
     const choice = choices.find((one) => one === text);
-    return choice === undefined ? err(`${name} must be ${choices.join(' or ')}, not ${quoted(text)}`) : ok(choice);
+    return choice === undefined
+      ? err(`${name} must be ${choices.join(' or ')}, not ${quotedArgument(text)}`)
+      : ok(choice);
   };
 }
 
@@ -79,7 +81,7 @@ export function wholeNumber(min: number, max: number): Parser<number> {
   return (text, name) => {
     const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
     if (value >= min && value <= max) return ok(value);
-    return err(`${name} must be a whole number from ${min} to ${max}, not ${quoted(text)}`);
+    return err(`${name} must be a whole number from ${min} to ${max}, not ${quotedArgument(text)}`);
   };
 }
 

@@ -13,7 +13,7 @@ import { table } from './human.ts';
 const mostAlerts = 10;
 
 /** Reads the open alerts of all servers. `isWhole` is false if a server or one of its topics could not be read. */
-export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]) {
+export async function fetchFiring(reached: readonly Pick<ReachedMember, 'name' | 'api'>[]) {
   const reading = { now: Date.now(), onProgress: () => undefined };
   const answers = await Promise.all(
     reached.map(async ({ name, api }) => ({
@@ -30,7 +30,7 @@ export async function firingOn(reached: readonly Pick<ReachedMember, 'name' | 'a
   };
 }
 
-type FiringAlerts = Awaited<ReturnType<typeof firingOn>>;
+type FiringAlerts = Awaited<ReturnType<typeof fetchFiring>>;
 
 /** Lists the open alerts, the servers, and the databases and services that their tasks use. */
 export function originalsText(members: readonly LabMember[], firing: FiringAlerts): string {

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { expect, test, vi } from 'vitest';
 import { flushed } from '../../member/base/terminal-text.ts';
-import { outputTo } from './output.ts';
+import { createOutput } from './output.ts';
 
 test('the output counts as flushed only once a late reader has taken it', async () => {
   const pipe = new PassThrough({ highWaterMark: 16 });
-  for (let line = 0; line < 200; line++) outputTo(pipe, pipe, false).text('a delivery');
+  for (let line = 0; line < 200; line++) createOutput(pipe, pipe, false).text('a delivery');
   const unwritten = flushed(pipe).then(() => pipe.writableLength);
   await once(pipe, 'readable');
   pipe.resume();
@@ -17,7 +17,7 @@ test('the output counts as flushed only once a late reader has taken it', async 
 function written(ms, isTTY, isJson) {
   vi.useFakeTimers();
   const [stdout, stderr] = [[], []];
-  const output = outputTo(
+  const output = createOutput(
     { write: (text) => stdout.push(text) },
     { write: (text) => stderr.push(text), isTTY, columns: 20 },
     isJson,

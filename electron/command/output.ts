@@ -17,7 +17,7 @@ export interface Output {
 const redrawMs = 250;
 
 /** Creates the output for one run of a command, in JSON mode or in text mode. */
-export function outputTo(stdout: NodeJS.WritableStream, stderr: ProgressStream, isJson: boolean): Output {
+export function createOutput(stdout: NodeJS.WritableStream, stderr: ProgressStream, isJson: boolean): Output {
   const line = new ProgressLine(stderr, isJson);
   let timer: NodeJS.Timeout | undefined;
 

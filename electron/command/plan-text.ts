@@ -8,7 +8,7 @@ import {
   type RolloutChange,
   type ShownName,
 } from '../contract/connections.ts';
-import { escaped, fenced, fitsSummary, withinSummary } from './markdown.ts';
+import { escapeMarkdown, fenced, fitsSummary, withinSummary } from './markdown.ts';
 
 /** A plan as the user sees it, and as `--json` prints it. */
 export interface ShownPlan {
@@ -45,10 +45,10 @@ const plain: Style = {
 };
 
 const markdown: Style = {
-  heading: (text) => `\n### ${escaped(text)}\n`,
-  line: (text) => `${escaped(text)}\n`,
-  item: (text) => `- ${escaped(text)}`,
-  diff: (members, lines) => `\n${escaped(members)}\n\n${fenced('diff', lines.join('\n'))}`,
+  heading: (text) => `\n### ${escapeMarkdown(text)}\n`,
+  line: (text) => `${escapeMarkdown(text)}\n`,
+  item: (text) => `- ${escapeMarkdown(text)}`,
+  diff: (members, lines) => `\n${escapeMarkdown(members)}\n\n${fenced('diff', lines.join('\n'))}`,
 };
 
 /** Formats a plan. Markdown that is too long for GitHub loses its diffs, and lists the worst changes first. */

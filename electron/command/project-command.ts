@@ -3,14 +3,14 @@ import { resolve } from 'node:path';
 import { err, ok } from '../../member/base/result.ts';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { ProjectState } from '../contract/project.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { envOption, inLab, trustFlag } from './common-options.ts';
 import { connectLab } from './lab-client.ts';
 import { flag } from './options.ts';
 import { refuse } from './output.ts';
 import { projectText } from './project-text.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'project',
   words: '[FOLDER]',
   text: 'Make the lab follow a folder of scripts, or show the state of its files.',

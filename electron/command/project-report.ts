@@ -2,9 +2,9 @@
 import type { HandlerFigures } from '../../member/api/backtest.ts';
 import { lengthText } from '../../member/base/duration.ts';
 import { night, type BacktestReport } from '../contract/backtest-summary.ts';
-import { headline, listed, remarks, timeText } from './backtest-text.ts';
+import { reportHeadline, mostRows, reportRemarks, localTimeText } from './backtest-text.ts';
 import { table } from './human.ts';
-import { escaped, markdownTable } from './markdown.ts';
+import { escapeMarkdown, markdownTable } from './markdown.ts';
 import type { Outcome } from './sent-comparison.ts';
 
 type HandlerSummary = ReturnType<typeof handlerSummary>;
@@ -46,16 +46,16 @@ export function projectReport(
   comparison: Comparison | null,
   isMarkdown: boolean,
 ): string {
-  const formatLine = isMarkdown ? escaped : (text: string) => text;
+  const formatLine = isMarkdown ? escapeMarkdown : (text: string) => text;
   const formatTable = isMarkdown ? markdownTable : table;
   const rows = comparison === null ? figureRows(handlers) : comparedRows(handlers, comparison);
   const lists = groupOutcomes(comparison?.outcomes ?? []);
 
   const sections = [
-    formatLine(headline(report)),
+    formatLine(reportHeadline(report)),
     rows.length === 1 ? 'The project has no handler that sends.' : formatTable(rows),
     ...lists.map((list) => formatList(list, isMarkdown)),
-    ...remarks(report).map(formatLine),
+    ...reportRemarks(report).map(formatLine),
   ];
 
   const verdict = comparison === null ? null : verdictLine(report, handlers, comparison);
@@ -66,8 +66,8 @@ export function projectReport(
 }
 
 function formatList({ title, outcomes }: OutcomeList, isMarkdown: boolean): string {
-  const heading = outcomes.length > listed ? `${title}: the first ${listed} of ${outcomes.length}` : title;
-  const rows = [['Time', 'Handler', 'ID', 'Level', 'What'], ...outcomes.slice(0, listed).map(outcomeRow)];
+  const heading = outcomes.length > mostRows ? `${title}: the first ${mostRows} of ${outcomes.length}` : title;
+  const rows = [['Time', 'Handler', 'ID', 'Level', 'What'], ...outcomes.slice(0, mostRows).map(outcomeRow)];
 
   if (isMarkdown) return `### ${heading}\n\n${markdownTable(rows)}`;
   return `${heading}\n${table(rows).replace(/^/gm, '  ')}`;
@@ -164,7 +164,7 @@ function groupOutcomes(outcomes: readonly Outcome[]): readonly OutcomeList[] {
 
 function outcomeRow(outcome: Outcome): readonly string[] {
   return [
-    timeText(outcome.at),
+    localTimeText(outcome.at),
     outcome.handler,
     outcome.id,
     outcome.level,

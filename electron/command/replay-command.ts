@@ -6,16 +6,16 @@ import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
 import { childEnvironment } from '../system/child-environment.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
-import { connectLab, snapshot } from './lab-client.ts';
+import { connectLab, fetchLabState } from './lab-client.ts';
 import { labReader } from './member-reading.ts';
 import { optional, orNull } from './options.ts';
 import { refuse } from './output.ts';
 import { fetchReplayInput } from './replay-input.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'replay',
   words: 'RECORDING --task TASK',
   text: 'Show the alerts that a script raises on a recording. Nothing is sent.',
@@ -56,7 +56,7 @@ async function runReplay(order: ReplayOrder, context: Context): Promise<number> 
 /** Collects the child process's input: the recording, the task, and the script to compare it with. */
 async function prepareJob(client: ControlClient, order: ReplayOrder): Promise<Result<object, string>> {
   const { compare, isJson } = order;
-  const { members } = await snapshot(client.bridge);
+  const { members } = await fetchLabState(client.bridge);
   const running = members.filter(({ process }) => process === 'running').map(({ name }) => name);
 
   const input = await fetchReplayInput(running, order, labReader(client));

@@ -16,15 +16,15 @@ import { ConnectionGateway } from '../host/gateways/connection-gateway.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { namedCluster } from './cluster-argument.ts';
 import { openConnection } from './cluster-target.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { envOption, jsonFlag, pauseOption, savedClusterHelp } from './common-options.ts';
 import { flag, oneOf, repeated, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
 import { ask } from './questions.ts';
-import { chosenChanges, tellChange } from './rollout-review.ts';
+import { chooseChanges, printChange } from './rollout-review.ts';
 import { printRolloutEnd, rolloutLogPrinter } from './whole-cluster.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'rollout',
   words: '--lab NAME --to CLUSTER',
   text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
@@ -136,11 +136,11 @@ async function rollOut(order: RolloutOrder, parts: RolloutParts): Promise<number
   const { changes, ignored = [], project } = compared.value;
   output.event({ event: 'changes', lab, connection: name, changes, ignored, ...project });
   for (const line of [...(project?.remarks ?? []), ...(project?.left ?? [])]) output.text(line);
-  for (const change of changes) tellChange(change, isDryRun, output);
+  for (const change of changes) printChange(change, isDryRun, output);
 
   const possible = changes.filter(canRollOut);
   const isNothingBlocked = possible.length === changes.length;
-  const chosen = await chosenChanges(possible, order);
+  const chosen = await chooseChanges(possible, order);
   if (!chosen.ok) return refuse(chosen.error, output);
 
   const items = chosen.value.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chosenChanges } from './rollout-review.ts';
+import { chooseChanges } from './rollout-review.ts';
 
 const change = (id, risk = null, needs = []) => ({
   kind: 'task',
@@ -14,7 +14,7 @@ const all = changes.map(({ id }) => id);
 async function chosen(command, answer) {
   const questions = [];
   const person = answer === null ? null : async (question) => (questions.push(question), answer);
-  const result = await chosenChanges(changes, { risky: null, isDryRun: false, isJson: false, ...command }, person);
+  const result = await chooseChanges(changes, { risky: null, isDryRun: false, isJson: false, ...command }, person);
   return { ids: result.ok ? result.value.map(({ id }) => id) : result.error, questions };
 }
 

@@ -6,7 +6,7 @@ import { riskNote } from './plan-text.ts';
 import { ask } from './questions.ts';
 
 /** Prints a change with the results of its checks. A dry run also prints it as a file for `[load]`. */
-export function tellChange(change: RolloutChange, isDryRun: boolean, output: Output): void {
+export function printChange(change: RolloutChange, isDryRun: boolean, output: Output): void {
   const { state, checks, loadFile } = change;
 
   output.text(`${state}  ${changeName(change)}${riskNote(change)}`);
@@ -20,7 +20,7 @@ export function tellChange(change: RolloutChange, isDryRun: boolean, output: Out
  * A person is asked before anything is deleted, disabled or recreated. A program gets those changes unless it says
  * otherwise, because scripts written for earlier releases rely on that.
  */
-export async function chosenChanges(
+export async function chooseChanges(
   changes: readonly RolloutChange[],
   { risky, isDryRun, isJson }: Readonly<{ risky: 'apply' | 'skip' | null; isDryRun: boolean; isJson: boolean }>,
   askPerson = process.stdin.isTTY && process.stdout.isTTY ? ask : null,

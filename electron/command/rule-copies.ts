@@ -19,7 +19,7 @@ export interface RuleCopy {
 }
 
 /** Finds the copies in `tasks/`, and nowhere else, because the folder may be no project. */
-export async function ruleCopies(folder: string, resources: string): Promise<Result<readonly RuleCopy[], string>> {
+export async function findRuleCopies(folder: string, resources: string): Promise<Result<readonly RuleCopy[], string>> {
   const { outlineOfTask } = await compiler();
   const firstAlertId = (id: string, script: string): string =>
     JSON.stringify(alertsIn(outlineOfTask({ id, script, isTemplate: true }))[0]?.id);

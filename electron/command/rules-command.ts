@@ -10,16 +10,16 @@ import { nearest } from '../../member/config/nearest.ts';
 import { commandLine } from '../contract/shell-word.ts';
 import { isRuleId, ruleFacts, ruleId, rulesTopic, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from '../lab/data/rule-files.ts';
-import { command, syntaxOf, type OrderOf } from './command.ts';
+import { command, defineSyntax, type OrderOf } from './command.ts';
 import { dbrpArgument, jsonFlag } from './common-options.ts';
 import { table } from './human.ts';
 import { writeNewFiles } from './new-files.ts';
 import { optional, valued } from './options.ts';
 import { refuse, type Output } from './output.ts';
-import { ruleCopies, type RuleCopy } from './rule-copies.ts';
+import { findRuleCopies, type RuleCopy } from './rule-copies.ts';
 import { newestScript, updateRules, type RulePrograms } from './rule-update.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'rules',
   words: '[add RULE … | diff [RULE …] | update [RULE …]]',
   text: "List the ready-made rules for Telegraf's inputs, or add some to a project, with their tests.",
@@ -78,7 +78,7 @@ export async function runRules(command: RulesOrder, programs: RulePrograms, outp
   if (!fs.existsSync(folder))
     return refuse(`there is no folder ${folder}; kapacitor-lab init makes a new project`, output);
 
-  const copies = await ruleCopies(folder, programs.resources);
+  const copies = await findRuleCopies(folder, programs.resources);
   if (!copies.ok && (action === 'diff' || action === 'update')) return refuse(copies.error, output);
   if (!copies.ok) output.trouble(copies.error);
 

@@ -6,7 +6,7 @@ import type { StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
 import { inLab } from './common-options.ts';
 import { readGivenFile } from './given-file.ts';
-import { labCommand, snapshot } from './lab-client.ts';
+import { labCommand, fetchLabState } from './lab-client.ts';
 import { exactWords } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -20,7 +20,7 @@ export const scenarioCommand = labCommand({
   run: async (client, { word }, { output }) => {
     const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
     const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;
-    const { scenarios } = await snapshot(client.bridge);
+    const { scenarios } = await fetchLabState(client.bridge);
     const names = scenarios.map((one) => one.name);
     if (!isFile && !names.includes(word))
       return refuse(`there is no scenario or file ${JSON.stringify(word)}; choose from ${names.join(', ')}`, output);

@@ -7,23 +7,23 @@ import {
   type BacktestSummary,
   type PerVersion,
 } from '../contract/backtest-summary.ts';
-import { headline, listed, remarks, timeText } from './backtest-text.ts';
+import { reportHeadline, mostRows, reportRemarks, localTimeText } from './backtest-text.ts';
 import { table } from './human.ts';
 
 type FigureRow = readonly [name: string, values: PerVersion<number | string>];
 
 /** The whole report. If `isCompared`, each figure is shown for the deployed version and for the draft. */
 export function scriptReport(report: BacktestReport, summary: BacktestSummary, isCompared: boolean): string {
-  const dayRows = summary.days.map(({ startMs, pages }): FigureRow => [timeText(startMs).slice(0, 10), pages]);
-  const idRows = summary.ids.slice(0, listed).map(({ id, pages }): FigureRow => [id, pages]);
+  const dayRows = summary.days.map(({ startMs, pages }): FigureRow => [localTimeText(startMs).slice(0, 10), pages]);
+  const idRows = summary.ids.slice(0, mostRows).map(({ id, pages }): FigureRow => [id, pages]);
 
   const sections = [
-    headline(report),
+    reportHeadline(report),
     figureTable('In all', totalRows(summary), isCompared),
     figureTable('Pages per day', dayRows, isCompared),
   ];
   if (idRows.length > 0) sections.push(figureTable('Noisiest IDs', idRows, isCompared));
-  sections.push(incidentList(summary, isCompared), ...remarks(report));
+  sections.push(incidentList(summary, isCompared), ...reportRemarks(report));
 
   return sections.join('\n\n');
 }
@@ -52,9 +52,9 @@ function figureTable(title: string, rows: readonly FigureRow[], isCompared: bool
 function incidentList(summary: BacktestSummary, isCompared: boolean): string {
   const incidents = summary.incidents.filter((incident) => !isCompared || pageDifference(incident) !== 0);
   const rows = incidents
-    .slice(0, listed)
-    .map((incident) => [`  ${timeText(incident.fromMs)}`, incident.id, incidentText(incident, isCompared)]);
-  const cutNote = incidents.length > listed ? `. The first ${listed}:` : '';
+    .slice(0, mostRows)
+    .map((incident) => [`  ${localTimeText(incident.fromMs)}`, incident.id, incidentText(incident, isCompared)]);
+  const cutNote = incidents.length > mostRows ? `. The first ${mostRows}:` : '';
 
   return `${incidentTitle(summary, isCompared)}${cutNote}\n${table(rows)}`.trimEnd();
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyReport } from '../contract/backtest-summary.ts';
 import { projectReport } from './project-report.ts';
-import { outcomesOf } from './sent-comparison.ts';
+import { toOutcomes } from './sent-comparison.ts';
 
 const sent = (kind: string, minute: number, more = {}) => ({
   kind,
@@ -25,7 +25,7 @@ test.each([
   ['a page that becomes a warning', [sent('lost', 0), sent('gained', 0, { level: 'WARNING' })], ['lost', 'gained']],
   ['timers that differ by a moment', [sent('lost', 0), sent('gained', 0.001)], []],
 ])('tells %s', (_name, differences, kinds) => {
-  expect(outcomesOf(differences).map(({ kind }) => kind)).toEqual(kinds);
+  expect(toOutcomes(differences).map(({ kind }) => kind)).toEqual(kinds);
 });
 
 const figures = (pages: number) => [{ handler: 'infra/pager', pages, nightPages: 0, messages: 2 * pages }];

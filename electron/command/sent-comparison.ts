@@ -20,7 +20,7 @@ const sameTimeMs = 1_000;
  * A lost and a gained message of one handler and level are the same message if they have the same ID and belong to
  * one incident, or if only their IDs differ. The result is sorted by time.
  */
-export function outcomesOf(differences: readonly SentDifference[]): readonly Outcome[] {
+export function toOutcomes(differences: readonly SentDifference[]): readonly Outcome[] {
   const unpaired = new Set(differences.toSorted((a, b) => a.at - b.at));
   const paired: Outcome[] = [];
 

@@ -7,7 +7,7 @@ import { areOriginals } from '../contract/originals.ts';
 import type { HostState } from '../contract/state.ts';
 import { inList, type Problem } from '../contract/verdict/problem.ts';
 import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
-import { readTakenAway, ruleNamer, type ReadMember, type TakenAway } from './member-reading.ts';
+import { readTakenAway, fetchRuleNamer, type ReadMember, type TakenAway } from './member-reading.ts';
 
 interface Account {
   readonly state: HostState;
@@ -20,7 +20,7 @@ interface Account {
 const mostLosses = 20;
 
 /** A time as `--json` prints it. Null if there is none. */
-export const timeText = (at: number | null = null): string | null => (at === null ? null : new Date(at).toISOString());
+export const isoTime = (at: number | null = null): string | null => (at === null ? null : new Date(at).toISOString());
 
 /** Judges the state, and asks the members what was taken away and what their rules are called. */
 export async function readAccount(state: HostState, read: ReadMember): Promise<Account> {
@@ -31,7 +31,7 @@ export async function readAccount(state: HostState, read: ReadMember): Promise<A
     ...verdict.problems.flatMap(({ text, subjects }) => [text, ...subjects]),
     ...takenAway.lines.map(({ text }) => text),
   ];
-  const named = await ruleNamer(texts, state.members, read);
+  const named = await fetchRuleNamer(texts, state.members, read);
 
   return { state, verdict, takenAway, named };
 }
@@ -41,8 +41,8 @@ export function accountFacts({ verdict, takenAway, named }: Account) {
   return {
     verdict: verdict.state,
     headline: verdictText(verdict),
-    problems: verdict.problems.map((problem) => ({ ...problem, since: timeText(problem.since) })),
-    takenAway: takenAway.lines.map(({ at, text }) => ({ time: timeText(at), text: named(text) })),
+    problems: verdict.problems.map((problem) => ({ ...problem, since: isoTime(problem.since) })),
+    takenAway: takenAway.lines.map(({ at, text }) => ({ time: isoTime(at), text: named(text) })),
     ...(takenAway.unread.length > 0 && { takenAwayUnknownOn: takenAway.unread }),
   };
 }

@@ -9,23 +9,23 @@ import type { Verdict } from '../contract/verdict/verdict.ts';
 import { connectionNames } from '../host/saved-labs.ts';
 import { troubleOnce } from './trouble-once.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
-import { beliefs, labFacts } from './event-lines.ts';
-import { membersTable, table, writeText } from './human.ts';
-import { connectLab, hasLab, snapshot } from './lab-client.ts';
+import { currentView, labFacts } from './event-lines.ts';
+import { membersTable, table, writingHint } from './human.ts';
+import { connectLab, hasLab, fetchLabState } from './lab-client.ts';
 import { clusterReader, labReader } from './member-reading.ts';
 import { flag, valued } from './options.ts';
-import { firingOn, originalsText } from './originals-text.ts';
+import { fetchFiring, originalsText } from './originals-text.ts';
 import { refuse } from './output.ts';
-import { accountFacts, accountText, readAccount, timeText } from './status-account.ts';
+import { accountFacts, accountText, readAccount, isoTime } from './status-account.ts';
 import { watchCluster } from './watched-cluster.ts';
 import { noAudit } from './whole-cluster.ts';
 
 const labIsWatched = '--watch needs a cluster, because a running lab is always watched';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'status',
   synonyms: ['health', 'info'],
   words: '[LAB|CLUSTER]',
@@ -98,7 +98,7 @@ async function printLabStatus(order: StatusOrder, context: Context): Promise<Ver
   }
 
   const { bridge, pid } = client.value;
-  const reading = snapshot(bridge).then((state) => readAccount(state, labReader(client.value)));
+  const reading = fetchLabState(bridge).then((state) => readAccount(state, labReader(client.value)));
   const [account, link] = await Promise.all([reading, client.value.control('link', null)]).finally(() =>
     client.value.close(),
   );
@@ -106,7 +106,7 @@ async function printLabStatus(order: StatusOrder, context: Context): Promise<Ver
   const { state, verdict } = account;
   const ui = link.ok && typeof link.value === 'string' ? link.value : null;
   const { lab, faults, members } = state;
-  const views = members.map((member) => ({ name: member.name, state: member.process, ...beliefs(member) }));
+  const views = members.map((member) => ({ name: member.name, state: member.process, ...currentView(member) }));
   output.event({
     event: 'status',
     status: lab.status,
@@ -127,7 +127,7 @@ async function printLabStatus(order: StatusOrder, context: Context): Promise<Ver
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
 
   output.text(accountText(account));
-  output.text(writeText(state));
+  output.text(writingHint(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
 }
@@ -152,7 +152,7 @@ async function printClusterStatus(
 
   const { remote, state } = watched.value;
   // Reading changes nothing, so there is nothing to audit.
-  const firing = areOriginals(state) ? await firingOn(remote.reached(() => noAudit).reached) : null;
+  const firing = areOriginals(state) ? await fetchFiring(remote.reached(() => noAudit).reached) : null;
   const account = await readAccount(state, clusterReader(remote));
   remote.close();
 
@@ -178,9 +178,9 @@ function memberFacts({ name, api, process, reason, report, survey }: LabMember, 
     responds: process === 'running',
     reason,
     release: members.flatMap(({ releases }) => releases?.[name] ?? [])[0] ?? survey?.server?.version ?? null,
-    started: timeText(report?.startedAt ?? survey?.server?.startedAt),
+    started: isoTime(report?.startedAt ?? survey?.server?.startedAt),
     ready: report?.isReady ?? null,
-    lastPoint: timeText(report?.lastPointAt),
+    lastPoint: isoTime(report?.lastPointAt),
     cpu: report?.cpu ?? null,
     memoryBytes: report?.memoryBytes ?? null,
   };

@@ -4,7 +4,7 @@ import { runInTerminal } from '../lab/processes/run-program.ts';
 import { command } from './command.ts';
 import { envOption, jsonFlag } from './common-options.ts';
 import { helperWords } from './helper-command.ts';
-import { flag, optional, quoted } from './options.ts';
+import { flag, optional, quotedArgument } from './options.ts';
 
 export const testCommand = command({
   name: 'test',
@@ -26,7 +26,7 @@ export const testCommand = command({
   takesPaths: true,
   handsOver: true,
   read(words, options) {
-    if (words[1] !== undefined) return err(`test takes only one folder; remove ${quoted(words[1])}`);
+    if (words[1] !== undefined) return err(`test takes only one folder; remove ${quotedArgument(words[1])}`);
     if (options.update && options.watch) return err('test takes either --update or --watch');
     return helperWords(words, options);
   },

@@ -11,19 +11,19 @@ import { parseMemberSetting } from '../lab/provisioning/member-setting.ts';
 import { defaultFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import { foreignFolder } from '../lab/storage/lab-files.ts';
 import { storedPlan, type DataChoice, type Engine, type PlanOptions } from '../lab/provisioning/plan.ts';
-import { command, syntaxOf, type Context, type OrderOf } from './command.ts';
+import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { envOption, inLab, labFolder, trustFlag } from './common-options.ts';
 import { isDetachedChild, sendToParent, startDetached } from './detached-lab.ts';
 import { durationMs } from './duration-argument.ts';
 import { EventLines, labFacts, type EventLine } from './event-lines.ts';
-import { humanLine, membersTable, planText, writeText } from './human.ts';
-import { flag, oneOf, optional, quoted, repeated, valued, wholeNumber } from './options.ts';
+import { humanLine, membersTable, labPlanText, writingHint } from './human.ts';
+import { flag, oneOf, optional, quotedArgument, repeated, valued, wholeNumber } from './options.ts';
 import { watchSlowStarts } from './slow-starts.ts';
 import type { Output } from './output.ts';
 import { folderStamp, fullPath } from '../deploy/folder/project-folder.ts';
 import { fileText, projectText } from './project-text.ts';
 
-const syntax = syntaxOf({
+const syntax = defineSyntax({
   name: 'up',
   synonyms: ['start', 'run', 'launch'],
   words: '[NAME]',
@@ -156,7 +156,7 @@ async function supervise(order: UpOrder, folder: LabFolder, context: Context): P
     return 2;
   }
 
-  output.text(planText(lab.store.state));
+  output.text(labPlanText(lab.store.state));
   if (order.isDryRun) {
     const { secret: _, ...plan } = storedPlan(lab.plan);
     output.event({ event: 'plan', plan });
@@ -290,7 +290,7 @@ function printReady({ lab }: OpenedHost, ui: string | null, output: Output): voi
   const line: EventLine = { event: 'ready', ...labFacts(state), ui };
   output.event(line);
 
-  const facts = `${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}\n${writeText(state)}`;
+  const facts = `${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}\n${writingHint(state)}`;
   const text = ui === null ? facts : `${facts}\n\nOpen ${ui} (once)`;
   output.text(`\n${text}`);
 
@@ -304,7 +304,7 @@ function printReady({ lab }: OpenedHost, ui: string | null, output: Output): voi
 function parseDataChoice(text: string): Result<DataChoice, string> {
   if (text === 'generator' || text === 'none' || text === 'spawn') return ok({ kind: text });
   if (/^https?:\/\/[^/]+/.test(text)) return ok({ kind: 'url', url: text });
-  return err(`--data must be generator, none, spawn or the URL of an InfluxDB 1.x, not ${quoted(text)}`);
+  return err(`--data must be generator, none, spawn or the URL of an InfluxDB 1.x, not ${quotedArgument(text)}`);
 }
 
 function parseEngine(path: string): Result<Engine, string> {

@@ -9,7 +9,7 @@ import { givenInflux, type InfluxAccess } from '../deploy/server/influx-access.t
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
 import type { NamedCluster } from './cluster-argument.ts';
-import { targetOf } from './cluster-target.ts';
+import { resolveTarget } from './cluster-target.ts';
 
 const reachLimitMs = 30_000;
 
@@ -27,7 +27,7 @@ export async function watchCluster(
   home: string,
   { linger, influx }: WatchOptions = {},
 ): Promise<Result<{ readonly remote: RemoteCluster; readonly state: HostState }, string>> {
-  const target = await targetOf({ cluster, skipVerify, isConfirmed: false }, process.env, home);
+  const target = await resolveTarget({ cluster, skipVerify, isConfirmed: false }, process.env, home);
   if (!target.ok) return target;
 
   const store = new StateStore(connectionHost(target.value.settings));

@@ -12,7 +12,7 @@ import { oldFileName, type RolloutState } from '../contract/connections.ts';
 import { Rollout } from '../deploy/write/rollout.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
-import type { Target } from './cluster-target.ts';
+import type { ClusterTarget } from './cluster-target.ts';
 import type { Context } from './command.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
@@ -25,7 +25,7 @@ export interface OpenedCluster extends AllMembers {
 
 /** Connects to every member. With `changes`, it checks that changes are allowed, and logs them. The caller must close it. */
 export async function openCluster(
-  target: Target,
+  target: ClusterTarget,
   { changes, skipsUnreachable }: Readonly<Record<'changes' | 'skipsUnreachable', boolean>>,
   { home, output, variables }: Context,
 ): Promise<Result<OpenedCluster, string>> {
@@ -63,7 +63,7 @@ async function createChangeLog(home: string, output: Output): Promise<string | n
 }
 
 /** Asks the user to type yes, or the name of a production cluster. Returns whether they have. */
-export async function isAgreed(productionName: string | null, action = 'apply this plan'): Promise<boolean> {
+export async function askToConfirm(productionName: string | null, action = 'apply this plan'): Promise<boolean> {
   const question = productionName !== null ? `${productionName} is a production cluster. Type its name` : 'Type yes';
   const answer = await ask(`\n${question} to ${action}: `);
   return answer.trim() === (productionName ?? 'yes');

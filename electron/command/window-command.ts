@@ -2,7 +2,7 @@
 import { err, ok } from '../../member/base/result.ts';
 import { openWindow } from '../start/open-window.ts';
 import { command } from './command.ts';
-import { flag, quoted } from './options.ts';
+import { flag, quotedArgument } from './options.ts';
 
 export const windowCommand = command({
   name: 'window',
@@ -17,7 +17,7 @@ export const windowCommand = command({
   handsOver: true,
   read(words, options) {
     const surplus = words.find((word, index) => index > 0 || !/\.kapfilm$/i.test(word));
-    if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quoted(surplus)}`);
+    if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quotedArgument(surplus)}`);
 
     const flags = Object.entries(options)
       .filter(([, isOn]) => isOn)

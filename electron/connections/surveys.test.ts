@@ -1,5 +1,5 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { firingOn, originalsText } from '../command/originals-text.ts';
+import { fetchFiring, originalsText } from '../command/originals-text.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { outlookOf } from '../contract/verdict/failover-outlook.ts';
 import { verdictOf, verdictText } from '../contract/verdict/verdict.ts';
@@ -116,7 +116,7 @@ test('names the tasks that stop with a server, before and after it has failed', 
 
 test('status lists what is firing and what there is, and says that InfluxDB is out of reach', async () => {
   const { members, cluster } = await surveyed({ hasInflux: false });
-  const text = originalsText(members, await firingOn(cluster.reached(() => undefined).reached));
+  const text = originalsText(members, await fetchFiring(cluster.reached(() => undefined).reached));
   expect(text).toContain('CRITICAL CPU high-host=web-1 (CPU high)');
   expect(text).toMatch(/^a +1\.5\.4 .* 15 +\d\.\d$/m);
   expect(text).toContain(
