@@ -2,7 +2,7 @@
 // which have reached the receiver. Kapacitor 1.5.4 has no Flux, and a UDF would need a program.
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
-import { countersPath, scriptsPath } from '../electron/watch/survey/answers.ts';
+import { listCounters, listScripts } from '../electron/watch/survey/requests.ts';
 
 const from = (data) => `stream|from().measurement('${data}').groupBy('host')`;
 const [window, crit] = ['|window().period(6s).every(2s)', '|alert().crit(lambda: "v" > 90)'];
@@ -62,7 +62,7 @@ export async function recordEveryWay({ apis, influx, receiver, startServer, call
     paged.add(/@([\w.]+)@/.exec(request.url + (await text(request)))?.[1]);
     response.end();
   });
-  const paths = apis.map(() => [scriptsPath(0), '/config']);
+  const paths = apis.map(() => [listScripts(0).path, '/config']);
   for (const [at, api] of apis.entries()) {
     await startServer(
       api,
@@ -91,7 +91,7 @@ export async function recordEveryWay({ apis, influx, receiver, startServer, call
   };
   const read = (api, some) => Promise.all(some.map(async (path) => [path, await call(api + path)]));
   const counters = () =>
-    Promise.all(apis.map(async (api) => ({ date: Date.now(), body: await call(api + countersPath) })));
+    Promise.all(apis.map(async (api) => ({ date: Date.now(), body: await call(api + listCounters.path) })));
   await write(40, 5);
   const first = await counters();
   await write(11, 5);

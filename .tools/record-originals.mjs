@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readRaised } from '../electron/connections/raised-alerts.ts';
-import { countersPath, scriptsPath } from '../electron/watch/survey/answers.ts';
+import { listCounters, listScripts } from '../electron/watch/survey/requests.ts';
 import { recordEveryWay } from './record-every-way.mjs';
 
 const dir = mkdtempSync(join(tmpdir(), 'kapacitor-originals-'));
@@ -91,8 +91,8 @@ async function answersOf(api) {
   const { topics } = await call(`${api}/alerts/topics`);
   const paths = [
     [
-      countersPath,
-      scriptsPath(0),
+      listCounters.path,
+      listScripts(0).path,
       '/debug/vars',
       '/config',
       '/config/influxdb',
@@ -139,7 +139,7 @@ async function recordTroubles() {
   await write(0, 65);
   const first = await reading(answersOf);
   await write(65, 76);
-  const second = await reading(async (api) => ({ [countersPath]: await call(api + countersPath) }));
+  const second = await reading(async (api) => ({ [listCounters.path]: await call(api + listCounters.path) }));
   return [first, second];
 }
 

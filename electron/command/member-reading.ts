@@ -22,9 +22,9 @@ export function labReader({ bridge }: Pick<ControlClient, 'bridge'>): ReadMember
 }
 
 /** Reads from the members of a watched cluster. */
-export function clusterReader(remote: Pick<RemoteCluster, 'client'>): ReadMember {
+export function clusterReader(remote: Pick<RemoteCluster, 'endpoint'>): ReadMember {
   return async (member, request) => {
-    const client = remote.client(member);
+    const client = remote.endpoint(member)?.api;
     if (!client) return unreachable('it is not watched');
     return client.send(request, { timeoutMs: 20_000 });
   };

@@ -3,38 +3,41 @@
  * has its own topics, which have no owners. The list therefore merges all members' topics and shows the worst level for
  * each.
  */
-import { z } from 'zod';
+import type { ApiClient } from '../../member/api/client.ts';
+import { listTopics } from '../../member/api/routes/topics.ts';
 import { levelOf } from '../watch/alert-log.ts';
-import { jsonOf } from '../watch/http-call.ts';
-import type { MemberClient } from '../watch/member-client.ts';
+import { quickRead } from '../watch/cluster-watch.ts';
 import type { LevelName, TopicOwners } from '../contract/state.ts';
 
-const topics = z.object({ topics: z.array(z.object({ id: z.string(), level: z.string() })) });
 const levels: readonly LevelName[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
 
 export class ForeignTopics {
-  private readonly levelsOf = new Map<string, ReadonlyMap<string, LevelName>>();
+  private readonly levelsByMember = new Map<string, ReadonlyMap<string, LevelName>>();
 
   /** Reads one member's topics. If the member does not respond, its last list is kept. */
-  async read(name: string, client: MemberClient): Promise<void> {
-    const answer = await client.request('/alerts/topics', { timeoutMs: 2_000 });
-    const json = answer.ok ? jsonOf(answer.value) : answer;
-    const read = topics.safeParse(json.ok ? json.value : null);
-    if (read.success) this.levelsOf.set(name, new Map(read.data.topics.map(({ id, level }) => [id, levelOf(level)])));
+  async read(name: string, api: ApiClient): Promise<void> {
+    const list = await api.send(listTopics, quickRead);
+    if (!list.ok) return;
+
+    const topicLevels = new Map(list.value.topics.map(({ id, level }) => [id, levelOf(level)]));
+    this.levelsByMember.set(name, topicLevels);
   }
 
   forget(name: string): void {
-    this.levelsOf.delete(name);
+    this.levelsByMember.delete(name);
   }
 
-  get all(): TopicOwners[] {
+  /** The topics of all members, sorted by name. */
+  merged(): TopicOwners[] {
     const worst = new Map<string, LevelName>();
-    for (const [topic, level] of [...this.levelsOf.values()].flatMap((own) => [...own])) {
-      const known = worst.get(topic) ?? 'OK';
-      worst.set(topic, levels.indexOf(level) > levels.indexOf(known) ? level : known);
+    for (const topicLevels of this.levelsByMember.values()) {
+      for (const [topic, level] of topicLevels) {
+        const worstSoFar = worst.get(topic) ?? 'OK';
+        if (levels.indexOf(level) >= levels.indexOf(worstSoFar)) worst.set(topic, level);
+      }
     }
-    return Array.from(worst, ([topic, level]) => ({ topic, level, owners: [], pending: 0, handlers: 0 })).toSorted(
-      (a, b) => (a.topic < b.topic ? -1 : 1),
-    );
+
+    const topics = Array.from(worst, ([topic, level]) => ({ topic, level, owners: [], pending: 0, handlers: 0 }));
+    return topics.sort((a, b) => (a.topic < b.topic ? -1 : 1));
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Reads a remote cluster's definitions and alert services from the first member that responds. Sends only GET requests.
  */
+import { getCluster } from '../../member/api/routes/cluster.ts';
 import { getTaskDefinition } from '../../member/api/routes/definitions.ts';
 import type { ScriptVersion } from '../../member/api/backtest.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -10,9 +11,9 @@ import type { InfluxSections } from '../contract/influx-sections.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
 import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
-import { retryingClient } from '../watch/api-transport.ts';
+import { pollingClient, retryingClient } from '../watch/api-transport.ts';
 import type { LongWork } from '../deploy/server/reached-member.ts';
-import { MemberClient } from '../watch/member-client.ts';
+import { quickRead } from '../watch/cluster-watch.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
@@ -88,7 +89,8 @@ export async function fromAnyMember<T>(
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
       const access = accessTo(url, settingsFor(via, settings), secrets, entrance?.value ?? null);
       const api = retryingClient(url, access);
-      const view = clusterId === null ? null : await new MemberClient(url, access).cluster();
+      const view =
+        clusterId === null ? null : await pollingClient(url, access).send(getCluster(['cluster-id']), quickRead);
       if (view === null || (view.ok && view.value['cluster-id'] === clusterId))
         last = api.ok ? await read(api.value) : api;
       access.agent.destroy();

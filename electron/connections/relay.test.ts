@@ -5,15 +5,17 @@ import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
 import { httpCall } from '../watch/http-call.ts';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { openRelay } from './relay.ts';
 
 async function relayTo(serve) {
   const member = createServer(serve);
   await once(member.listen(0, '127.0.0.1'), 'listening');
-  const client = new MemberClient(`http://127.0.0.1:${member.address().port}`, { headers: { authorization: 'real' } });
+  const endpoint = new MemberEndpoint(`http://127.0.0.1:${member.address().port}`, {
+    headers: { authorization: 'real' },
+  });
   const change = vi.fn(async () => ({ status: 204, body: '' }));
-  const { url, close, suspend } = await openRelay({ memberAt: () => ok({ name: 'a', client }), change });
+  const { url, close, suspend } = await openRelay({ memberAt: () => ok({ name: 'a', endpoint }), change });
   onTestFinished(() => member.close().closeAllConnections());
   onTestFinished(close);
   return { url, change, suspend, open: (path = '') => new Promise((resolve) => void get(url + path, resolve)) };

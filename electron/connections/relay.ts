@@ -15,7 +15,7 @@ import { commandHeader, originalHeader, relayedPath } from '../../member/api/rel
 import { errorText } from '../../member/base/error-text.ts';
 import type { Result } from '../../member/base/result.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
-import type { MemberClient } from '../watch/member-client.ts';
+import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 
 /** A request other than GET, which the relay's owner may send or refuse. */
 export interface RelayedChange {
@@ -40,7 +40,7 @@ export interface RelayTargets {
   /** The member at `host:port`, or the relay's own if the request names none. */
   readonly memberAt: (
     address: string | null,
-  ) => Result<{ name: string; client: MemberClient; isOurs: boolean }, string>;
+  ) => Result<{ name: string; endpoint: MemberEndpoint; isOurs: boolean }, string>;
   readonly change: (change: RelayedChange) => Promise<RelayAnswer>;
 }
 
@@ -115,7 +115,7 @@ async function relay(
   if (searchParams.has('p')) return respond(response, refusal(400, "leave the password out: the connection's is used"));
 
   if (!member.value.isOurs) response.setHeader(originalHeader, 'true');
-  if (request.method === 'GET') return relayRead(member.value.client, `${path}${search}`, response, signal);
+  if (request.method === 'GET') return relayRead(member.value.endpoint, `${path}${search}`, response, signal);
   if (!path.startsWith(`${basePath}/`)) return respond(response, refusal(403, `a change must be under ${basePath}`));
 
   const commandText = request.headers[commandHeader];
@@ -137,13 +137,13 @@ async function relay(
 }
 
 async function relayRead(
-  client: MemberClient,
+  endpoint: MemberEndpoint,
   path: string,
   response: ServerResponse,
   signal: AbortSignal,
 ): Promise<void> {
   const source = await new Promise<IncomingMessage>((resolve, reject) => {
-    const outgoing = client.open(path, resolve).on('error', reject).end();
+    const outgoing = endpoint.open(path, resolve).on('error', reject).end();
     signal.addEventListener('abort', () => outgoing.destroy(signal.reason));
   });
 

@@ -5,7 +5,7 @@ import { logRisk, relayedUrl } from '../../member/api/relay.ts';
 import { ok } from '../../member/base/result.ts';
 import { Connection } from '../../member/cli/client/connection.ts';
 import { logs, watch } from '../../member/cli/kapacitor-commands/logs.ts';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { openRelay } from './relay.ts';
 
 test.for([
@@ -14,8 +14,8 @@ test.for([
 ])('logs and watch first name the risk, unless the member is ours: %s', async ([isOurs, expected]) => {
   const member = createServer((_request, response) => response.end('line\n'));
   await once(member.listen(0, '127.0.0.1'), 'listening');
-  const client = new MemberClient(`http://127.0.0.1:${member.address().port}`, {});
-  const relay = await openRelay({ memberAt: () => ok({ name: 'a', client, isOurs }), change: expect.unreachable });
+  const endpoint = new MemberEndpoint(`http://127.0.0.1:${member.address().port}`, {});
+  const relay = await openRelay({ memberAt: () => ok({ name: 'a', endpoint, isOurs }), change: expect.unreachable });
   const printed = [];
   const out = (text) => printed.push(text);
   const stderr = vi.spyOn(process.stderr, 'write').mockImplementation(out);

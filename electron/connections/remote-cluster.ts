@@ -4,11 +4,12 @@
  * backoff. Sends only GET requests.
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
+import { getCluster, getClusterView } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Audit } from '../../member/api/client.ts';
-import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
+import type { ApiResult, Audit } from '../../member/api/client.ts';
+import { ClusterWatch, quickRead, type Noticed } from '../watch/cluster-watch.ts';
 import type { Access } from '../watch/http-call.ts';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
 import { withClusterView } from '../watch/member-views.ts';
 import type { StateStore } from '../watch/state-store.ts';
@@ -20,7 +21,7 @@ import {
   type ProbeReport,
 } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { retryingClient } from '../watch/api-transport.ts';
+import { pollingClient, retryingClient } from '../watch/api-transport.ts';
 import { accessTo, settingsFor, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
@@ -145,18 +146,18 @@ export class RemoteCluster {
     return this.watch.readNow();
   }
 
-  /** The client for one member's API. Null if there is no such member. */
-  client(name: string): MemberClient | null {
+  /** The way to one member. Null if there is no such member. */
+  endpoint(name: string): MemberEndpoint | null {
     const member = this.members.get(name);
-    return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
+    return member === undefined ? null : new MemberEndpoint(member.url, member.access ?? {});
   }
 
-  /** A client whose streams can't use up the sockets that watch the member. Null unless the member responds. */
-  separateClient(name: string): MemberClient | null {
+  /** An endpoint whose streams can't use up the sockets that watch the member. Null unless the member responds. */
+  separateEndpoint(name: string): MemberEndpoint | null {
     const member = this.members.get(name);
     if (member === undefined || memberState(this.options, name)?.process !== 'running') return null;
     const { agent, headers } = this.newAccess(member);
-    return new MemberClient(member.url, { agent, headers: { ...headers, connection: 'close' } });
+    return new MemberEndpoint(member.url, { agent, headers: { ...headers, connection: 'close' } });
   }
 
   /** Finds a member by its name, by the `host:port` that is used for it, or by the one that its cluster lists. */
@@ -282,9 +283,10 @@ export class RemoteCluster {
     });
     if (report.cause !== null || !member.isRecalled) return report;
     const access = this.newAccess(member);
-    const view = await new MemberClient(url, access).cluster();
+    const view = await pollingClient(url, access).send(getCluster(['cluster-id']), quickRead);
     access.agent.destroy();
-    if (!view.ok) return { ...report, cause: `It does not say whether it is still in this cluster: ${view.error}` };
+    if (!view.ok)
+      return { ...report, cause: `It does not say whether it is still in this cluster: ${view.error.message}` };
     if (view.value['cluster-id'] === member.listedIn) member.isRecalled = false;
     else if (!this.isClosed) this.drop(member.name);
     return report;
@@ -314,23 +316,23 @@ export class RemoteCluster {
 
   /** Called when the probe succeeds but the member list can't be read. Such a member probably has no cluster routes. */
   private async readForeign(member: Reached): Promise<void> {
-    const client = new MemberClient(member.url, member.access ?? {});
+    const endpoint = new MemberEndpoint(member.url, member.access ?? {});
     if (member.isForeign === null) {
-      const answer = await client.request('/cluster', { timeoutMs: 2_000 });
+      const answer = await endpoint.api.send(getClusterView, quickRead);
       // Don't fill the member's log with requests for routes that it doesn't have.
-      if (answer.ok && answer.value.status === 404) this.watch.close(member.name);
+      if (!answer.ok && answer.error.code === 'not-found') this.watch.close(member.name);
     }
     const [view] = await Promise.all([
-      member.hasVendorList ? fetchVendorList(client) : null,
-      this.topics.read(member.name, client),
+      member.hasVendorList ? fetchVendorList(endpoint) : null,
+      this.topics.read(member.name, endpoint.api),
     ]);
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.isForeign = true;
     member.hasVendorList = view !== null;
     this.tryAgainIn(member, foreignEveryMs);
     const { store } = this.options;
-    const { all } = this.topics;
-    if (JSON.stringify(all) !== JSON.stringify(store.state.topics)) store.change({ part: 'topics', value: all });
+    const topics = this.topics.merged();
+    if (JSON.stringify(topics) !== JSON.stringify(store.state.topics)) store.change({ part: 'topics', value: topics });
     if (view !== null) {
       updateMember(this.options, member.name, (shown) =>
         withClusterView(shown, view, nameOf(this.options), Date.now()),
@@ -362,7 +364,7 @@ export class RemoteCluster {
   }
 
   /** Called after each attempt to read a member's list. A failed attempt triggers a probe to determine the cause. */
-  private viewed(name: string, view: Result<ClusterView, string>): void {
+  private viewed(name: string, view: ApiResult<ClusterView>): void {
     const member = this.members.get(name);
     if (member === undefined) return;
     if (view.ok) {
@@ -371,7 +373,7 @@ export class RemoteCluster {
       // This comes first: after any change of the state, a command may take the members that it knows for all.
       this.discover(member, view.value);
       if (!wasOurs) this.showReach();
-      if (member.access !== null) this.options.logs?.confirm(name, new MemberClient(member.url, member.access));
+      if (member.access !== null) this.options.logs?.confirm(name, new MemberEndpoint(member.url, member.access));
       this.remember();
     } else {
       this.options.logs?.close(name);

@@ -1,18 +1,18 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { RemoteLogs } from './remote-logs.ts';
 
 async function reading() {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
-  const client = new MemberClient(`http://127.0.0.1:${server.address().port}`);
+  const endpoint = new MemberEndpoint(`http://127.0.0.1:${server.address().port}`);
   const [logs, lines] = [new RemoteLogs(), []];
   const leave = logs.follow('*', ({ text }) => lines.push(text));
   onTestFinished(leave);
-  const read = (member) => logs.read({ member, level: 'error' }, client);
+  const read = (member) => logs.read({ member, level: 'error' }, endpoint);
   const ended = read('a');
   const [request, response] = await once(server, 'request');
   return { logs, lines, leave, read, ended, request, response, closed: once(response, 'close') };

@@ -8,21 +8,21 @@ import { logReadingLimits, type LogReading, type LogReadingEnd } from '../contra
 import type { LogLine } from '../contract/notices.ts';
 import { LineStream } from '../watch/line-stream.ts';
 import { logLevel } from '../watch/log-level.ts';
-import type { MemberClient } from '../watch/member-client.ts';
+import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 
 const keptLines = 5_000;
 
 /** Merges the logs of a connection's members for its pages, with secrets masked. */
 export class RemoteLogs {
-  private readonly ours = new Map<string, { readonly client: MemberClient; stream: LineStream | null }>();
+  private readonly ours = new Map<string, { readonly endpoint: MemberEndpoint; stream: LineStream | null }>();
   private readonly listeners = new Set<(line: LogLine) => void>();
   private readonly kept: LogLine[] = [];
   private seq = 0;
   private endReading: ((why: LogReadingEnd) => void) | null = null;
 
   /** Allows following a member's log. Call this each time that a member has answered as one of ours. */
-  confirm(name: string, client: MemberClient): void {
-    if (!this.ours.has(name)) this.ours.set(name, { client, stream: null });
+  confirm(name: string, endpoint: MemberEndpoint): void {
+    if (!this.ours.has(name)) this.ours.set(name, { endpoint, stream: null });
     if (this.listeners.size > 0) this.followMember(name);
   }
 
@@ -49,7 +49,7 @@ export class RemoteLogs {
   }
 
   /** Reads one original's log, until a limit is reached or nobody listens. It never waits for a listener. */
-  async read({ member, level }: LogReading, client: MemberClient): Promise<LogReadingEnd> {
+  async read({ member, level }: LogReading, endpoint: MemberEndpoint): Promise<LogReadingEnd> {
     this.stopReading();
     if (this.listeners.size === 0) return 'cancelled';
 
@@ -64,7 +64,7 @@ export class RemoteLogs {
 
       const timer = setTimeout(() => end('time-limit'), logReadingLimits.ms);
       const stream = new LineStream({
-        ask: (answer) => client.logs(level, answer),
+        ask: (answer) => endpoint.openLog(level, answer),
         onLines: (lines) => {
           const taken = lines.slice(0, linesLeft);
           linesLeft -= taken.length;
@@ -87,7 +87,7 @@ export class RemoteLogs {
     if (source === undefined || source.stream !== null) return;
 
     source.stream = new LineStream({
-      ask: (answer) => source.client.logs('debug', answer),
+      ask: (answer) => source.endpoint.openLog('debug', answer),
       onLines: (lines) => this.publishLines(name, lines),
       onRefused: (status) => {
         source.stream?.close();

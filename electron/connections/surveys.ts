@@ -1,26 +1,27 @@
 /** Surveys each server of a connection that doesn't judge its own tasks, and puts the result into the state. */
 import { setTimeout as delay } from 'node:timers/promises';
+import { parseResponse } from '../../member/api/client.ts';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
+import { getInfluxConfig } from '../../member/api/routes/config.ts';
 import type { Place } from '../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../member/base/find-secrets.ts';
 import { err, ok } from '../../member/base/result.ts';
 import type { LabMember } from '../contract/state.ts';
 import type { InfluxAccess } from '../deploy/server/influx-access.ts';
-import { jsonOf } from '../watch/http-call.ts';
 import { reportedWarning } from '../watch/member-reports.ts';
 import { memberState, updateMember } from '../watch/member-state.ts';
 import type { StateStore } from '../watch/state-store.ts';
-import type { Ask } from '../watch/survey/answers.ts';
+import type { SurveyReader } from '../watch/survey/requests.ts';
 import { SubscriptionCheck, type Subscriber } from '../watch/survey/subscription-check.ts';
 import { Surveyor, type ServerFacts } from '../watch/survey/surveyor.ts';
-import { influxSection, usedInflux, type UsedInflux } from './used-influx.ts';
+import { usedInflux, type UsedInflux } from './used-influx.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { askingInflux } from './recent-data.ts';
 import type { RemoteCluster } from './remote-cluster.ts';
 
 export interface SurveysOptions {
   readonly store: StateStore;
-  readonly cluster: Pick<RemoteCluster, 'client' | 'detourTo' | 'isForeign'>;
+  readonly cluster: Pick<RemoteCluster, 'endpoint' | 'detourTo' | 'isForeign'>;
   /** What the user has said about the way to InfluxDB. `used` is the one that a server names. */
   readonly influxAccess: (used: UsedInflux | null) => InfluxAccess;
 }
@@ -110,7 +111,7 @@ export class Surveys {
     const [ask, startedAt] = [this.#asking(name, budget), Date.now()];
     one.dueAt = Infinity;
     const read = await one.surveyor.read(ask, this.#knownOf(name), this.#timer === undefined);
-    one.error = read.ok ? null : maskedText(read.error);
+    one.error = read.ok ? null : maskedText(read.error.message);
     if (read.ok && this.#options.cluster.isForeign(name)) {
       const error = await this.#readSubscriptions(name, one, ask);
       one.influxError = error && maskedText(error);
@@ -122,11 +123,11 @@ export class Surveys {
   }
 
   /** Returns why they can't be read, or null. */
-  async #readSubscriptions(name: string, one: Surveyed, ask: Ask): Promise<string | null> {
+  async #readSubscriptions(name: string, one: Surveyed, ask: SurveyReader): Promise<string | null> {
     const { cluster, influxAccess } = this.#options;
     if (one.surveyor.figures.shown === null) return 'the server does not tell its ID';
     if (one.influx === null || Date.now() - one.influx.at > configEveryMs) {
-      const section = await ask('/config/influxdb', influxSection);
+      const section = await ask(getInfluxConfig);
       const api = memberState(this.#options, name)?.api ?? '';
       one.influx = { used: section.ok ? usedInflux(section.value.body, api) : null, at: Date.now() };
     }
@@ -173,20 +174,29 @@ export class Surveys {
     return { report, topics: store.state.topics.map(({ topic }) => topic) };
   }
 
-  #asking(name: string, budget: ReadBudget | null): Ask {
-    return async (path, schema) => {
-      const request = async () => {
-        const client = this.#isClosed ? null : this.#options.cluster.client(name);
-        return client?.request(path, { timeoutMs: 20_000 }) ?? err('it is no longer watched');
+  /** A survey needs the size and the date of each response, so it takes them from the endpoint and checks them itself. */
+  #asking(name: string, budget: ReadBudget | null): SurveyReader {
+    return async (request) => {
+      const send = async () => {
+        const endpoint = this.#isClosed ? null : this.#options.cluster.endpoint(name);
+        if (endpoint === null) return err('it is no longer watched');
+        return endpoint.request(request.path, { timeoutMs: 20_000 });
       };
-      const answer = await (budget?.spend(request, (read) => (read.ok ? read.value.sentBytes : 0)) ?? request());
-      if (!answer.ok) return answer;
-      const json = jsonOf(answer.value);
-      if (!json.ok) return json;
-      const parsed = schema.safeParse(json.value);
-      if (!parsed.success) return err(`its answer to ${path.replace(/\?.*/, '')} is unexpected`);
-      const { sentBytes: bytes, headers } = answer.value;
-      return ok({ body: parsed.data, bytes, serverAt: Date.parse(headers.date ?? '') || Date.now() });
+
+      const answer =
+        budget === null ? await send() : await budget.spend(send, (sent) => (sent.ok ? sent.value.sentBytes : 0));
+      if (!answer.ok) return err({ code: 'unreachable', message: answer.error, status: null, details: null });
+
+      const body = parseResponse(request, answer.value);
+      if (!body.ok && body.error.code === 'malformed') {
+        const route = request.path.replace(/\?.*/, '');
+        return err({ ...body.error, message: `its answer to ${route} is unexpected` });
+      }
+      if (!body.ok) return body;
+
+      const { sentBytes, headers } = answer.value;
+      const serverAt = Date.parse(headers.date ?? '') || Date.now();
+      return ok({ body: body.value, bytes: sentBytes, serverAt });
     };
   }
 }

@@ -1,21 +1,17 @@
 /** Reads from a server's `[[influxdb]]` section where its InfluxDB is, and what it subscribes to there. */
-import { z } from 'zod';
 import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
-import { getConfigSection } from '../../member/api/routes/config.ts';
+import { getInfluxConfig, subscriptionOptions } from '../../member/api/routes/config.ts';
+import type { ResponseTo } from '../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Place } from '../../member/base/dbrp-statement.ts';
 import { couldNotCheck } from '../deploy/server/read-failure.ts';
-import { subscribes, subscriptionOptions, type InfluxSections } from '../contract/influx-sections.ts';
+import { subscribes, type InfluxSections } from '../contract/influx-sections.ts';
 import { defaultInflux, influxAt, seenFromHere, type InfluxSource } from '../deploy/server/influx-access.ts';
-
-export const influxSection = z.object({
-  elements: z.array(z.object({ options: subscriptionOptions.loose() })),
-});
 
 export type UsedInflux = InfluxSource & { subscribes(place: Place): boolean };
 
 /** `api` is the server's address. Null if it has no InfluxDB. */
-export function usedInflux({ elements }: z.infer<typeof influxSection>, api: string): UsedInflux | null {
+export function usedInflux({ elements }: ResponseTo<typeof getInfluxConfig>, api: string): UsedInflux | null {
   const all = elements.map(({ options }) => options);
   const options = defaultInflux(all);
   const source = seenFromHere(influxAt(options), api);
@@ -25,7 +21,7 @@ export function usedInflux({ elements }: z.infer<typeof influxSection>, api: str
 
 /** Empty if the server doesn't show its configuration to this login. A copy's writes then never come back. */
 export async function readInfluxSections(api: ApiClient): Promise<Result<InfluxSections, string>> {
-  const section = await api.send({ ...getConfigSection('influxdb'), response: influxSection });
+  const section = await api.send(getInfluxConfig);
   if (!section.ok && isUnavailable(section.error)) return ok([]);
   if (!section.ok) return err(couldNotCheck('the subscriptions to InfluxDB', api, section.error));
 

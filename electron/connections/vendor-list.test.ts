@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { someMember } from './testing/some-member.ts';
 import { readMemberList, fetchVendorList } from './vendor-list.ts';
 
@@ -53,10 +53,10 @@ it('lets the program read a member without telling it the login, even if ours co
   await writeFile(file, program, { mode: 0o755 });
   const member = await someMember('a', null);
   ends.push(member.stop);
-  const client = new MemberClient(member.url, { headers: { authorization: 'Bearer right' } });
+  const endpoint = new MemberEndpoint(member.url, { headers: { authorization: 'Bearer right' } });
   await mkdir(join(dir, 'ours'));
   await writeFile(join(dir, 'ours/kapacitorctl'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
-  expect((await fetchVendorList(client, join(dir, 'ours') + delimiter + dir))?.members).toHaveLength(2);
+  expect((await fetchVendorList(endpoint, join(dir, 'ours') + delimiter + dir))?.members).toHaveLength(2);
   expect(member.asked).toEqual(['GET /kapacitor/v1/tasks']);
-  expect(await fetchVendorList(client, join(dir, 'missing'))).toBeNull();
+  expect(await fetchVendorList(endpoint, join(dir, 'missing'))).toBeNull();
 });

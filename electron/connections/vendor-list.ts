@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import { ok } from '../../member/base/result.ts';
-import type { MemberClient } from '../watch/member-client.ts';
+import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { openRelay, refusal } from './relay.ts';
 
 const statuses = ['alive', 'suspect', 'dead', 'left'] as const;
@@ -27,13 +27,13 @@ function findPrograms(path: string): readonly string[] {
 
 /** Runs `kapacitorctl member list`. Ours can't list the vendor's members and may come first, so each one is tried. */
 export async function fetchVendorList(
-  client: MemberClient,
+  endpoint: MemberEndpoint,
   path = process.env['PATH'] ?? '',
 ): Promise<ClusterView | null> {
   const programs = findPrograms(path).toSorted((a, b) => Number(b === lastUseful) - Number(a === lastUseful));
 
   for (const program of programs) {
-    const view = await listWith(program, client);
+    const view = await listWith(program, endpoint);
     if (view === null) continue;
 
     lastUseful = program;
@@ -42,9 +42,9 @@ export async function fetchVendorList(
   return null;
 }
 
-async function listWith(program: string, client: MemberClient): Promise<ClusterView | null> {
+async function listWith(program: string, endpoint: MemberEndpoint): Promise<ClusterView | null> {
   const { url, close } = await openRelay({
-    memberAt: () => ok({ name: '', client, isOurs: false }),
+    memberAt: () => ok({ name: '', endpoint, isOurs: false }),
     change: async () => refusal(403, 'this relay only reads'),
   });
 

@@ -1,15 +1,8 @@
 /** What a copy knows of production's `[[influxdb]]` sections. It includes neither addresses nor logins. */
 import { z } from 'zod';
+import { subscriptionOptions } from '../../member/api/routes/config.ts';
 import type { Place } from '../../member/base/dbrp-statement.ts';
 import { ownOf } from '../../member/base/own-members.ts';
-
-const policies = z.record(z.string(), z.array(z.string()).nullable()).nullish();
-
-export const subscriptionOptions = z.object({
-  'disable-subscriptions': z.boolean().optional(),
-  subscriptions: policies,
-  'excluded-subscriptions': policies,
-});
 
 /** `clusters` has each name under which a script reaches this section's server. The default one is empty. */
 export const influxSections = z.array(subscriptionOptions.extend({ clusters: z.array(z.string()) }));

@@ -1,7 +1,7 @@
 import { ok } from '../../member/base/result.ts';
 import { Surveys } from '../connections/surveys.ts';
 import { memberState } from '../watch/member-state.ts';
-import { clientOf, type LabContext } from './lab-context.ts';
+import { endpointOf, type LabContext } from './lab-context.ts';
 
 /** The program that `--engine` names may not judge its own tasks, so the lab does that as a connection would. */
 export function engineSurveys(context: LabContext): Surveys {
@@ -9,9 +9,9 @@ export function engineSurveys(context: LabContext): Surveys {
     store: context.store,
     influxAccess: () => ({}),
     cluster: {
-      client(name) {
+      endpoint(name) {
         const member = context.plan.members.find((one) => one.name === name);
-        return member === undefined ? null : clientOf(context.plan, member);
+        return member === undefined ? null : endpointOf(context.plan, member);
       },
       detourTo: async () => ok(null),
       isForeign: (name) => memberState(context, name)?.report === undefined,

@@ -4,6 +4,7 @@
  * re-added with their new addresses. The lab joins each member only once, so it never undoes a step of the user's.
  */
 import { execFile } from 'node:child_process';
+import { addMember, getCluster } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { apiOf, clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { memberState } from '../watch/member-state.ts';
@@ -35,7 +36,7 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
     const mate = founded.find((other) => state(other)?.clusterId === clusterId);
     if (mate === undefined)
       return context.plan.isUnjoined === true || member.joinedAs === id ? undefined : (founded[0] ?? members[0]);
-    const known = await clientOf(context.plan, mate).cluster();
+    const known = await clientOf(context.plan, mate).send(getCluster(['members']), { timeoutMs: 2_000 });
     const hasMoved =
       known.ok && known.value.members.some((one) => one.id === id && one.rpc !== `127.0.0.1:${member.rpc}`);
     return hasMoved ? mate : undefined;
@@ -62,8 +63,8 @@ export async function addToCluster(
   adder: PlannedMember,
   member: PlannedMember,
 ): Promise<Result<void, string>> {
-  const added = await clientOf(context.plan, adder).addMember(`127.0.0.1:${member.rpc}`);
-  return added.ok ? ok(await noteJoined(context, [adder, member])) : added;
+  const added = await clientOf(context.plan, adder).send(addMember(`127.0.0.1:${member.rpc}`));
+  return added.ok ? ok(await noteJoined(context, [adder, member])) : err(added.error.message);
 }
 
 async function noteJoined(context: LabContext, joined: readonly PlannedMember[]): Promise<void> {

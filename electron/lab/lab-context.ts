@@ -1,4 +1,5 @@
 /** The context shared by all parts of a lab: its plan, state, processes and journal. */
+import type { ApiClient } from '../../member/api/client.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { loadConfig } from '../../member/config/config.ts';
 import { isInboxFault } from '../contract/inbox-faults.ts';
@@ -10,7 +11,7 @@ import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { Journal } from './storage/journal.ts';
 import type { LabError } from './lab-error.ts';
 import { memberState } from '../watch/member-state.ts';
-import { MemberClient } from '../watch/member-client.ts';
+import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import type { Plan, PlannedMember } from './provisioning/plan.ts';
 import type { Programs } from '../system/programs.ts';
 import type { StateStore } from '../watch/state-store.ts';
@@ -94,8 +95,12 @@ export function shownUrl(
   return platform === 'linux' ? `http://127.0.0.1:${port}` : ownerUrl(plan, port);
 }
 
-export function clientOf(plan: Pick<Plan, 'secret'>, member: PlannedMember): MemberClient {
-  return new MemberClient(ownerUrl(plan, member.api));
+export function endpointOf(plan: Pick<Plan, 'secret'>, member: PlannedMember): MemberEndpoint {
+  return new MemberEndpoint(ownerUrl(plan, member.api));
+}
+
+export function clientOf(plan: Pick<Plan, 'secret'>, member: PlannedMember): ApiClient {
+  return endpointOf(plan, member).api;
 }
 
 /** The members in the lab's plan that are running and responding. */

@@ -1,7 +1,7 @@
 /** Adds and removes a lab's members, and calls their HTTP API. */
 import type { Result } from '../../member/base/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
-import { clientOf } from './lab-context.ts';
+import { endpointOf } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { memberOnFreePorts } from './provisioning/port-probe.ts';
 import type { RunningLab } from './running-lab.ts';
@@ -41,7 +41,7 @@ export class LabMembers {
   async readApi(name: string, path: string): Promise<Result<HttpAnswer, LabError>> {
     const member = this.lab.plan.members.find((one) => one.name === name);
     if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
-    const answer = await clientOf(this.lab.plan, member).request(path, { timeoutMs: 10_000 });
+    const answer = await endpointOf(this.lab.plan, member).request(path, { timeoutMs: 10_000 });
     return answer.ok ? answer : failure('unreachable', answer.error);
   }
 
@@ -53,7 +53,7 @@ export class LabMembers {
     const send = async ({ context: { plan } }: RunningLab): Promise<Result<HttpAnswer, LabError>> => {
       const member = plan.members.find((one) => one.name === name);
       if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
-      const sent = await clientOf(plan, member).request(path, { ...call, timeoutMs: 30_000 });
+      const sent = await endpointOf(plan, member).request(path, { ...call, timeoutMs: 30_000 });
       return sent.ok ? sent : failure('unreachable', sent.error);
     };
     return this.lab.act(command, send, (answer) => {

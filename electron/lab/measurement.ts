@@ -6,21 +6,22 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
+import { getTraffic } from '../../member/api/routes/cluster.ts';
+import type { ResponseTo } from '../../member/api/routes/route.ts';
 import { present } from '../../member/base/assert.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { ok, type Result } from '../../member/base/result.ts';
 import { isObject } from '../../member/base/shape.ts';
 import { withTomlChange, type TomlChange } from '../../member/base/toml-text.ts';
 import { writeWhole } from '../system/write-whole.ts';
-import { jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { measurement, type Measurement } from '../contract/configuration.ts';
 import { clearTestAlert, sendTestAlert } from './test-alert.ts';
 import { applyConfig, readConfig } from './configuration.ts';
 import { savedJson } from '../system/saved-file.ts';
-import { clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
+import { clientOf, endpointOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
-import type { Plan, PlannedMember } from './provisioning/plan.ts';
+import type { Plan } from './provisioning/plan.ts';
 import type { RunningLab } from './running-lab.ts';
 
 /** The time to detect a crash varies randomly, so several crashes are measured and the median is used. */
@@ -108,7 +109,7 @@ async function measureNow(running: RunningLab): Promise<Result<Measurement, LabE
     topic === undefined || asked === undefined ? null : await clearTestAlert(clientOf(context.plan, asked), topic);
   if (!crashes.ok) return crashes;
   if (cleared?.ok === false)
-    context.journal.write({ kind: 'trouble', message: `The test alert is still open: ${cleared.error}` });
+    context.journal.write({ kind: 'trouble', message: `The test alert is still open: ${cleared.error.message}` });
   return ok({
     at: Date.now(),
     members: context.plan.members.length,
@@ -131,27 +132,22 @@ async function crashRepeatedly(
   return ok(crashes);
 }
 
-const trafficAnswer = z.object({
-  packets: z.number(),
-  'packet-bytes': z.number(),
-  syncs: z.number(),
-  'sync-bytes': z.number(),
-});
+type TrafficCounter = keyof ResponseTo<typeof getTraffic>;
 
 /** Measures the average traffic that a member sends while the cluster is idle. */
 async function restTraffic(context: LabContext): Promise<Result<Measurement['traffic'], LabError>> {
   await delay(calmMs);
   const members = runningMembers(context);
   const from = performance.now();
-  const before = await Promise.all(members.map((member) => trafficOf(context, member)));
+  const before = await Promise.all(members.map((member) => clientOf(context.plan, member).send(getTraffic)));
   await delay(restMs);
-  const after = await Promise.all(members.map((member) => trafficOf(context, member)));
+  const after = await Promise.all(members.map((member) => clientOf(context.plan, member).send(getTraffic)));
   const seconds = (performance.now() - from) / 1_000;
-  const sum = (counters: typeof after, key: keyof z.infer<typeof trafficAnswer>): number =>
-    counters.reduce((total, counter) => total + (counter?.[key] ?? 0), 0);
-  const perSecond = (key: keyof z.infer<typeof trafficAnswer>): number =>
-    (sum(after, key) - sum(before, key)) / seconds / members.length;
-  if ([...before, ...after].includes(null)) return failure('unreachable', 'a member did not report how much it sends');
+  const sum = (counters: typeof after, key: TrafficCounter): number =>
+    counters.reduce((total, counter) => total + (counter.ok ? counter.value[key] : 0), 0);
+  const perSecond = (key: TrafficCounter): number => (sum(after, key) - sum(before, key)) / seconds / members.length;
+  if ([...before, ...after].some((counter) => !counter.ok))
+    return failure('unreachable', 'a member did not report how much it sends');
   return ok({
     packetsPerSecond: perSecond('packets'),
     packetBytesPerSecond: perSecond('packet-bytes'),
@@ -159,12 +155,6 @@ async function restTraffic(context: LabContext): Promise<Result<Measurement['tra
     // started.
     bytesPerSync: sum(after, 'syncs') === 0 ? 0 : sum(after, 'sync-bytes') / sum(after, 'syncs'),
   });
-}
-
-async function trafficOf({ plan }: LabContext, member: PlannedMember): Promise<z.infer<typeof trafficAnswer> | null> {
-  const answer = await clientOf(plan, member).request('/cluster/traffic', { timeoutMs: 5_000 });
-  const json = answer.ok ? jsonOf(answer.value) : answer;
-  return json.ok ? (trafficAnswer.safeParse(json.value).data ?? null) : null;
 }
 
 /**
@@ -198,7 +188,7 @@ async function crashFirstOwner(
   const crashed = await context.supervisor.crash(owner);
   if (!crashed.ok) return failure('wrong-state', crashed.error);
   const eventAt = Date.now();
-  const sent = await sendTestAlert(clientOf(context.plan, sender), topic.topic, BigInt(eventAt) * 1_000_000n);
+  const sent = await sendTestAlert(endpointOf(context.plan, sender), topic.topic, BigInt(eventAt) * 1_000_000n);
   const deathsOf = (): readonly (number | null)[] =>
     runningMembers(context).map(({ name }) => {
       const view = memberState(context, name)?.views.find(({ member }) => member === owner);

@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { faultsVariable, linksVariable, storeVariable } from '../../member/api/private-channel.ts';
+import { removeMember as removeFromCluster } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
@@ -266,8 +267,8 @@ export class RunningLab {
     if (!other.ok) return other;
     const hasMates = store.state.members.some((one) => one !== shown && one.clusterId === shown.clusterId);
     if (shown.id !== null && hasMates) {
-      const removed = await clientOf(plan, other.value).removeMember(shown.id);
-      if (!removed.ok) return failure('refused', removed.error);
+      const removed = await clientOf(plan, other.value).send(removeFromCluster(shown.id));
+      if (!removed.ok) return failure('refused', removed.error.message);
     }
     await supervisor.stop(name, false);
     supervisor.forget(name);

@@ -4,11 +4,15 @@
  * any other.
  */
 import { randomBytes } from 'node:crypto';
+import type { ApiClient, ApiResult } from '../../member/api/client.ts';
+import { deleteTask } from '../../member/api/routes/tasks.ts';
+import { clearEvent } from '../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { MemberClient } from '../watch/member-client.ts';
+import type { MemberEndpoint } from '../watch/member-endpoint.ts';
+import { defineMissingTask } from './data/define-missing.ts';
 
 export async function sendTestAlert(
-  client: MemberClient,
+  endpoint: MemberEndpoint,
   topic: string,
   timeNs: bigint,
 ): Promise<Result<void, string>> {
@@ -20,7 +24,7 @@ export async function sendTestAlert(
     "    |from()\n        .measurement('lab_test')",
     `    |alert()\n        .id('test')\n        .message('Test alert from the lab')\n        .info(lambda: TRUE)\n        .topic('${topic}')`,
   ].join('\n');
-  const defined = await client.defineMissingTask({
+  const defined = await defineMissingTask(endpoint.api, {
     id,
     type: 'stream',
     dbrps: [{ db: id, rp: 'autogen' }],
@@ -28,16 +32,14 @@ export async function sendTestAlert(
     status: 'enabled',
   });
   if (!defined.ok) return defined;
-  const written = await client.write(id, 'autogen', `lab_test value=1 ${timeNs}\n`);
+  const written = await endpoint.write(id, 'autogen', `lab_test value=1 ${timeNs}\n`);
   // A member responds to a write only after its tasks have received the point, so the task can be deleted right away.
-  const deleted = await client.deleteTask(id);
-  return written.ok && deleted.ok ? ok(undefined) : err(written.ok ? (deleted.ok ? '' : deleted.error) : written.error);
+  const deleted = await endpoint.api.send(deleteTask(id));
+  if (!written.ok) return written;
+  return deleted.ok ? ok(undefined) : err(deleted.error.message);
 }
 
 /** The alert's task is gone, so nothing else would end it. Its handlers get an OK. */
-export function clearTestAlert(client: MemberClient, topic: string): Promise<Result<unknown, string>> {
-  return client.call(`/alerts/topics/${encodeURIComponent(topic)}/events/test`, {
-    method: 'DELETE',
-    timeoutMs: 30_000,
-  });
+export function clearTestAlert(api: ApiClient, topic: string): Promise<ApiResult> {
+  return api.send(clearEvent(topic, 'test'), { timeoutMs: 30_000 });
 }

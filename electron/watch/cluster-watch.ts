@@ -3,13 +3,15 @@
  * each change and every two seconds. It also tracks topic owners and the outcome of each alert. This works for both
  * local and remote members.
  */
+import type { ApiResult } from '../../member/api/client.ts';
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
-import type { Result } from '../../member/base/result.ts';
+import { getClusterTopics, getClusterView } from '../../member/api/routes/cluster.ts';
+import { listTasks } from '../../member/api/routes/tasks.ts';
 import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, type InboxDelivery } from './alert-log.ts';
 import { nextOneIn } from './event-sampling.ts';
 import type { Access } from './http-call.ts';
-import { MemberClient, type TaskStates } from './member-client.ts';
+import { MemberEndpoint } from './member-endpoint.ts';
 import { memberState, nameOf, updateMember } from './member-state.ts';
 import {
   asksForTopics,
@@ -18,10 +20,17 @@ import {
   mergeTopicLists,
   withClusterView,
   withObservation,
+  type TaskStates,
 } from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
 import { publishedAt } from '../contract/alert-times.ts';
+
+const listOwners = getClusterTopics(['topics']);
+const listTaskStates = listTasks({ fields: ['status', 'executing', 'error'] });
+
+/** The options of a read that is repeated soon anyway, and so need not wait long. */
+export const quickRead = { timeoutMs: 2_000 };
 
 const refreshMs = 2_000;
 const soonMs = 50;
@@ -84,14 +93,14 @@ export interface ClusterWatchOptions {
   /** Called with the alerts in the state that have changed, oldest first, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
   /** Called with the member list that a member returned, or with the reason the request failed. */
-  readonly onView?: (name: string, view: Result<ClusterView, string>) => void;
+  readonly onView?: (name: string, view: ApiResult<ClusterView>) => void;
   /** Set for a remote cluster, which is asked less often. Called when only one in this many events is followed. */
   readonly onSampling?: (oneIn: number) => void;
 }
 
 interface WatchedMember {
   readonly name: string;
-  readonly client: MemberClient;
+  readonly endpoint: MemberEndpoint;
   readonly stream: ObservationStream;
   isConnected: boolean;
   /** The size of the observations since `sampledAt`. */
@@ -142,9 +151,9 @@ export class ClusterWatch {
     this.close(name);
     this.dropReport(name);
 
-    const client = new MemberClient(url, access);
+    const endpoint = new MemberEndpoint(url, access);
     const stream = new ObservationStream({
-      ask: (after, answer) => client.observations(after, answer, this.oneIn),
+      ask: (after, answer) => endpoint.openObservations(after, this.oneIn, answer),
       onObservations: (batch) => {
         const corrected = batch.map((read) => this.inTrueTime(name, read));
         this.applyObservations(name, corrected);
@@ -157,7 +166,7 @@ export class ClusterWatch {
 
     const watched: WatchedMember = {
       name,
-      client,
+      endpoint,
       stream,
       isConnected: false,
       sentBytes: 0,
@@ -290,7 +299,7 @@ export class ClusterWatch {
 
   private async fetchView(watched: WatchedMember): Promise<void> {
     const { name } = watched;
-    const view = await watched.client.cluster();
+    const view = await watched.endpoint.api.send(getClusterView, quickRead);
     if (view.ok && view.value.report === undefined) await this.refreshReadiness(watched);
 
     const isClosed = this.watched.get(name) !== watched;
@@ -315,8 +324,8 @@ export class ClusterWatch {
   private async refreshReadiness(watched: WatchedMember): Promise<void> {
     if (Date.now() - (watched.readiness?.at ?? 0) < readyEveryMs) return;
 
-    const isReady = await watched.client.isReady();
-    watched.readiness = { isReady, at: Date.now() };
+    const readiness = await watched.endpoint.fetchReadiness();
+    watched.readiness = { isReady: readiness.ok ? readiness.value : null, at: Date.now() };
   }
 
   /**
@@ -356,14 +365,14 @@ export class ClusterWatch {
     // Always query the first responsive member. If members took turns, the topic list would flip back and forth
     // whenever the two sides of a split disagree about the owners.
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
-    const answer = await this.watched.get(first?.name ?? '')?.client.topics();
+    const answer = await this.watched.get(first?.name ?? '')?.endpoint.api.send(listOwners, quickRead);
     if (answer?.ok !== true) return false;
 
     // Only its owners know whether they still hold an event that is overdue.
     const overdue = Date.now() - overdueMs;
     const isOverdue = store.state.alerts.some((alert) => alert.outcome === 'pending' && publishedAt(alert) < overdue);
     const others = [...this.watched].filter(([name]) => isOverdue && name !== first?.name && canAnswer(name));
-    const answers = await Promise.all(others.map(([, { client }]) => client.topics()));
+    const answers = await Promise.all(others.map(([, { endpoint }]) => endpoint.api.send(listOwners, quickRead)));
     if (reading < this.topicsReadings.shown) return true;
 
     this.topicsReadings.shown = reading;
@@ -384,7 +393,7 @@ export class ClusterWatch {
     this.isReadingTasks = true;
     const asked = [...this.watched.values()].filter(({ name }) => canAnswer(name));
     const answers = await Promise.all(
-      asked.map(async ({ name, client }) => ({ name, answer: await client.taskStates() })),
+      asked.map(async ({ name, endpoint }) => ({ name, answer: await endpoint.api.send(listTaskStates, quickRead) })),
     );
     this.isReadingTasks = false;
     if (store.state.lab.status !== 'running') return;
@@ -393,7 +402,7 @@ export class ClusterWatch {
     for (const { name, answer } of answers) {
       // A member that has not answered may be the one that runs a task.
       if (!answer.ok) return;
-      lists.set(name, answer.value);
+      lists.set(name, answer.value.tasks);
     }
 
     const value = asked.length === 0 ? null : mergeTaskLists(lists);

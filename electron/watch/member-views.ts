@@ -3,14 +3,17 @@
  * reads of that list. Has no side effects.
  */
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
+import type { TaskBody } from '../../member/api/routes/tasks.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import type { LabMember, LabTask, MemberView, TopicOwners } from '../contract/state.ts';
 import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';
-import type { TaskStates } from './member-client.ts';
 import { toShownReport, type SelfReport } from './member-reports.ts';
 
 type Names = (memberId: string) => string;
+
+/** Whether each of a member's tasks runs. */
+export type TaskStates = readonly Pick<TaskBody, 'id' | 'status' | 'executing' | 'error'>[];
 
 /**
  * Updates `member` with its response to `GET /cluster`. If it still suspects another member, the time at which it will

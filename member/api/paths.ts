@@ -11,6 +11,7 @@ export const recordingsPath = '/recordings';
 export const replaysPath = '/replays';
 export const configPath = '/config';
 export const serviceTestsPath = '/service-tests';
+export const subscriptionsPath = '/subscriptions';
 export const debugVarsPath = '/debug/vars';
 export const fluxTasksPath = '/api/v2/tasks';
 export const clusterPath = '/cluster';

@@ -5,6 +5,8 @@
  */
 import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
+import { basePath, pingPath } from '../../../member/api/paths.ts';
+import { listTasks } from '../../../member/api/routes/tasks.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import type {
   ConnectionSecrets,
@@ -45,6 +47,7 @@ export class ProbeFailure extends Error implements StepFailure {
   }
 }
 
+const listOneTask = listTasks({ limit: 1, fields: ['link'] });
 const usualStepLimitMs = 2_300;
 
 /** Probes one address. The report's `cause` is null if every step has succeeded. */
@@ -185,7 +188,7 @@ class ProbeSteps {
 
   /** Pings the member, which needs no login, and then lists its tasks to test the login. Returns the version. */
   async greet(socket: Socket, options: ProbeOptions): Promise<string> {
-    const ping = await this.timed(() => sendGet(socket, options, '/ping'));
+    const ping = await this.timed(() => sendGet(socket, options, pingPath));
     if (ping.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', ping.result, ping.ms);
 
     const { version, status, body } = ping.result;
@@ -195,7 +198,7 @@ class ProbeSteps {
       throw this.recordFailure('kapacitor', new ProbeFailure('not-kapacitor', text), ping.ms);
     }
 
-    const list = await this.timed(() => sendGet(socket, options, '/tasks?limit=1&fields=link'));
+    const list = await this.timed(() => sendGet(socket, options, listOneTask.path));
     if (list.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', list.result, list.ms);
     if (list.result.status === 401 || list.result.status === 403)
       throw this.recordFailure('login', new ProbeFailure(String(list.result.status), list.result.body), list.ms);
@@ -241,7 +244,7 @@ function toProbeFailure(error: unknown): ProbeFailure {
 async function sendGet(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
   const { host, pathname } = new URL(url);
   const headers = { host, connection: 'keep-alive', ...loginHeaders(settings, secrets) };
-  const answer = await httpExchange(`http://${host}${pathname.replace(/\/$/, '')}/kapacitor/v1${path}`, {
+  const answer = await httpExchange(`http://${host}${pathname.replace(/\/$/, '')}${basePath}${path}`, {
     socket,
     headers,
   });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { countersPath, scriptsPath } from '../../watch/survey/answers.ts';
+import { listCounters, listScripts } from '../../watch/survey/requests.ts';
 
 type Answers = Readonly<Record<string, { readonly tasks?: readonly object[] } | undefined>>;
 interface Reading {
@@ -52,9 +52,9 @@ export async function recordedOriginals() {
       serve(({ pathname, search }, reading) => {
         const [path, answers] = [decodeURIComponent(pathname).replace('/kapacitor/v1', ''), reading.servers[index]];
         // The screens ask for other fields than a survey does, and get all.
-        const tasks = whole[countersPath]?.tasks?.map((task, at) => ({
+        const tasks = whole[listCounters.path]?.tasks?.map((task, at) => ({
           ...task,
-          ...whole[scriptsPath(0)]?.tasks?.[at],
+          ...whole[listScripts(0).path]?.tasks?.[at],
         }));
         const answer = answers?.[path + search] ?? (path === '/tasks' ? { tasks } : answers?.[path]);
         return textOf(answer).replaceAll('http://127.0.0.1:8086', influx.url);

@@ -246,9 +246,9 @@ export class ConnectionGateway implements WireServer {
         return null;
       },
       'connection.readLog': async (reading) => {
-        const client = this.cluster?.separateClient(reading.member) ?? null;
-        if (client === null) throw new HostFailure('unreachable', `${reading.member} is not responding`);
-        return this.logs.read(reading, client);
+        const endpoint = this.cluster?.separateEndpoint(reading.member) ?? null;
+        if (endpoint === null) throw new HostFailure('unreachable', `${reading.member} is not responding`);
+        return this.logs.read(reading, endpoint);
       },
       'connection.stopLog': async () => {
         this.logs.stopReading();
@@ -292,10 +292,10 @@ export class ConnectionGateway implements WireServer {
     );
   }
 
-  private member(name: string): NonNullable<ReturnType<RemoteCluster['client']>> {
-    const client = this.cluster?.client(name) ?? null;
-    if (client === null) throw new HostFailure('not-found', `${this.options.settings.name} has no member ${name}`);
-    return client;
+  private member(name: string): NonNullable<ReturnType<RemoteCluster['endpoint']>> {
+    const endpoint = this.cluster?.endpoint(name) ?? null;
+    if (endpoint === null) throw new HostFailure('not-found', `${this.options.settings.name} has no member ${name}`);
+    return endpoint;
   }
 
   private confirm(typed: string | undefined): void {
@@ -322,7 +322,7 @@ export class ConnectionGateway implements WireServer {
   private async change(change: RequestInput<'api.change'>): Promise<RequestOutput<'api.change'>> {
     const { member, method, path, body, command: line, confirmed } = change;
     if (needsConfirmation(change)) this.confirm(confirmed);
-    const client = this.member(member);
+    const endpoint = this.member(member);
     const api = this.reached().reached.find(({ name }) => name === member)?.api;
     if (api === undefined) throw new HostFailure('unreachable', `${member} is not responding`);
     const json = parseJson(body ?? 'null');
@@ -332,7 +332,7 @@ export class ConnectionGateway implements WireServer {
     const ended = await audit(api, { method, path, json: json.ok ? json.value : null });
     const at = Date.now();
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });
-    const answer = await client.request(path, { method, timeoutMs: 30_000, ...(body === null ? {} : { body }) });
+    const answer = await endpoint.request(path, { method, timeoutMs: 30_000, ...(body === null ? {} : { body }) });
     const read = answer.ok ? jsonOf(answer.value) : answer;
     const error = read.ok ? null : maskedText(read.error);
     this.store.change({ part: 'command', value: { at, line, outcome: error === null ? 'done' : 'failed', error } });

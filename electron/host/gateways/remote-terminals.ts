@@ -111,9 +111,9 @@ export class RemoteTerminals {
     const name = cluster?.nameAt(address);
     if (name === undefined)
       return err(`${address} is not a member of ${this.options.settings.name}, so this terminal does not reach it`);
-    const client = cluster?.separateClient(name) ?? null;
+    const endpoint = cluster?.separateEndpoint(name) ?? null;
     const isOurs = this.options.store.state.connection?.reach.find((one) => one.member === name)?.isOurs === true;
-    return client === null ? err(`${name} is not responding`) : ok({ name, client, isOurs });
+    return endpoint === null ? err(`${name} is not responding`) : ok({ name, endpoint, isOurs });
   }
 
   private async change(shell: Shell, change: RelayedChange): Promise<RelayAnswer> {

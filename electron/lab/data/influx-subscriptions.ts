@@ -1,5 +1,6 @@
 /** Classifies InfluxDB subscriptions for one lab: those that its members need, and those that are safe to drop. */
 import { readdir, readFile } from 'node:fs/promises';
+import { basePath, pingPath } from '../../../member/api/paths.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { decodeFile } from '../../../member/base/text-decoding.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
@@ -132,6 +133,6 @@ async function removedMembers({ dir, members }: Plan): Promise<Surroundings['rem
 
 /** Returns null if anything responds at this address, otherwise the reason for the failure. */
 async function problemOf(destination: string): Promise<string | null> {
-  const answer = await httpCall(`${destination}/kapacitor/v1/ping`, { timeoutMs: probeMs });
+  const answer = await httpCall(`${destination}${basePath}${pingPath}`, { timeoutMs: probeMs });
   return answer.ok ? null : answer.error;
 }

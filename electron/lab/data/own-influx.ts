@@ -1,6 +1,7 @@
 /** Writes to the InfluxDB that a lab has started. It creates databases on demand, and has the members subscribe first. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueryParameters, QueryReply, TimedLines } from '../../../member/api/lab-store.ts';
+import { syncSubscriptions } from '../../../member/api/routes/server.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import { httpCall } from '../../watch/http-call.ts';
@@ -68,8 +69,10 @@ export class OwnInflux {
   async #subscribe({ db, rp }: TimedLines): Promise<Result<void, string>> {
     const { plan } = this.#context;
     const synced = new Set<string>();
-    for (const member of runningMembers(this.#context))
-      if ((await clientOf(plan, member).call('/subscriptions', { method: 'POST' })).ok) synced.add(member.name);
+    for (const member of runningMembers(this.#context)) {
+      const answer = await clientOf(plan, member).send(syncSubscriptions);
+      if (answer.ok) synced.add(member.name);
+    }
     const listed = await listSubscriptions(this.#url);
     if (!listed.ok) return listed;
     const at = (place: Pick<TimedLines, 'db' | 'rp'>) =>

@@ -1,5 +1,4 @@
 /** Lets a copy follow production's InfluxDB. Only the program that reads it gets the address and the login, and no member does. */
-import { z } from 'zod';
 import type {
   FollowCost,
   FollowedRound,
@@ -8,25 +7,20 @@ import type {
   FollowSource,
   UnfedTask,
 } from '../../../member/api/follow.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { present } from '../../../member/base/assert.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskSchema } from '../../../member/api/routes/definitions.ts';
+import { listCountedTaskDefinitions } from '../../../member/api/routes/definitions.ts';
 import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { outputOf } from '../processes/run-program.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import { Follower, rangeAt, type Round } from './follower.ts';
 import type { LabPoints } from './lab-points.ts';
-import { taskListPath } from './rule-tasks.ts';
 import { sampleSeries } from './sample-series.ts';
 
-const nodeCounts = z.object({ emitted: z.number().default(0), errors: z.number().default(0) });
-const countedTask = taskSchema.extend({
-  stats: z.object({ 'node-stats': z.record(z.string(), nodeCounts).nullish() }).nullish(),
-});
-const taskList = z.object({ tasks: z.array(countedTask) });
-type CountedTask = z.infer<typeof countedTask>;
+type CountedTask = ResponseTo<typeof listCountedTaskDefinitions>['tasks'][number];
 
 /** The starts of the lines that described series write to a place. */
 type DescribedKeys = (place: Pick<FollowedSecond, 'db' | 'rp'>) => readonly string[];
@@ -125,13 +119,11 @@ export class ProductionData {
   async #listTasks(): Promise<readonly CountedTask[]> {
     const { plan } = this.#context;
     for (const member of runningMembers(this.#context)) {
-      const listed = await clientOf(plan, member).call(`${taskListPath}&fields=stats`, {});
-      const tasks = listed.ok ? taskList.safeParse(listed.value).data?.tasks : undefined;
-      if (tasks !== undefined)
-        this.#tasks.set(
-          member.name,
-          tasks.filter(({ status }) => status === 'enabled'),
-        );
+      const listed = await clientOf(plan, member).send(listCountedTaskDefinitions);
+      if (!listed.ok) continue;
+
+      const enabled = listed.value.tasks.filter(({ status }) => status === 'enabled');
+      this.#tasks.set(member.name, enabled);
     }
     return plan.members.flatMap(({ name }) => this.#tasks.get(name) ?? []);
   }
@@ -143,10 +135,10 @@ function idleTasks(copies: readonly CountedTask[]): readonly UnfedTask[] {
     const sources = own
       .flatMap(({ stats }) => Object.entries(stats?.['node-stats'] ?? {}))
       .filter(([name]) => /^(from|query)/.test(name));
-    if (sources.some(([, { emitted }]) => emitted > 0)) return [];
+    if (sources.some(([, { emitted = 0 }]) => emitted > 0)) return [];
     if (sources.length === 0) return [{ task, reason: 'it is not running. Tasks shows why' }];
     if (own[0]?.type === 'stream') return [{ task, reason: 'no point has passed its from() yet' }];
-    const isFailing = sources.some(([, { errors }]) => errors > 0);
+    const isFailing = sources.some(([, { errors = 0 }]) => errors > 0);
     return [
       {
         task,

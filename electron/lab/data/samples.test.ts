@@ -1,25 +1,22 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
 import { ok } from '../../../member/base/result.ts';
-import { jsonCall } from '../../watch/http-call.ts';
-import { MemberClient } from '../../watch/member-client.ts';
+import { stubClient } from '../../deploy/testing/stub-client.ts';
 import { defineHandlers, readSamples } from './samples.ts';
-
-vi.mock('../../watch/http-call.ts');
 
 /**
  * Simulates a member whose stored copy of the sample handler is `handler`. Returns the changes that the lab sends to
  * that member at startup.
  */
 async function changesTo(handler: object): Promise<unknown[]> {
-  const client = new MemberClient('http://127.0.0.1:9');
-  const request = vi.mocked(jsonCall).mockReset().mockResolvedValue(ok(handler));
+  const answer = vi.fn(() => handler);
+  const client = stubClient(answer);
   const samples = await readSamples(
     fileURLToPath(new URL('../../../resources', import.meta.url)),
     'http://127.0.0.1:2',
   );
   expect(await defineHandlers(samples, client)).toEqual(ok(undefined));
-  return request.mock.calls.flatMap(([, call]) => call?.json ?? []);
+  return answer.mock.calls.flatMap(([request]) => request.json ?? []);
 }
 
 const edited = (url: string) => ({ id: 'inbox', kind: 'post', match: 'changed()', options: { url, timeout: 5 } });

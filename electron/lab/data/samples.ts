@@ -6,9 +6,10 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import type { ApiClient } from '../../../member/api/client.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
-import type { HandlerDefinition, MemberClient, TaskDefinition } from '../../watch/member-client.ts';
+import { defineMissingHandler, defineMissingTask, type NewHandler, type NewTask } from './define-missing.ts';
 
 const samplesFile = z.strictObject({
   tasks: z.array(
@@ -26,8 +27,8 @@ const samplesFile = z.strictObject({
 });
 
 export interface Samples {
-  readonly tasks: readonly TaskDefinition[];
-  readonly handlers: readonly (HandlerDefinition & { readonly topic: string })[];
+  readonly tasks: readonly NewTask[];
+  readonly handlers: readonly (NewHandler & { readonly topic: string })[];
 }
 
 /** `inbox` is the base URL that handlers post to. */
@@ -35,7 +36,7 @@ export async function readSamples(resources: string, inbox: string): Promise<Sam
   const folder = join(resources, 'samples');
   const file = samplesFile.parse(parse(readTextFile(fs, join(folder, 'samples.yml')).text));
   const filled = (text: string): string => text.replaceAll('{inbox}', inbox);
-  const tasks = file.tasks.map(async ({ id, script, dbrps, enabled, vars }): Promise<TaskDefinition> => ({
+  const tasks = file.tasks.map(async ({ id, script, dbrps, enabled, vars }): Promise<NewTask> => ({
     id,
     type: 'stream',
     dbrps,
@@ -48,18 +49,18 @@ export async function readSamples(resources: string, inbox: string): Promise<Sam
 }
 
 /** Each member has its own tasks, so call this for every member. */
-export async function defineTasks(samples: Samples, client: MemberClient): Promise<Result<void, string>> {
+export async function defineTasks(samples: Samples, client: ApiClient): Promise<Result<void, string>> {
   for (const task of samples.tasks) {
-    const defined = await client.defineMissingTask(task);
+    const defined = await defineMissingTask(client, task);
     if (!defined.ok) return err(defined.error);
   }
   return ok(undefined);
 }
 
 /** All members of a cluster share their handlers, so call this for only one member. */
-export async function defineHandlers(samples: Samples, client: MemberClient): Promise<Result<void, string>> {
+export async function defineHandlers(samples: Samples, client: ApiClient): Promise<Result<void, string>> {
   for (const { topic, ...handler } of samples.handlers) {
-    const defined = await client.defineMissingHandler(topic, handler);
+    const defined = await defineMissingHandler(client, topic, handler);
     if (!defined.ok) return err(defined.error);
   }
   return ok(undefined);

@@ -3,6 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { removeMember } from '../../../member/api/routes/cluster.ts';
+import { updateTask } from '../../../member/api/routes/tasks.ts';
+import { createHandler } from '../../../member/api/routes/topics.ts';
 import { clientOf } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
 import { findPrograms } from '../../system/programs.ts';
@@ -31,16 +34,15 @@ async function start(profile, onTestFinished) {
 }
 
 function addHandler(lab) {
-  return clients(lab)[0].call('/alerts/topics/cpu-alerts/handlers', {
-    method: 'POST',
-    json: { id: 'again', kind: 'post', options: { url: `${lab.store.state.lab.inbox}/pager` } },
-  });
+  return clients(lab)[0].send(
+    createHandler('cpu-alerts', { id: 'again', kind: 'post', options: { url: `${lab.store.state.lab.inbox}/pager` } }),
+  );
 }
 
 const redefine = (change) => async (lab) => {
   for (const client of clients(lab))
     for (const json of [{ ...change, status: 'disabled' }, { status: 'enabled' }])
-      await client.call('/tasks/cpu', { method: 'PATCH', json });
+      await client.send(updateTask('cpu', json));
 };
 
 const throughTopic = (lab) =>
@@ -87,7 +89,7 @@ test.concurrent(
   { timeout: 300_000 },
   async (context) => {
     const lab = await started(profileOf('3-three-pages'), context.onTestFinished);
-    await clients(lab)[1].removeMember(lab.store.state.members[0].id);
+    await clients(lab)[1].send(removeMember(lab.store.state.members[0].id));
     await lab.stop();
     expect(await lab.start()).toEqual({ ok: true });
     expect(lab.store.state.members.map(({ views }) => views.length)).toEqual([1, 2, 2]);

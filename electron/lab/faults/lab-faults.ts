@@ -10,7 +10,7 @@ import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import { processAfter, restoredText, type ProcessFault } from './fault-book.ts';
 import { causeFault } from './process-faults.ts';
-import { clientOf, showFaults } from '../lab-context.ts';
+import { endpointOf, showFaults } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { sendTestAlert } from '../test-alert.ts';
@@ -162,7 +162,11 @@ export class LabFaults {
     return this.lab.act(`kapacitor-lab fault alert ${shellWord(topic)} ${name}`, async (running) => {
       const member = running.context.plan.members.find((one) => one.name === name);
       if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
-      const sent = await sendTestAlert(clientOf(running.context.plan, member), topic, BigInt(Date.now()) * 1_000_000n);
+      const sent = await sendTestAlert(
+        endpointOf(running.context.plan, member),
+        topic,
+        BigInt(Date.now()) * 1_000_000n,
+      );
       return sent.ok ? sent : failure('refused', sent.error);
     });
   }

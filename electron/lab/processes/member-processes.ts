@@ -7,7 +7,7 @@ import { savedText } from '../../system/saved-file.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { influxConfigText } from '../data/influx-process.ts';
-import { clientOf } from '../lab-context.ts';
+import { endpointOf } from '../lab-context.ts';
 import { labFiles, readPlan, savePlan } from '../storage/lab-files.ts';
 import { configToStartWith, memberDir } from '../provisioning/member-config.ts';
 import type { Plan, PlannedMember } from '../provisioning/plan.ts';
@@ -103,7 +103,7 @@ export function memberSpec(
     cwd: memberDir(plan, member.name),
     environment: childEnvironment(variables),
     hasChannel: isBundled,
-    isServing: () => clientOf(plan, member).isServing(),
+    isServing: () => endpointOf(plan, member).isServing(),
     logFile: labFiles.memberLog(plan.dir, member.name),
   });
 }

@@ -4,9 +4,11 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { createTask } from '../../../member/api/routes/tasks.ts';
+import { createHandler } from '../../../member/api/routes/topics.ts';
 import { portNews } from '../../contract/busy-ports.ts';
 import { findPrograms } from '../../system/programs.ts';
-import { clientOf } from '../lab-context.ts';
+import { endpointOf } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
 import { portsOf } from './plan.ts';
 import { soundPlan } from './sound-plan.ts';
@@ -27,13 +29,10 @@ test("other labs leave a stopped lab's ports alone, and its handlers follow an i
   onTestFinished(() => lab.stop().then(() => rmSync(home, { recursive: true })));
   expect(await lab.start()).toEqual({ ok: true });
   const { plan } = lab;
-  const [client, url] = [clientOf(plan, plan.members[0]), `http://127.0.0.1:${plan.inboxPort}/t`];
+  const [endpoint, url] = [endpointOf(plan, plan.members[0]), `http://127.0.0.1:${plan.inboxPort}/t`];
   const script = `stream|from().measurement('m')|alert().crit(lambda: TRUE).topic('own').post('${url}/inline')`;
-  await client.defineMissingTask({ id: 'own', script, status: 'enabled', dbrps: [{ db: 'd', rp: 'r' }] });
-  await client.call('/alerts/topics/own/handlers', {
-    method: 'POST',
-    json: { id: 'h', kind: 'post', options: { url: `${url}/own` } },
-  });
+  await endpoint.api.send(createTask({ id: 'own', script, status: 'enabled', dbrps: [{ db: 'd', rp: 'r' }] }));
+  await endpoint.api.send(createHandler('own', { id: 'h', kind: 'post', options: { url: `${url}/own` } }));
   await lab.stop();
 
   for (const earlier of [null, unsaved]) {
@@ -46,7 +45,7 @@ test("other labs leave a stopped lab's ports alone, and its handlers follow an i
   await once(stranger, 'listening');
   expect(await lab.start()).toEqual({ ok: true });
   expect(portNews(lab.store.state.lab.plan)).toContain(`The inbox moves from port ${plan.inboxPort}`);
-  await client.write('d', 'r', 'm v=1');
+  await endpoint.write('d', 'r', 'm v=1');
   await expect
     .poll(() =>
       lab.running

@@ -2,14 +2,22 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { z } from 'zod';
+import { parseResponse } from '../../../member/api/client.ts';
 import { resultText } from '../../../member/api/history-text.ts';
-import { historyPage, type HandlerResult } from '../../../member/api/history.ts';
-import { historyPath, silencesPath, topicPath } from '../../../member/api/paths.ts';
-import { silenceList, type SilenceRequest, type SilenceView } from '../../../member/api/silences.ts';
+import type { HandlerResult } from '../../../member/api/history.ts';
+import { createSilence, endSilence, getHistory, listSilences } from '../../../member/api/routes/alerts.ts';
+import type { ChangeRequest, ReadRequest } from '../../../member/api/routes/route.ts';
+import { createTask, deleteTask, getTask, updateTask } from '../../../member/api/routes/tasks.ts';
+import {
+  createHandler,
+  deleteHandler,
+  deleteTopic,
+  getHandler,
+  replaceHandler,
+} from '../../../member/api/routes/topics.ts';
+import type { SilenceRequest, SilenceView } from '../../../member/api/silences.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
-import { jsonOf } from '../../watch/http-call.ts';
 import { holdText } from '../../contract/alert-account.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { isRuleId } from '../../contract/shipped-rules.ts';
@@ -81,14 +89,13 @@ export class AlertDeeds {
   }
 
   switchTask(task: string, isEnabled: boolean): Done<void> {
-    const path = `/tasks/${encodeURIComponent(task)}`;
     const status = isEnabled ? 'enabled' : 'disabled';
     const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
     return this.onEach(async (name) => {
-      const known = await this.read(name, `${path}?fields=status`, z.object({ status: z.string() }));
+      const known = await this.read(name, getTask(task, ['status']));
       if (!known.ok) return known;
       if (!this.tasks.has(task)) this.tasks.set(task, known.value.status === 'enabled');
-      return known.value.status === status ? known : this.change(name, 'PATCH', path, { status }, command);
+      return known.value.status === status ? known : this.change(name, updateTask(task, { status }), command);
     });
   }
 
@@ -99,10 +106,10 @@ export class AlertDeeds {
     if (!fs.existsSync(file)) return failure('not-found', `there is no sample ${task}.tick`);
     const body = { id: task, script: readTextFile(fs, file).text, status: 'enabled' };
     const defined = await this.onEach(async (name) => {
-      const known = await this.lab.members.readApi(name, `/tasks/${task}?fields=status`);
+      const known = await this.lab.members.readApi(name, getTask(task, []).path);
       if (!known.ok || known.value.status !== 404) return known;
       if (!this.tasks.has(task)) this.tasks.set(task, null);
-      return this.change(name, 'POST', '/tasks', body, `kapacitor define ${task} -tick ${folder}/${task}.tick`);
+      return this.change(name, createTask(body), `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
     return defined.ok ? this.switchTask(task, true) : defined;
   }
@@ -138,8 +145,7 @@ export class AlertDeeds {
     if (!active.ok) return active;
     const ended = active.value.filter(isEnded);
     for (const silence of ended) {
-      const path = `${silencesPath}/${silence.id}`;
-      const done = await this.change(name, 'DELETE', path, undefined, `kapacitor silence end ${silence.id}`);
+      const done = await this.change(name, endSilence(silence.id), `kapacitor silence end ${silence.id}`);
       if (!done.ok) return done;
       if (silence.author !== lesson) this.suspended.push(silence);
     }
@@ -165,7 +171,7 @@ export class AlertDeeds {
 
   /** What the history says about an alert's last change. */
   async explain(event: string): Done<string> {
-    const page = await this.read(this.running[0], `${historyPath}?id=${encodeURIComponent(event)}`, historyPage);
+    const page = await this.read(this.running[0], getHistory({ id: event }));
     if (!page.ok) return page;
     const change = page.value.entries.find((entry) => entry.kind === 'change');
     if (change === undefined) return failure('not-found', `the history has no change of ${event}`);
@@ -177,13 +183,13 @@ export class AlertDeeds {
 
   /** Takes back the scenario's tasks, groups and silences. */
   putBack(): Done<void> {
-    const deleteTask = (task: string): Done =>
-      this.onEach((name) => this.change(name, 'DELETE', `/tasks/${task}`, undefined, `kapacitor delete tasks ${task}`));
+    const removeTask = (task: string): Done =>
+      this.onEach((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
     return inOrder([
       ...[...this.tasks].map(
         ([task, was]) =>
           () =>
-            was === null ? deleteTask(task) : this.switchTask(task, was),
+            was === null ? removeTask(task) : this.switchTask(task, was),
       ),
       ...[...this.topics].toReversed().map(
         ([topic, existed]) =>
@@ -204,42 +210,35 @@ export class AlertDeeds {
 
   private async addHandler(topic: string, kind: string, options: unknown): Done {
     const [name = ''] = this.running;
-    const path = `${topicPath(topic)}/handlers`;
-    const known = await this.lab.members.readApi(name, `${path}/${lesson}`);
+    const known = await this.lab.members.readApi(name, getHandler(topic, lesson).path);
     if (!known.ok) return known;
     if (!this.topics.has(topic))
       this.topics.set(
         topic,
         this.lab.store.state.topics.some((one) => one.topic === topic),
       );
-    const [method, target] =
-      known.value.status === 200 ? (['PUT', `${path}/${lesson}`] as const) : (['POST', path] as const);
-    return this.change(
-      name,
-      method,
-      target,
-      { id: lesson, kind, options },
-      `kapacitor define-topic-handler ${lesson}.yaml`,
-    );
+    const handler = { id: lesson, kind, options };
+    const request = known.value.status === 200 ? replaceHandler(topic, lesson, handler) : createHandler(topic, handler);
+    return this.change(name, request, `kapacitor define-topic-handler ${lesson}.yaml`);
   }
 
   /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
   private removeHandler(topic: string, isKept: boolean): Done<void> {
     const [name] = this.running;
-    const remove = (path: string, what: string): Done =>
-      this.change(name, 'DELETE', path, undefined, `kapacitor delete ${what}`);
+    const remove = (request: ChangeRequest, what: string): Done =>
+      this.change(name, request, `kapacitor delete ${what}`);
     return inOrder([
-      () => remove(`${topicPath(topic)}/handlers/${lesson}`, `topic-handlers ${shellWord(topic)} ${lesson}`),
-      async () => (isKept ? ok(undefined) : remove(topicPath(topic), `topics ${shellWord(topic)}`)),
+      () => remove(deleteHandler(topic, lesson), `topic-handlers ${shellWord(topic)} ${lesson}`),
+      async () => (isKept ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
     ]);
   }
 
   private addSilence(silence: SilenceRequest): Done {
-    return this.change(this.running[0], 'POST', silencesPath, silence, silenceCommand(silence));
+    return this.change(this.running[0], createSilence(silence), silenceCommand(silence));
   }
 
   private async activeSilences(name: string): Done<readonly SilenceView[]> {
-    const list = await this.read(name, silencesPath, silenceList);
+    const list = await this.read(name, listSilences);
     return list.ok ? ok(list.value.silences.filter(({ status }) => status === 'active')) : list;
   }
 
@@ -261,28 +260,25 @@ export class AlertDeeds {
     return inOrder(this.running.map((name) => () => act(name)));
   }
 
-  private async read<T>(name: string | undefined, path: string, schema: z.ZodType<T>): Done<T> {
+  private async read<T>(name: string | undefined, request: ReadRequest<T>): Done<T> {
     if (name === undefined) return failure('wrong-state', 'no member is running');
-    const answer = await this.lab.members.readApi(name, path);
-    if (!answer.ok) return answer;
-    const json = jsonOf(answer.value);
-    const parsed = json.ok ? schema.safeParse(json.value).data : undefined;
-    if (parsed !== undefined) return ok(parsed);
-    return failure('refused', `${name}: ${json.ok ? `unexpected answer to GET ${path}` : json.error}`);
+
+    const response = await this.lab.members.readApi(name, request.path);
+    if (!response.ok) return response;
+
+    const answer = parseResponse(request, response.value);
+    return answer.ok ? answer : failure('refused', `${name}: ${answer.error.message}`);
   }
 
-  private async change(
-    name: string | undefined,
-    method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
-    path: string,
-    body: unknown,
-    command: string,
-  ): Done {
+  private async change(name: string | undefined, request: ChangeRequest, command: string): Done {
     if (name === undefined) return failure('wrong-state', 'no member is running');
-    const call = body === undefined ? { method } : { method, body: JSON.stringify(body) };
-    const changed = await this.lab.members.changeApi(name, path, call, command);
-    if (!changed.ok) return changed;
-    const answer = jsonOf(changed.value);
-    return answer.ok ? answer : failure('refused', `${name}: ${answer.error}`);
+
+    const { method, path, json } = request;
+    const call = json === undefined ? { method } : { method, body: JSON.stringify(json) };
+    const response = await this.lab.members.changeApi(name, path, call, command);
+    if (!response.ok) return response;
+
+    const answer = parseResponse(request, response.value);
+    return answer.ok ? answer : failure('refused', `${name}: ${answer.error.message}`);
   }
 }

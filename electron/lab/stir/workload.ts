@@ -1,17 +1,19 @@
 /** The alerts of a stir: a task on every member, a topic that posts to the inbox, and the data that drives them. */
-import { z } from 'zod';
+import { getClusterTopics } from '../../../member/api/routes/cluster.ts';
+import { deleteTask } from '../../../member/api/routes/tasks.ts';
+import { deleteHandler, deleteTopic, listEvents } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { jsonOf } from '../../watch/http-call.ts';
-import type { MemberClient } from '../../watch/member-client.ts';
+import type { MemberEndpoint } from '../../watch/member-endpoint.ts';
 import { stirTopic } from '../../contract/stir.ts';
-import { clientOf, membersAgree, runningMembers, type LabContext } from '../lab-context.ts';
+import { defineMissingHandler, defineMissingTask } from '../data/define-missing.ts';
+import { endpointOf, membersAgree, runningMembers, type LabContext } from '../lab-context.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import { levels, type HostLevels } from './draw.ts';
 import { alertId, stirHandler, type Violation } from './verdict.ts';
 
 /** The name of the task, and of the database that only this task reads. */
 const task = 'lab_stir';
-const topicPath = `/alerts/topics/${stirTopic}`;
+
 const script = `stream
     |from()
         .groupBy('host')
@@ -23,10 +25,6 @@ const script = `stream
         .stateChangesOnly()
         .topic('${stirTopic}')
 `;
-
-const topicEvents = z.object({
-  events: z.array(z.object({ id: z.string(), state: z.object({ level: z.string(), time: z.string() }) })),
-});
 
 export class StirWorkload {
   private readonly context: LabContext;
@@ -47,10 +45,10 @@ export class StirWorkload {
       options: { url: `${inboxUrl(this.context.plan)}/t/${stirTopic}` },
     };
     const dbrps = [{ db: task, rp: 'autogen' }];
-    for (const [index, { name, client }] of this.clients().entries()) {
-      const shared = index === 0 ? await client.defineMissingHandler(stirTopic, handler) : ok(null);
+    for (const [index, { name, endpoint }] of this.members().entries()) {
+      const shared = index === 0 ? await defineMissingHandler(endpoint.api, stirTopic, handler) : ok(null);
       const defined = shared.ok
-        ? await client.defineMissingTask({ id: task, type: 'stream', dbrps, script, status: 'enabled' })
+        ? await defineMissingTask(endpoint.api, { id: task, type: 'stream', dbrps, script, status: 'enabled' })
         : shared;
       if (!defined.ok) return err(`${name}: ${defined.error}`);
     }
@@ -63,9 +61,9 @@ export class StirWorkload {
       const level = changes.findLast(({ afterMs }) => startedAt + afterMs <= now)?.level ?? 'OK';
       return `stir,host=${host} level=${levels.indexOf(level)}i ${now}000000\n`;
     });
-    for (const { name, client } of this.clients().filter((member) => !this.busy.has(member.name))) {
+    for (const { name, endpoint } of this.members().filter((member) => !this.busy.has(member.name))) {
       this.busy.add(name);
-      void client.write(task, 'autogen', lines.join('')).then(() => this.busy.delete(name));
+      void endpoint.write(task, 'autogen', lines.join('')).then(() => this.busy.delete(name));
     }
   }
 
@@ -73,7 +71,7 @@ export class StirWorkload {
   async unsettled(): Promise<readonly Violation[]> {
     if (!membersAgree(this.context)) return [{ invariant: 3, text: 'the members do not all list each other as alive' }];
     const answers = await Promise.all(
-      this.clients().map(async ({ name, client }) => ({ name, ...(await stateOf(client)) })),
+      this.members().map(async ({ name, endpoint }) => ({ name, ...(await fetchTopicState(endpoint)) })),
     );
     const [first] = answers;
     return answers.flatMap(({ name, pending, state }): Violation[] => {
@@ -84,36 +82,35 @@ export class StirWorkload {
   }
 
   async remove(): Promise<Result<void, string>> {
-    const clients = this.clients();
-    const [first] = clients;
+    const members = this.members();
+    const [first] = members;
     const deletions = [
-      ...clients.map((member) => ({ ...member, path: `/tasks/${task}` })),
+      ...members.map((member) => ({ ...member, request: deleteTask(task) })),
       ...(first === undefined
         ? []
-        : [`${topicPath}/handlers/${stirHandler}`, topicPath].map((path) => ({ ...first, path }))),
+        : [deleteHandler(stirTopic, stirHandler), deleteTopic(stirTopic)].map((request) => ({ ...first, request }))),
     ];
-    for (const { name, client, path } of deletions) {
-      const answer = await client.request(path, { method: 'DELETE' });
-      const deleted = answer.ok && answer.value.status !== 404 ? jsonOf(answer.value) : answer;
-      if (!deleted.ok) return err(`${name} could not delete ${path}: ${deleted.error}`);
+    for (const { name, endpoint, request } of deletions) {
+      const deleted = await endpoint.api.send(request);
+      if (deleted.ok || deleted.error.code === 'not-found') continue;
+      return err(`${name} could not delete ${request.path}: ${deleted.error.message}`);
     }
     return ok(undefined);
   }
 
-  private clients(): readonly { readonly name: string; readonly client: MemberClient }[] {
+  private members(): readonly { readonly name: string; readonly endpoint: MemberEndpoint }[] {
     return runningMembers(this.context).map((member) => ({
       name: member.name,
-      client: clientOf(this.context.plan, member),
+      endpoint: endpointOf(this.context.plan, member),
     }));
   }
 }
 
-async function stateOf(client: MemberClient): Promise<{ readonly pending: number; readonly state: string }> {
-  const [topics, answer] = await Promise.all([client.topics(), client.request(`${topicPath}/events`, {})]);
-  const json = answer.ok ? jsonOf(answer.value) : answer;
-  if (!topics.ok) return { pending: 0, state: `no answer (${topics.error})` };
-  if (!json.ok) return { pending: 0, state: `no answer (${json.error})` };
-  const events = topicEvents.safeParse(json.value).data?.events ?? [];
+async function fetchTopicState({ api }: MemberEndpoint): Promise<{ readonly pending: number; readonly state: string }> {
+  const [topics, answer] = await Promise.all([api.send(getClusterTopics(['topics'])), api.send(listEvents(stirTopic))]);
+  if (!topics.ok) return { pending: 0, state: `no answer (${topics.error.message})` };
+  if (!answer.ok) return { pending: 0, state: `no answer (${answer.error.message})` };
+  const { events } = answer.value;
   return {
     pending: topics.value.topics.find(({ topic }) => topic === stirTopic)?.pending ?? 0,
     state: events

@@ -1,12 +1,13 @@
 /** Collects diagnostic information, and writes it as a report without secrets. */
 import { readdir, stat } from 'node:fs/promises';
 import { release } from 'node:os';
+import { pingPath } from '../../../member/api/paths.ts';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { withoutSecrets } from '../../deploy/secrets.ts';
 import { logLevel } from '../../watch/log-level.ts';
-import { clientOf, ownerUrl } from '../lab-context.ts';
+import { endpointOf, ownerUrl } from '../lab-context.ts';
 import { journalLimitBytes } from '../storage/journal.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import type { Lab } from '../lab.ts';
@@ -82,7 +83,7 @@ function logLines(lab: Lab): readonly { readonly at: number; readonly member: st
 
 async function versionsOf(lab: Lab): Promise<TroubleFacts['versions']> {
   const members = lab.plan.members.map(async (member) => {
-    const answer = await clientOf(lab.plan, member).request('/ping', { timeoutMs: 1_000 });
+    const answer = await endpointOf(lab.plan, member).request(pingPath, { timeoutMs: 1_000 });
     const version = answer.ok ? answer.value.headers['x-kapacitor-version'] : undefined;
     return { name: member.name, version: typeof version === 'string' ? version : 'no response' };
   });

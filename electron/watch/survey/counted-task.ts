@@ -3,7 +3,7 @@ import { maskedText } from '../../../member/base/find-secrets.ts';
 import type { KnownOutline, OutlinedAlert, OutlinedNode } from '../../../member/health/routes/outline.ts';
 import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
 import type { ErringNode, Flow, TaskCounters } from '../../../member/health/tasks/task-counters.ts';
-import type { CountedTask } from './answers.ts';
+import type { CountedTask } from './requests.ts';
 import type { SurveyedScript } from './definitions.ts';
 
 /** The statistics of a task's nodes, by their names. */

@@ -1,18 +1,20 @@
 /** Keeps what a server's scripts, handlers and services say. They rarely change, so each round reads only a few of them again. */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { z } from 'zod';
+import type { ApiResult } from '../../../member/api/client.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
-import { topicPath } from '../../../member/api/paths.ts';
+import { getConfig } from '../../../member/api/routes/config.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
+import { listHandlers } from '../../../member/api/routes/topics.ts';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/result.ts';
 import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import type { Route } from '../../../member/health/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
 import { compiler, inTurns, routing } from '../outlines.ts';
-import { configList, handlerList, pageSize, scriptPage, scriptsPath, type Ask, type CountedTask } from './answers.ts';
+import { listScripts, scriptsPerPage, type CountedTask, type SurveyReader } from './requests.ts';
 
 /** What a survey knows about one task's script. */
 export interface SurveyedScript {
@@ -32,7 +34,7 @@ export interface SurveyedScript {
   readonly mark: string;
 }
 
-type ListedTask = z.infer<typeof scriptPage>['tasks'][number];
+type ListedTask = ResponseTo<typeof listScripts>['tasks'][number];
 type Handlers = NonNullable<ReturnType<Wiring['handlersOf']>>;
 
 /** How many topics one round reads for the first time, and how many again. A command has no later rounds. */
@@ -47,7 +49,7 @@ const hashOf = (value: unknown): string =>
 /** The scripts of one server's tasks, and the routes of their alerts. */
 export class DefinitionCache {
   readonly #tasks = new Map<string, SurveyedScript>();
-  /** The topic that was read longest ago comes first. */
+  /** The handlers by topic, the one read longest ago first. Their options may hold secrets, so they stay in memory. */
   readonly #handlers = new Map<string, Handlers>();
   /** `topics` are those on which the routes depend. */
   readonly #routed = new Map<string, { readonly routes: readonly Route[]; readonly topics: ReadonlySet<string> }>();
@@ -73,7 +75,7 @@ export class DefinitionCache {
   }
 
   /** Reads what has changed or is due. `isOnce` is for a command, which has no later rounds. */
-  async read(tasks: readonly CountedTask[], ask: Ask, isOnce: boolean): Promise<Result<void, string>> {
+  async read(tasks: readonly CountedTask[], ask: SurveyReader, isOnce: boolean): Promise<ApiResult<void>> {
     const marks = new Map(tasks.map((task) => [task.id, markOf(task)]));
     for (const id of this.#tasks.keys()) {
       if (marks.has(id)) continue;
@@ -85,12 +87,14 @@ export class DefinitionCache {
     this.#rounds++;
 
     // This is a whole number only once in `roundsPerPage` rounds. In the others, no page is due.
-    const duePage = (this.#rounds / roundsPerPage) % Math.ceil(tasks.length / pageSize);
-    for (let offset = 0; offset < tasks.length; offset += pageSize) {
-      const isKnown = tasks.slice(offset, offset + pageSize).every(({ id }) => this.get(id)?.mark === marks.get(id));
-      if (isKnown && offset !== duePage * pageSize) continue;
+    const duePage = (this.#rounds / roundsPerPage) % Math.ceil(tasks.length / scriptsPerPage);
+    for (let offset = 0; offset < tasks.length; offset += scriptsPerPage) {
+      const isKnown = tasks
+        .slice(offset, offset + scriptsPerPage)
+        .every(({ id }) => this.get(id)?.mark === marks.get(id));
+      if (isKnown && offset !== duePage * scriptsPerPage) continue;
 
-      const page = await ask(scriptsPath(offset), scriptPage);
+      const page = await ask(listScripts(offset));
       if (!page.ok) return page;
 
       const reader = await compiler();
@@ -106,7 +110,7 @@ export class DefinitionCache {
     const values = Object.entries(vars ?? {})
       .map(([name, { value }]) => JSON.stringify([name, value]))
       .sort();
-    const listed = { isStream: type === 'stream', places: dbrps ?? [], version: hashOf([script, values]), mark };
+    const listed = { isStream: type === 'stream', places: dbrps, version: hashOf([script, values]), mark };
 
     const cached = this.get(id);
     if (cached?.version === listed.version) {
@@ -127,14 +131,14 @@ export class DefinitionCache {
    * Reads the configuration of the alert services. A server refuses this to a limited login, and if
    * `[config-override]` is off.
    */
-  async #readServices(ask: Ask): Promise<void> {
-    const read = await ask('/config', configList);
+  async #readServices(ask: SurveyReader): Promise<void> {
+    const read = await ask(getConfig);
     const sections = read.ok ? read.value.body.sections : undefined;
     if (isDeepStrictEqual(sections, this.#config?.sections)) return;
 
     const { listedServices } = await import('../../../member/handlers/routes/listed-services.ts');
     const options = Object.entries(sections ?? {}).map(
-      ([name, { elements }]) => [name, (elements ?? []).map((element) => element.options)] as const,
+      ([name, { elements }]) => [name, elements.map((element) => element.options)] as const,
     );
     this.#config = sections === undefined ? null : { sections, services: listedServices(new Map(options)) };
     for (const id of this.#tasks.keys()) this.#changed.tasks.add(id);
@@ -144,7 +148,7 @@ export class DefinitionCache {
    * Reads the handlers of the topics on the routes, which may lead to more topics. One that can't be read ends its
    * routes as `unread`.
    */
-  async #readHandlers(ask: Ask, isOnce: boolean): Promise<void> {
+  async #readHandlers(ask: SurveyReader, isOnce: boolean): Promise<void> {
     const limit = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
     const asked = new Set<string>();
     let again = [...this.#handlers.keys()].slice(0, topicsPerRound.again);
@@ -168,8 +172,8 @@ export class DefinitionCache {
     }
   }
 
-  async #readTopic(topic: string, ask: Ask): Promise<void> {
-    const listed = await ask(`${topicPath(topic)}/handlers`, handlerList);
+  async #readTopic(topic: string, ask: SurveyReader): Promise<void> {
+    const listed = await ask(listHandlers(topic));
     const handlers = listed.ok ? listed.value.body.handlers.map((handler) => ({ ...handler, topic })) : undefined;
     if (!isDeepStrictEqual(handlers, this.#handlers.get(topic))) this.#changed.topics.add(topic);
     this.#handlers.delete(topic);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { namedSummary } from '../../../member/health/warnings/warning.ts';
 import * as outlining from '../../../member/tasks/outline-task.ts';
-import { countersPath } from './answers.ts';
+import { listCounters } from './requests.ts';
 import { Surveyor } from './surveyor.ts';
 
 const { paged, servers } = JSON.parse(readFileSync(new URL('testdata/every-way.json', import.meta.url), 'utf8'));
@@ -11,9 +11,9 @@ const { paged, servers } = JSON.parse(readFileSync(new URL('testdata/every-way.j
 async function surveyed({ counters, answers }, hidden = /^$/) {
   let reading;
   const [surveyor, known] = [new Surveyor(() => reading.date), { report: null, topics: [] }];
-  const ask = async (path, schema) => {
-    const body = path === countersPath ? reading.body : answers[path];
-    if (body === undefined || hidden.test(path)) return { ok: false, error: 'status 403' };
+  const ask = async ({ path, response: schema }) => {
+    const body = path === listCounters.path ? reading.body : answers[path];
+    if (body === undefined || hidden.test(path)) return { ok: false, error: { code: 'forbidden', status: 403 } };
     return { ok: true, value: { body: schema.parse(body), bytes: 0, serverAt: reading.date } };
   };
   for (reading of counters) await surveyor.read(ask, known, true);

@@ -1,7 +1,8 @@
 /** Reads an original's version, uptime, IDs and incoming points from `/debug/vars`. */
+import { getDebugVars } from '../../../member/api/routes/server.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import type { Survey } from '../../contract/survey.ts';
-import { serverVars, type Ask } from './answers.ts';
+import type { SurveyReader } from './requests.ts';
 
 /** The answer grows with the tasks, so a large one is read less often. */
 const bytesPerSecond = 2_500;
@@ -80,10 +81,10 @@ export class ServerFigures {
    * Takes a reading, if one is due. A proxy may block this route. The figures then stay unknown, and the tasks are
    * still judged.
    */
-  async read(ask: Ask, now: () => number): Promise<void> {
+  async read(ask: SurveyReader, now: () => number): Promise<void> {
     if (now() < this.#dueAt) return;
 
-    const answer = await ask('/debug/vars', serverVars);
+    const answer = await ask(getDebugVars(['version', 'cluster_id', 'server_id', 'kapacitor']));
     if (!answer.ok) return;
 
     const { body, bytes } = answer.value;

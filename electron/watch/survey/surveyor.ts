@@ -1,7 +1,8 @@
 /** Fills the records of one server's tasks from its API, and has them judged as a member would. */
+import type { ApiResult } from '../../../member/api/client.ts';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/result.ts';
 import { topicsIn, type KnownOutline } from '../../../member/health/routes/outline.ts';
 import { isSending, type Route, type SendingRoute } from '../../../member/health/routes/route.ts';
 import { judgeTask } from '../../../member/health/tasks/judge.ts';
@@ -16,7 +17,7 @@ import {
 import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
-import { countedTasks, countersPath, type Ask, type CountedTask } from './answers.ts';
+import { listCounters, listCountersAndErrors, type CountedTask, type SurveyReader } from './requests.ts';
 import { CountedHistory } from './counted-task.ts';
 import { DefinitionCache } from './definitions.ts';
 import { originalWarnings, type RunningTask } from './original-warnings.ts';
@@ -84,8 +85,8 @@ export class Surveyor {
   }
 
   /** Reads the tasks' counters, and whatever else is due. `isOnce` is for a command, which has no later rounds. */
-  async read(ask: Ask, { report }: ServerFacts, isOnce = false): Promise<Result<void, string>> {
-    const list = await ask(countersPath + (report?.tasks ? '&fields=last-errors' : ''), countedTasks);
+  async read(ask: SurveyReader, { report }: ServerFacts, isOnce = false): Promise<ApiResult<void>> {
+    const list = await ask(report?.tasks ? listCountersAndErrors : listCounters);
     if (!list.ok) return list;
 
     const { body, bytes, serverAt } = list.value;

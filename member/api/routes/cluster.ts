@@ -73,6 +73,9 @@ export function getCluster<Field extends keyof ClusterBody>(fields: readonly Fie
   return read(clusterPath, clusterTable.pick(fields));
 }
 
+/** The member's list of members, with what it reports about itself. */
+export const getClusterView = getCluster(['state', 'cluster-id', 'member-id', 'members', 'warnings', 'report']);
+
 const memberAddresses = clusterBody
   .pick({ 'cluster-id': true, 'member-id': true, definitions: true })
   .extend({ members: z.array(clusterMember.pick({ id: true, api: true })) });

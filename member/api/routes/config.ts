@@ -17,6 +17,20 @@ export const getConfig = read(configPath, configBody);
 export const getConfigSection = (section: string) => readItem(sectionPath(section), configSection);
 export const getEffectiveConfig = read(effectiveConfigPath, effectiveConfig);
 
+/** Retention policies, by their database. */
+const policies = z.record(z.string(), z.array(z.string()).nullable()).nullish();
+
+/** The options of an `[[influxdb]]` section that say what the server subscribes to. */
+export const subscriptionOptions = z.object({
+  'disable-subscriptions': z.boolean().optional(),
+  subscriptions: policies,
+  'excluded-subscriptions': policies,
+});
+
+const influxSection = z.object({ elements: z.array(z.object({ options: subscriptionOptions.loose() })) });
+
+export const getInfluxConfig = readItem(sectionPath('influxdb'), influxSection);
+
 /** Adds elements to a `[[list]]` section with `add`, or removes them with `remove`. */
 export const updateConfigSection = (section: string, update: object) => change('POST', sectionPath(section), update);
 

@@ -1,11 +1,11 @@
 /**
  * The routes for templates, tasks and handlers, for clients that copy or compare definitions. They read exactly the
- * fields that define one. A list's items are not checked, so that one unreadable definition doesn't hide the others.
+ * fields that define one. Most lists leave their items unchecked, so that one unreadable definition doesn't hide the others.
  */
 import { z } from 'zod';
 import { handlerPath, handlersPath, segmentOf, tasksPath, templatesPath } from '../paths.ts';
-import { read, readItem } from './route.ts';
-import { dbrp, taskBody, templateBody, type TaskBody } from './tasks.ts';
+import { answeredWith, read, readItem } from './route.ts';
+import { createTask, dbrp, taskBody, templateBody, unlimited, type TaskBody } from './tasks.ts';
 import { handlerBody } from './topics.ts';
 
 export const templateSchema = z.object({ id: z.string(), type: z.string(), script: templateBody.shape.script });
@@ -30,9 +30,29 @@ export const handlerSchema = handlerBody.extend({
   options: z.record(z.string(), z.unknown()).nullable().default(null),
 });
 
+const definingFields: readonly (keyof TaskBody)[] = ['template-id', 'type', 'dbrps', 'script', 'status', 'vars'];
 const rawScripts = { 'script-format': 'raw' };
 
 export const getTaskDefinition = (id: string) => readItem(`${tasksPath}/${segmentOf(id)}`, taskSchema, rawScripts);
+
+/** Creates a task, and returns its definition as the server has completed it. */
+export const createTaskDefinition = (task: object) => answeredWith(taskSchema, createTask(task));
+
+/** Lists the definitions of all tasks in one response, which is checked as a whole. */
+export const listAllTaskDefinitions = read(tasksPath, z.object({ tasks: z.array(taskSchema) }), {
+  limit: unlimited,
+  ...rawScripts,
+  fields: definingFields,
+});
+
+const countedTasks = z.object({ tasks: z.array(taskSchema.extend({ stats: taskBody.shape.stats })) });
+
+/** The same with the tasks' statistics. */
+export const listCountedTaskDefinitions = read(tasksPath, countedTasks, {
+  limit: unlimited,
+  ...rawScripts,
+  fields: [...definingFields, 'stats'],
+});
 
 export function getTemplateDefinition(id: string) {
   return readItem(`${templatesPath}/${segmentOf(id)}`, templateSchema, rawScripts);

@@ -1,12 +1,15 @@
 /** The routes about the server itself (http-api.md#server). */
 import { z } from 'zod';
 import { loginReport } from '../login.ts';
-import { debugVarsPath, loginPath, pingPath } from '../paths.ts';
+import { debugVarsPath, loginPath, pingPath, subscriptionsPath } from '../paths.ts';
 import { FieldTable } from './field-table.ts';
-import { ignoredBody, read } from './route.ts';
+import { change, ignoredBody, read } from './route.ts';
 
 export const ping = read(pingPath, ignoredBody);
 export const getLogin = read(loginPath, loginReport);
+
+/** Makes the server update its subscriptions in InfluxDB now. */
+export const syncSubscriptions = change('POST', subscriptionsPath);
 
 const count = z.number().default(0);
 
