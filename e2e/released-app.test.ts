@@ -13,7 +13,7 @@ import { pastMeasurements } from '../electron/lab/measurement.ts';
 import { type Plan, storedPlan } from '../electron/lab/provisioning/plan.ts';
 import { readProfile } from '../electron/lab/profile/profile-file.ts';
 import { readScenario } from '../electron/lab/scenarios/scenario-file.ts';
-import { ConnectionBook } from '../electron/connections/connection-book.ts';
+import { ConnectionRegistry } from '../electron/connections/connection-registry.ts';
 import { readCopy } from '../electron/deploy/lab/copy-record.ts';
 import { encryptedSecrets } from '../electron/connections/secrets/encrypted-secrets.ts';
 import { DesktopSettings } from '../electron/window/desktop-settings.ts';
@@ -44,7 +44,7 @@ function valueOf<T>(result: Result<T, string>): T {
 
 const plan = async (): Promise<Plan> => valueOf(await readPlan(at('lab'))) ?? expect.unreachable();
 const secrets = () => encryptedSecrets(at('secrets.json'), { encrypt: (text) => Buffer.from(text), decrypt: String });
-const connections = () => ConnectionBook.open(at('connections.json'), secrets());
+const connections = () => ConnectionRegistry.open(at('connections.json'), secrets());
 const settings = () => settingsCalls(at('settings.json'));
 
 test.each(['ee50bb58', '5304132d'])('the plan from %s opens whole', async (release) => {
@@ -90,7 +90,7 @@ describe('files from 5304132d', () => {
       expect(users.users).toMatchObject([{ name: 'ann' }]);
       valueOf(await writeUserFile(at('member/users.json'), users));
       // The connection is named "version", so its secret must not be taken for the file's version.
-      expect(await (await connections()).secretsOf('version')).toEqual({ password: 'sample' });
+      expect(await (await connections()).loadSecrets('version')).toEqual({ password: 'sample' });
       valueOf(await secrets().set('other', 'x'));
     }
     for (const name of ['settings.json', 'desktop.json', 'member/users.json', 'secrets.json'])

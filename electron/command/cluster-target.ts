@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Address } from '../connections/address.ts';
-import { ConnectionBook } from '../connections/connection-book.ts';
+import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
@@ -26,7 +26,7 @@ interface TargetOrder {
 }
 
 interface OpenedConnection {
-  readonly book: ConnectionBook;
+  readonly book: ConnectionRegistry;
   readonly settings: ConnectionSettings;
 }
 
@@ -95,7 +95,7 @@ function withSkipVerify({ settings, secrets }: ClusterTarget, skipVerify: boolea
 }
 
 async function loadSecrets({ book, settings }: OpenedConnection): Promise<ClusterTarget> {
-  const secrets = await book.secretsOf(settings.name);
+  const secrets = await book.loadSecrets(settings.name);
   return { settings, secrets };
 }
 
@@ -106,7 +106,7 @@ export async function openConnection(cluster: NamedCluster, home: string): Promi
   if (!opened.ok) return opened;
 
   const { name, login, certificate } = opened.value.settings;
-  const secrets = await opened.value.book.secretsOf(name);
+  const secrets = await opened.value.book.loadSecrets(name);
   if (certificate !== null && typeof secrets.clientKey !== 'string')
     return err(`the client certificate key for ${name} is not in this computer's key store`);
 
@@ -124,7 +124,7 @@ async function loadConnection(
   typed = new Map<string, string>(),
 ): Promise<Result<OpenedConnection, string>> {
   const store = (await desktopSecrets()) ?? memorySecrets();
-  const book = await ConnectionBook.open(join(home, 'connections.json'), {
+  const book = await ConnectionRegistry.open(join(home, 'connections.json'), {
     ...store,
     get: async (key) => typed.get(key) ?? (await store.get(key)),
   });
@@ -136,7 +136,7 @@ async function loadConnection(
 }
 
 /** Finds a saved connection by its name, or the only one that has all of the addresses. */
-function findSaved(book: ConnectionBook, cluster: NamedCluster): Result<ConnectionSettings, string> {
+function findSaved(book: ConnectionRegistry, cluster: NamedCluster): Result<ConnectionSettings, string> {
   if ('connection' in cluster) {
     const { connection } = cluster;
     const settings = book.find(connection);

@@ -77,7 +77,7 @@ async function runRollout(order: RolloutOrder, context: Context): Promise<number
   let { isProduction } = saved;
   if (!order.isDryRun) {
     // Another saved connection may lead to this terminal's cluster.
-    const secrets = await book.secretsOf(saved.name);
+    const secrets = await book.loadSecrets(saved.name);
     const productionName = await checkTerminalRules({ settings: saved, secrets }, variables);
     if (!productionName.ok) return refuse(productionName.error, output);
     isProduction ||= productionName.value !== null;
@@ -86,7 +86,7 @@ async function runRollout(order: RolloutOrder, context: Context): Promise<number
   const settings = { ...saved, isProduction };
   const gateway = new ConnectionGateway({
     settings,
-    secrets: () => book.secretsOf(settings.name),
+    secrets: () => book.loadSecrets(settings.name),
     host: 'browser',
     version: programs.version,
     changesFile: join(home, 'changes.jsonl'),

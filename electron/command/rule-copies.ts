@@ -8,7 +8,7 @@ import { alertsIn } from '../../member/health/routes/outline.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
 import { ruleFacts, ruleId, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { shippedScript } from '../lab/data/rule-files.ts';
-import { compiler } from '../watch/outlines.ts';
+import { loadCompiler } from '../watch/outlines.ts';
 
 /** A project's script that was made from a shipped rule. It is outdated if the shipped rule has a newer version. */
 export interface RuleCopy {
@@ -20,7 +20,7 @@ export interface RuleCopy {
 
 /** Finds the copies in `tasks/`, and nowhere else, because the folder may be no project. */
 export async function findRuleCopies(folder: string, resources: string): Promise<Result<readonly RuleCopy[], string>> {
-  const { outlineOfTask } = await compiler();
+  const { outlineOfTask } = await loadCompiler();
   const firstAlertId = (id: string, script: string): string =>
     JSON.stringify(alertsIn(outlineOfTask({ id, script, isTemplate: true }))[0]?.id);
   const tasksDir = join(folder, 'tasks');

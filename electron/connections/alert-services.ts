@@ -42,8 +42,9 @@ export interface AlertService {
   readonly dropped: readonly string[];
 }
 
+/** What a server's configuration has for sending alerts. */
 export interface Services {
-  readonly all: readonly AlertService[];
+  readonly alertServices: readonly AlertService[];
   /** The other sections that are in use, each with the reason why it is not copied. */
   readonly others: readonly string[];
 }
@@ -51,18 +52,22 @@ export interface Services {
 const redacted = '[REDACTED]';
 const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
 
-/** With `keepsSecrets`, only the secrets that the API hides become placeholders. */
+/**
+ * Reads a server's alert services, with placeholders for their secrets. With `keepsSecrets`, only the secrets that
+ * the API hides become placeholders.
+ */
 export async function readServices(api: ApiClient, keepsSecrets = false): Promise<Result<Services, string>> {
   const config = await api.send(getConfig);
   if (!config.ok && config.error.code === 'malformed') return err(`${api.shown} does not show its configuration`);
   if (!config.ok) return err(config.error.message);
 
   const shown = optionsBySection(config.value);
-  return ok({ all: servicesIn(shown, keepsSecrets), others: othersIn(shown) });
+  return ok({ alertServices: parseServices(shown, keepsSecrets), others: describeOtherSections(shown) });
 }
 
+/** The services that are enabled. Empty if they could not be read. */
 export function usedIn(services: Result<Services, string>): readonly AlertService[] {
-  return services.ok ? services.value.all.filter(({ isUsed }) => isUsed) : [];
+  return services.ok ? services.value.alertServices.filter(({ isUsed }) => isUsed) : [];
 }
 
 /** Names the configuration that a copy of these services lacks. */
@@ -75,38 +80,44 @@ export function leftBehind(services: Result<Services, string>): readonly string[
   ];
 }
 
-function othersIn(shown: ShownSections): readonly string[] {
-  return Object.entries(shown).flatMap(([section, elements]) => {
-    const reason =
-      isSectionName(section) && sections[section].hasEffect
-        ? 'it would connect the copy to the same servers'
-        : "our members don't have this service";
-    return (isAlertService(section) ? [] : (elements ?? []))
-      .filter(({ enabled }) => enabled !== false)
-      .map((options) => {
-        const name = options['name'] ?? options['id'];
-        return `[${typeof name === 'string' && name !== '' ? `${section}/${name}` : section}]: ${reason}`;
-      });
-  });
+function describeOtherSections(shown: ShownSections): readonly string[] {
+  const lines: string[] = [];
+
+  for (const [section, elements = []] of Object.entries(shown)) {
+    if (isAlertService(section)) continue;
+
+    const isSupported = isSectionName(section) && sections[section].hasEffect;
+    const reason = isSupported
+      ? 'it would connect the copy to the same servers'
+      : "our members don't have this service";
+
+    for (const options of elements.filter(({ enabled }) => enabled !== false)) {
+      const name = options['name'] ?? options['id'];
+      const id = typeof name === 'string' && name !== '' ? `${section}/${name}` : section;
+      lines.push(`[${id}]: ${reason}`);
+    }
+  }
+
+  return lines;
 }
 
-function servicesIn(shown: ShownSections, keepsSecrets: boolean): readonly AlertService[] {
+function parseServices(shown: ShownSections, keepsSecrets: boolean): readonly AlertService[] {
   return Object.entries(handlerSections).flatMap(([section, { elementKey: key }]) => {
     const elements = shown[section] ?? [];
-    const services = elements.map((given): AlertService => {
-      const named = given[key ?? ''];
+    const services = elements.map((shownOptions): AlertService => {
+      const named = shownOptions[key ?? ''];
       const name = typeof named === 'string' ? named : '';
-      const { options, secrets, dropped } = cleanOptions(
-        section,
-        Object.entries(given).filter(([option]) => option !== key),
-        keepsSecrets,
-      );
+      const entries = Object.entries(shownOptions).filter(([option]) => option !== key);
+      const { options, secrets, dropped } = cleanOptions(section, entries, keepsSecrets);
+
       // If a config section has only one element (such as one Slack workspace), that element is implicitly the default.
       // In the lab, the section already has a built-in element, so the copy must be marked as the default explicitly.
       if (elements.length === 1 && 'default' in options) options['default'] = true;
+
       // HTTP POST endpoints can't be disabled, so the example endpoint that every Kapacitor has must be excluded by
       // name.
-      const isUsed = given['enabled'] !== false && !(name === 'example' && given['url'] === 'http://example.com');
+      const isExample = name === 'example' && shownOptions['url'] === 'http://example.com';
+      const isUsed = shownOptions['enabled'] !== false && !isExample;
       return {
         id: name === '' ? section : `${section}/${name}`,
         section,
@@ -117,17 +128,22 @@ function servicesIn(shown: ShownSections, keepsSecrets: boolean): readonly Alert
         dropped,
       };
     });
+
     // Copy the default element first, because a member rejects a second MQTT broker unless one of them is the default.
     return services.toSorted((a, b) => Number(b.options['default'] === true) - Number(a.options['default'] === true));
   });
 }
 
-function cleanOptions(section: string, given: readonly (readonly [string, WireValue])[], keepsSecrets: boolean) {
+/** Sorts a service's options into those that are copied, those that held a secret, and those that are dropped. */
+function cleanOptions(section: string, shownOptions: readonly (readonly [string, WireValue])[], keepsSecrets: boolean) {
   const options: Record<string, WireValue> = {};
-  const [secrets, dropped]: [string[], string[]] = [[], []];
-  for (const [name, value] of given) {
+  const secrets: string[] = [];
+  const dropped: string[] = [];
+
+  for (const [name, value] of shownOptions) {
     const field = optionAt(`${section}.${name}`)?.field;
     if (value === null) continue;
+
     const isSet = value !== false && value !== '';
     if (field === undefined || namesFile(name)) {
       const reason = field === undefined ? "our members don't have this option" : 'it names a file on the old server';
@@ -144,28 +160,32 @@ function cleanOptions(section: string, given: readonly (readonly [string, WireVa
       if (field.kind === 'string') options[name] = placeholderFor(section, name);
     }
   }
+
   return { options, secrets, dropped };
 }
 
 function cleanValue(value: WireValue): WireValue {
   if (isWireList(value)) return value.map(cleanValue);
   if (isWireObject(value))
-    return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, cleanValue(one)]));
+    return Object.fromEntries(Object.entries(value).map(([name, nested]) => [name, cleanValue(nested)]));
   if (typeof value !== 'string') return value;
   return cleanText(value).replaceAll(redacted, placeholder);
 }
 
 /** Configures the service on each member. If a member already uses the service, its settings are not overwritten. */
 export async function copyService(service: AlertService, targets: readonly CopyTarget[]): Promise<Copied> {
-  return combineCopies(
-    await Promise.all(targets.map(async ({ name, api }) => ({ ...(await copyTo(api, service)), target: name }))),
-  );
+  const copies = targets.map(async ({ name, api }) => {
+    const copied = await copyTo(api, service);
+    return { ...copied, target: name };
+  });
+  return combineCopies(await Promise.all(copies));
 }
 
 async function copyTo(api: ApiClient, { id, section, element, options }: AlertService): Promise<Copied> {
   const present = await readServices(api);
   if (!present.ok) return failedCopy(present.error);
-  const old = present.value.all.find((service) => service.id === id);
+
+  const old = present.value.alertServices.find((service) => service.id === id);
   if (old?.isUsed === true) {
     const shown = cleanOptions(section, Object.entries(options), false).options;
     const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });

@@ -8,6 +8,7 @@ import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster, type RemoteOptions } from './remote-cluster.ts';
 
+/** Clients for the members of one cluster. The caller must close it. */
 export interface AllMembers {
   /** Each is named by its address, which is the same in every run. */
   readonly reached: readonly ReachedMember[];
@@ -23,6 +24,7 @@ const reachLimitMs = 30_000;
 /** A busy member may need seconds to check a first login. */
 const stepLimitMs = 10_000;
 
+/** Finds all members, and connects to them. Fails if one doesn't respond, unless `allowsAway` is set. */
 export async function reachAllMembers(
   options: Pick<RemoteOptions, 'settings' | 'secrets' | 'store'>,
   auditOf: (member: string) => Audit,
@@ -38,11 +40,14 @@ export async function reachAllMembers(
     await store.until(() => cluster.isKnown, reachLimitMs);
   }
 
-  const addressOf = (name: string): string =>
-    (store.state.members.find((member) => member.name === name)?.api ?? name).replace(/^https?:\/\//, '');
+  const addressOf = (name: string): string => {
+    const member = store.state.members.find((candidate) => candidate.name === name);
+    return withoutScheme(member?.api ?? name);
+  };
+
   const { reached: named, away } = cluster.reached((name) => auditOf(addressOf(name)));
   const reached = named
-    .map(({ api }) => ({ name: api.shown.replace(/^https?:\/\//, ''), api }))
+    .map(({ api }) => ({ name: withoutScheme(api.shown), api }))
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const silent = store.state.members
     .filter(({ name }) => away.includes(name))
@@ -50,17 +55,29 @@ export async function reachAllMembers(
       url: api,
       problem: `${addressOf(name)} can't be used: ${reason ?? 'it is not responding'}`,
     }));
-  const problems = silent.map(({ problem }) => problem);
-  const advice = reached.length === 0 ? [] : ['To deploy to the other members, add --skip-unreachable.'];
-  const isRefused = silent.length > 0 && (!allowsAway || reached.length === 0);
-  const formed = isRefused ? err([...problems, ...advice].join('\n')) : await formOneCluster(reached, silent);
-  if (formed.ok) return ok({ reached, away: silent, ...formed.value, close: () => cluster.close() });
-  cluster.close();
-  return formed;
+
+  if (silent.length > 0 && (!allowsAway || reached.length === 0)) {
+    cluster.close();
+    const lines = silent.map(({ problem }) => problem);
+    if (reached.length > 0) lines.push('To deploy to the other members, add --skip-unreachable.');
+    return err(lines.join('\n'));
+  }
+
+  const checked = await checkMemberLists(reached, silent);
+  if (!checked.ok) {
+    cluster.close();
+    return checked;
+  }
+
+  return ok({ reached, away: silent, ...checked.value, close: () => cluster.close() });
+}
+
+function withoutScheme(url: string): string {
+  return url.replace(/^https?:\/\//, '');
 }
 
 /** Fails unless every member has listed the others, or is an original. A failed listing looks like a lone server. */
-async function formOneCluster(
+async function checkMemberLists(
   reached: readonly ReachedMember[],
   away: AllMembers['away'],
 ): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits'>, string>> {
@@ -72,13 +89,14 @@ async function formOneCluster(
     else if (list.error.code !== 'not-found')
       return err(`${name} does not list its cluster's members: ${failureCause(list.error)}`);
   }
-  const missing = lists
-    .flatMap(({ members }) => members)
-    .find(
-      ({ id, api }) =>
-        lists.every((one) => one['member-id'] !== id) && !away.some(({ url }) => url.endsWith(`//${api}`)),
-    );
+
+  const reachedIds = new Set(lists.map((list) => list['member-id']));
+  const isAway = (address: string): boolean => away.some(({ url }) => url.endsWith(`//${address}`));
+  const listed = lists.flatMap(({ members }) => members);
+  const missing = listed.find(({ id, api }) => !reachedIds.has(id) && !isAway(api));
   if (missing !== undefined) return err(`the member ${missing.api} was not reached; try again`);
-  const isCluster = lists.length === reached.length && new Set(lists.map((one) => one['cluster-id'])).size === 1;
+
+  const clusterIds = new Set(lists.map((list) => list['cluster-id']));
+  const isCluster = lists.length === reached.length && clusterIds.size === 1;
   return ok({ isCluster, limits: lists.flatMap(({ definitions }) => definitions ?? []) });
 }

@@ -1,7 +1,7 @@
 /** Records who changed what in a remote cluster, as one line of JSON for each request. It contains no secrets. */
 import { appendFile } from 'node:fs/promises';
 import { hostname, userInfo } from 'node:os';
-import { wholeTasksPath } from '../../member/api/paths.ts';
+import { tasksPath, wholeTasksPath } from '../../member/api/paths.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
 import { isObject } from '../../member/base/shape.ts';
 import type { ApiClient, Audit, Hidden, SentChange } from '../../member/api/client.ts';
@@ -16,6 +16,7 @@ interface Target {
   readonly command?: string;
 }
 
+/** Makes the audit for one member. It appends each change to `file`, with the definition before and after it. */
 export function changeLog(
   file: string,
   { name: cluster, user }: ConnectionSettings,
@@ -24,9 +25,12 @@ export function changeLog(
   return async (api, change) => {
     const { method, path, hidden } = change;
     const subject = subjectOf(change);
-    const before = subject && (await definitionAt(api, subject, hidden));
+    const before = subject && (await fetchRedacted(api, subject, hidden));
+
     return async (error) => {
-      const definition = subject && { ...subject, before, after: await definitionAt(api, subject, hidden) };
+      const after = subject && (await fetchRedacted(api, subject, hidden));
+      const definition = subject && { ...subject, before, after };
+
       const line = JSON.stringify({
         version: formatVersions.changeLog,
         at: new Date().toISOString(),
@@ -45,6 +49,7 @@ export function changeLog(
   };
 }
 
+/** The name of the user who is logged in to this computer. */
 export function accountName(): string {
   try {
     return userInfo().username;
@@ -56,23 +61,26 @@ export function accountName(): string {
 
 /** The task, template or handler that a request changes. Null if it changes something else. */
 function subjectOf({ path: sent, json }: SentChange): DefinitionName | null {
-  const path = sent.replace(wholeTasksPath, '/tasks');
-  const [, collection, topic, inPath] =
+  const path = sent.replace(wholeTasksPath, tasksPath);
+  const [, collection, topic, idInPath] =
     /^(\/tasks|\/templates|\/alerts\/topics\/([^/]+)\/handlers)(?:\/([^/?]+))?$/.exec(path) ?? [];
-  const id = inPath === undefined ? isObject(json) && json['id'] : decodeURIComponent(inPath);
+  const id = idInPath === undefined ? isObject(json) && json['id'] : decodeURIComponent(idInPath);
   if (collection === undefined || typeof id !== 'string') return null;
-  const kind = topic !== undefined ? 'handler' : collection === '/tasks' ? 'task' : 'template';
-  return { kind, id, topic: topic === undefined ? null : decodeURIComponent(topic) };
+
+  if (topic !== undefined) return { kind: 'handler', id, topic: decodeURIComponent(topic) };
+  return { kind: collection === tasksPath ? 'task' : 'template', id, topic: null };
 }
 
-/** Null if the member has no such definition. */
-async function definitionAt(
+/** Reads a definition, without its secrets. Null if the member has no such definition. */
+async function fetchRedacted(
   api: ApiClient,
   name: DefinitionName,
   hidden?: Hidden,
 ): Promise<Definition | 'unknown' | null> {
   const read = await fetchDefinition(api, name);
-  if (!read.ok || read.value === null) return read.ok ? null : 'unknown';
+  if (!read.ok) return 'unknown';
+  if (read.value === null) return null;
+
   const isMasked = isHandler(read.value) && hidden !== undefined && hidden.options.length > 0;
   return redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value);
 }

@@ -8,7 +8,7 @@ import { aConnection } from '../contract/testing/states.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
 import { reachAllMembers } from './all-members.ts';
-import { ConnectionBook, readConnections } from './connection-book.ts';
+import { ConnectionRegistry, readConnections } from './connection-registry.ts';
 import { realNetwork } from './probe/probe-network.ts';
 import { fromAnyMember } from './read-connection.ts';
 import { RemoteCluster } from './remote-cluster.ts';
@@ -66,7 +66,7 @@ const found = [{ url: 'http://127.0.0.1:2', id: 'b', clusterId: 'one', via: sett
 function aHome() {
   const home = mkdtempSync(join(tmpdir(), 'kl-found-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
-  const open = () => ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
+  const open = () => ConnectionRegistry.open(join(home, 'connections.json'), memorySecrets());
   return { open, file: join(home, 'found-members.json') };
 }
 

@@ -19,6 +19,7 @@ import { readServices, type Services } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 import { readInfluxSections } from './used-influx.ts';
 
+/** All that a copy of a cluster needs. */
 export interface ClusterSetup extends Definitions {
   /**
    * The alert services, or an error if the member refuses to list them. The definitions can be copied even
@@ -28,6 +29,7 @@ export interface ClusterSetup extends Definitions {
   readonly influx: InfluxSections;
 }
 
+/** Reads the definitions, the alert services and the subscription settings of a connection's cluster. */
 export function readConnection(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
@@ -45,7 +47,10 @@ export function readDeployedTask(
   return fromAnyMember(settings, secrets, (api) => readTaskVersion(api, id));
 }
 
-/** Without a login, which the address in an original's configuration may have. */
+/**
+ * Reads the address of the cluster's InfluxDB. It leaves out the login that an original's configuration may have
+ * there.
+ */
 export function readInfluxAddress(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
@@ -54,11 +59,13 @@ export function readInfluxAddress(
     const influx = await fetchInfluxSource(api);
     if (!influx.ok) return influx;
     if (influx.value === null) return err(`${api.shown} does not say which InfluxDB it uses`);
+
     const { origin, pathname } = new URL(influx.value.url);
     return ok(origin + pathname.replace(/\/$/, ''));
   });
 }
 
+/** Reads a task's script, databases and vars from one server. Null if it has no such task. */
 export async function readTaskVersion(api: ApiClient, id: string): Promise<Result<ScriptVersion | null, string>> {
   const task = await api.send(getTaskDefinition(id));
   if (task.ok) {
@@ -79,20 +86,24 @@ export async function fromAnyMember<T>(
   secrets: ConnectionSecrets,
   read: (api: ApiClient) => Promise<Result<T, string>>,
 ): Promise<Result<T, string>> {
-  const { tunnel: through, urls, found = [] } = settings;
+  const { tunnel: through, urls, found: foundMembers = [] } = settings;
   const entered = urls.map((url) => ({ url, via: url, clusterId: null }));
+  const remembered = foundMembers.filter(({ url }) => !urls.includes(url));
   const tunnel = through === null ? null : new TunnelKeeper(through, secrets.tunnelPassword ?? null, () => undefined);
+
   let last: Result<T, string> = err('this connection has no address');
   try {
-    for (const { url, via, clusterId } of [...entered, ...found.filter((one) => !urls.includes(one.url))]) {
+    for (const { url, via, clusterId } of [...entered, ...remembered]) {
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
+
       const access = accessTo(url, settingsFor(via, settings), secrets, entrance?.value ?? null);
-      const api = retryingClient(url, access);
-      const view =
-        clusterId === null ? null : await pollingClient(url, access).send(getCluster(['cluster-id']), quickRead);
-      if (view === null || (view.ok && view.value['cluster-id'] === clusterId))
+      const isMember = clusterId === null || (await confirmCluster(pollingClient(url, access), clusterId));
+      if (isMember) {
+        const api = retryingClient(url, access);
         last = api.ok ? await read(api.value) : api;
+      }
+
       access.agent.destroy();
       if (last.ok) return last;
     }
@@ -102,12 +113,20 @@ export async function fromAnyMember<T>(
   }
 }
 
+/** Whether a remembered address says that it still belongs to this cluster. */
+async function confirmCluster(api: ApiClient, clusterId: string): Promise<boolean> {
+  const cluster = await api.send(getCluster(['cluster-id']), quickRead);
+  return cluster.ok && cluster.value['cluster-id'] === clusterId;
+}
+
 async function readSetup(api: ApiClient, work: LongWork | undefined): Promise<Result<ClusterSetup, string>> {
-  const definitions = await withFluxTasks(await readDefinitions(api, work?.signal, work?.onProgress), api);
+  const tickDefinitions = await readDefinitions(api, work?.signal, work?.onProgress);
+  const definitions = await withFluxTasks(tickDefinitions, api);
   if (!definitions.ok) return definitions;
 
   const influx = await readInfluxSections(api);
   if (!influx.ok) return influx;
 
-  return ok({ ...definitions.value, services: await readServices(api), influx: influx.value });
+  const services = await readServices(api);
+  return ok({ ...definitions.value, services, influx: influx.value });
 }

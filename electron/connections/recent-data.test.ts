@@ -5,7 +5,7 @@ import { present } from '../../member/base/assert.ts';
 import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
 import { retryingClient } from '../watch/api-transport.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
-import { askingInflux } from './recent-data.ts';
+import { readFromInflux } from './recent-data.ts';
 
 let server: Server;
 let options: Record<string, unknown>;
@@ -29,7 +29,7 @@ afterEach(() => void server.close());
 
 const read = async (detour = null, access = {}) => {
   const api = retryingClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  return askingInflux(
+  return readFromInflux(
     (await fetchInfluxSource(present(api.ok ? api.value : undefined, 'the address is wrong'))).value,
     access,
     async () => ({ ok: true, value: detour }),

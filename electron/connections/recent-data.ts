@@ -4,8 +4,11 @@ import { chooseInflux, type InfluxAccess, type InfluxSource } from '../deploy/se
 import { askInflux, withoutLogin, type AskInflux } from '../watch/subscriptions.ts';
 import { agentFor, type Detour } from './access.ts';
 
-/** `used` is what a member says. It reveals only the address, so a login must be among what the user has given. */
-export async function askingInflux<T>(
+/**
+ * Connects to the cluster's InfluxDB, runs `read`, and disconnects. `used` is what a member says. It reveals only
+ * the address, so a login must be among what the user has given.
+ */
+export async function readFromInflux<T>(
   used: InfluxSource | null,
   access: InfluxAccess,
   detourTo: (url: string) => Promise<Result<Detour, string>>,
@@ -18,8 +21,10 @@ export async function askingInflux<T>(
   const { address = used?.url, skipVerify = false } = access;
   if (used !== null && address === used.url && used['needs-login'] && new URL(url).password === '')
     return err(`its InfluxDB at ${address} needs a login, which the members do not reveal`);
+
   const detour = await detourTo(withoutLogin(url));
   if (!detour.ok) return detour;
+
   const agent = agentFor(url, { ca: null, certificate: null, skipVerify }, detour.value);
   return read((statement) => askInflux(url, statement, { agent })).finally(() => agent.destroy());
 }

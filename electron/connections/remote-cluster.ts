@@ -7,6 +7,7 @@ import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import { getCluster, getClusterView } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ApiResult, Audit } from '../../member/api/client.ts';
+import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { ClusterWatch, quickRead, type Noticed } from '../watch/cluster-watch.ts';
 import type { Access } from '../watch/http-call.ts';
 import { MemberEndpoint } from '../watch/member-endpoint.ts';
@@ -34,7 +35,8 @@ import { fetchVendorList } from './vendor-list.ts';
 
 /** How often to check whether a member without cluster routes, such as Kapacitor 1.5.4, still responds. */
 const foreignEveryMs = 5_000;
-const [firstRetryMs, lastRetryMs] = [1_000, 30_000];
+const firstRetryMs = 1_000;
+const lastRetryMs = 30_000;
 /**
  * The assumed delay before the next owner takes over an alert. It is used only for display. The actual delay is in the
  * members' configuration, which is not read here.
@@ -52,10 +54,11 @@ export interface RemoteOptions {
   /** Is told which members are ours, so that it can follow their logs. */
   readonly logs?: RemoteLogs;
   /** Called with the cluster's members whenever they differ from `settings.found` or from the last call. */
-  readonly onFound?: (found: readonly FoundMember[]) => void;
+  readonly onFound?: (members: readonly FoundMember[]) => void;
 }
 
-interface Reached {
+/** One address of the cluster, and how the attempts to reach it have gone. */
+interface RemoteMember {
   readonly name: string;
   readonly url: string;
   /** The entered address through which it was found. It gets that one's login, and no other. */
@@ -82,37 +85,40 @@ interface Reached {
   probing: Promise<void> | null;
 }
 
+/** Starts to connect at once, and keeps the state store up to date until it is closed. */
 export class RemoteCluster {
   private readonly options: RemoteOptions;
-  private readonly members = new Map<string, Reached>();
+  private readonly members = new Map<string, RemoteMember>();
   private readonly watch: ClusterWatch;
   private readonly topics = new ForeignTopics();
   private readonly tunnel: TunnelKeeper | null;
-  private found: readonly FoundMember[];
+  private remembered: readonly FoundMember[];
   private eventsOneIn = 1;
   private isClosed = false;
 
   constructor(options: RemoteOptions) {
     const { store, settings, secrets, onNoticed } = options;
     this.options = options;
-    this.found = settings.found ?? [];
+    this.remembered = settings.found ?? [];
     this.tunnel =
       settings.tunnel === null
         ? null
-        : new TunnelKeeper(settings.tunnel, secrets.tunnelPassword ?? null, () => this.tunnelChanged());
+        : new TunnelKeeper(settings.tunnel, secrets.tunnelPassword ?? null, () => this.handleTunnelChange());
+
     this.watch = new ClusterWatch({
       store,
       delayPerMemberMs: () => usualDelayPerMemberMs,
-      canAnswer: (name) => memberState({ store }, name)?.process === 'running',
+      canAnswer: (name) => this.isRunning(name),
       causeOf: () => null,
       onObservations: onNoticed,
       onAlerts: () => undefined,
-      onView: (name, view) => this.viewed(name, view),
+      onView: (name, view) => this.handleView(name, view),
       onSampling: (oneIn) => {
         this.eventsOneIn = oneIn;
         this.showReach();
       },
     });
+
     // Remove members left over from an earlier connection. Otherwise they would count as known and never be watched.
     for (const { name } of store.state.members) store.change({ part: 'member-gone', name });
     for (const url of settings.urls) this.add(url, url);
@@ -155,22 +161,29 @@ export class RemoteCluster {
   /** An endpoint whose streams can't use up the sockets that watch the member. Null unless the member responds. */
   separateEndpoint(name: string): MemberEndpoint | null {
     const member = this.members.get(name);
-    if (member === undefined || memberState(this.options, name)?.process !== 'running') return null;
+    if (member === undefined || !this.isRunning(name)) return null;
+
     const { agent, headers } = this.newAccess(member);
     return new MemberEndpoint(member.url, { agent, headers: { ...headers, connection: 'close' } });
   }
 
   /** Finds a member by its name, by the `host:port` that is used for it, or by the one that its cluster lists. */
   nameAt(address: string): string | undefined {
-    const all = [...this.members.values()];
-    const listed = all.flatMap(({ view }) => view?.members ?? []).find(({ api }) => api === address);
-    const found = this.members.get(address) ?? all.find(({ url }) => new URL(url).host === address);
-    return this.options.store.state.members.find(({ id }) => id === listed?.id)?.name ?? found?.name;
+    const members = [...this.members.values()];
+
+    const listed = members.flatMap(({ view }) => view?.members ?? []).find(({ api }) => api === address);
+    const byListedId = this.options.store.state.members.find(({ id }) => id === listed?.id);
+    if (byListedId !== undefined) return byListedId.name;
+
+    const member = this.members.get(address) ?? members.find(({ url }) => new URL(url).host === address);
+    return member?.name;
   }
 
   /** The way to another server in the cluster's network. */
   async detourTo(url: string): Promise<Result<Detour, string>> {
-    const entrance = (await this.tunnel?.entranceTo(url)) ?? ok(null);
+    if (this.tunnel === null) return ok(null);
+
+    const entrance = await this.tunnel.entranceTo(url);
     return entrance.ok ? entrance : err(entrance.error.cause);
   }
 
@@ -179,14 +192,19 @@ export class RemoteCluster {
    * send goes through the member's audit.
    */
   reached(auditOf: (name: string) => Audit): RemoteMembers {
-    const known = this.options.store.state.members;
-    const running = known.filter(({ process }) => process === 'running');
-    const reached = [...this.members.values()].flatMap(({ name, url, access }) => {
-      const isUp = access !== null && running.some((member) => member.name === name);
-      const api = isUp ? retryingClient(url, { ...access, audit: auditOf(name) }) : null;
-      return api?.ok === true ? [{ name, api: api.value }] : [];
-    });
-    const away = known.filter(({ name }) => reached.every((member) => member.name !== name)).map(({ name }) => name);
+    const reached: ReachedMember[] = [];
+    for (const { name, url, access } of this.members.values()) {
+      if (access === null || !this.isRunning(name)) continue;
+
+      const api = retryingClient(url, { ...access, audit: auditOf(name) });
+      if (api.ok) reached.push({ name, api: api.value });
+    }
+
+    const shownMembers = this.options.store.state.members;
+    const running = shownMembers.filter(({ process }) => process === 'running');
+    const away = shownMembers
+      .filter(({ name }) => reached.every((member) => member.name !== name))
+      .map(({ name }) => name);
     const clusters = new Set(running.map(({ clusterId }) => clusterId));
     return { reached, away, isCluster: clusters.size === 1 && !clusters.has(null) };
   }
@@ -194,6 +212,7 @@ export class RemoteCluster {
   close(): void {
     this.isClosed = true;
     this.watch.dispose();
+
     for (const { name, timer, access } of this.members.values()) {
       this.options.logs?.close(name);
       if (timer !== null) clearTimeout(timer);
@@ -202,9 +221,18 @@ export class RemoteCluster {
     this.tunnel?.close();
   }
 
+  private isRunning(name: string): boolean {
+    return memberState(this.options, name)?.process === 'running';
+  }
+
+  /** Whether the member has been dropped, or the connection closed. Check this after each wait. */
+  private isGone(member: RemoteMember): boolean {
+    return this.isClosed || this.members.get(member.name) !== member;
+  }
+
   private add(url: string, via: string, recalled?: FoundMember): void {
     const name = nameFor(url, [...this.members.keys()]);
-    const member: Reached = {
+    const member: RemoteMember = {
       name,
       url,
       via,
@@ -221,56 +249,69 @@ export class RemoteCluster {
       timer: null,
       probing: null,
     };
+
     this.members.set(name, member);
     this.options.store.change({ part: 'member', value: { ...unknownMember(name, url), id: recalled?.id ?? null } });
     void this.tryNow(member);
   }
 
-  private tryNow(member: Reached): Promise<void> {
-    member.probing ??= this.tryToReach(member).finally(() => (member.probing = null));
+  private tryNow(member: RemoteMember): Promise<void> {
+    member.probing ??= this.tryToReach(member).finally(() => {
+      member.probing = null;
+    });
     return member.probing;
   }
 
-  private async tryToReach(member: Reached): Promise<void> {
-    const { store } = this.options;
+  private async tryToReach(member: RemoteMember): Promise<void> {
     if (member.timer !== null) clearTimeout(member.timer);
     member.timer = null;
+
     if (this.tunnel !== null) {
       const entrance = await this.tunnel.entranceTo(member.url);
-      if (this.isClosed || this.members.get(member.name) !== member) return;
+      if (this.isGone(member)) return;
       if (!entrance.ok) {
         const { cause, text } = entrance.error;
         const step = { id: 'tunnel', state: 'failed', detail: text, ms: null } as const;
         member.report = { url: member.url, at: Date.now(), steps: [step], cause, version: null };
         return this.retry(member);
       }
+
       if (JSON.stringify(entrance.value) !== JSON.stringify(member.detour)) member.access = null;
       member.detour = entrance.value;
     }
+
     const { url } = member;
-    const report = await this.probed(member);
-    if (this.isClosed || this.members.get(member.name) !== member) return;
+    const report = await this.probeMember(member);
+    if (this.isGone(member)) return;
+
     member.report = report;
     if (report.cause !== null && failedStep(report) !== 'login') this.recall(member);
+
     // A reopened tunnel has new local addresses. In that case `access` was cleared above, so `wasUp` is false and the
     // member is watched again at its new address.
-    const wasUp = member.access !== null && memberState({ store }, member.name)?.process === 'running';
+    const wasUp = member.access !== null && this.isRunning(member.name);
     this.showProcess(member, report.cause === null ? 'running' : 'unreachable', report.cause);
     if (report.cause !== null) return this.retry(member);
+
     member.failures = 0;
     member.nextTryAt = null;
     this.showReach();
-    if (wasUp) return member.isForeign === false ? undefined : this.readForeign(member);
+
+    if (wasUp) {
+      if (member.isForeign !== false) await this.readForeign(member);
+      return;
+    }
+
     member.access ??= this.newAccess(member);
     this.watch.open({ name: member.name, url, access: member.access });
   }
 
-  private newAccess({ url, via, detour }: Reached): Required<Access> {
+  private newAccess({ url, via, detour }: RemoteMember): Required<Access> {
     return accessTo(url, settingsFor(via, this.options.settings), this.options.secrets, detour);
   }
 
-  /** Drops a remembered member whose address now belongs to another cluster. */
-  private async probed(member: Reached): Promise<ProbeReport> {
+  /** Probes a member. A remembered one is dropped if its address now belongs to another cluster. */
+  private async probeMember(member: RemoteMember): Promise<ProbeReport> {
     const { url, via, detour } = member;
     const { settings, secrets, network } = this.options;
     const report = await probe({
@@ -282,57 +323,69 @@ export class RemoteCluster {
       stepLimitMs: this.options.stepLimitMs,
     });
     if (report.cause !== null || !member.isRecalled) return report;
+
     const access = this.newAccess(member);
     const view = await pollingClient(url, access).send(getCluster(['cluster-id']), quickRead);
     access.agent.destroy();
     if (!view.ok)
       return { ...report, cause: `It does not say whether it is still in this cluster: ${view.error.message}` };
+
     if (view.value['cluster-id'] === member.listedIn) member.isRecalled = false;
     else if (!this.isClosed) this.drop(member.name);
     return report;
   }
 
   /** If an entered address is down from the start, this adds the members that were found through it the last time. */
-  private recall(entered: Reached): void {
+  private recall(entered: RemoteMember): void {
     if (entered.listedIn !== null || memberState(this.options, entered.name)?.seenAt !== null) return;
-    for (const one of this.found.filter(({ via }) => via === entered.url)) {
+
+    for (const earlier of this.remembered.filter(({ via }) => via === entered.url)) {
       const { members } = this.options.store.state;
-      entered.listedIn = one.clusterId;
-      if (members.some(({ id }) => id === one.id)) continue;
-      if (one.url === entered.url) updateMember(this.options, entered.name, (shown) => ({ ...shown, id: one.id }));
-      else if (members.every(({ api }) => api !== one.url)) this.add(one.url, one.via, one);
+      entered.listedIn = earlier.clusterId;
+      if (members.some(({ id }) => id === earlier.id)) continue;
+
+      if (earlier.url === entered.url)
+        updateMember(this.options, entered.name, (shown) => ({ ...shown, id: earlier.id }));
+      else if (members.every(({ api }) => api !== earlier.url)) this.add(earlier.url, earlier.via, earlier);
     }
   }
 
+  /** Reports the cluster's members through `onFound`, once all are known and whenever they change. */
   private remember(): void {
-    const found = [...this.members.values()].flatMap(({ name, url, via, view, listedIn }) => {
-      const [id, clusterId] = [memberState(this.options, name)?.id, listedIn ?? view?.['cluster-id']];
-      return id && clusterId ? [{ url, id, clusterId, via }] : [];
-    });
-    if (!this.isKnown || JSON.stringify(found) === JSON.stringify(this.found)) return;
-    this.found = found;
-    this.options.onFound?.(found);
+    const members: FoundMember[] = [];
+    for (const { name, url, via, view, listedIn } of this.members.values()) {
+      const id = memberState(this.options, name)?.id;
+      const clusterId = listedIn ?? view?.['cluster-id'];
+      if (id && clusterId) members.push({ url, id, clusterId, via });
+    }
+    if (!this.isKnown || JSON.stringify(members) === JSON.stringify(this.remembered)) return;
+
+    this.remembered = members;
+    this.options.onFound?.(members);
   }
 
   /** Called when the probe succeeds but the member list can't be read. Such a member probably has no cluster routes. */
-  private async readForeign(member: Reached): Promise<void> {
+  private async readForeign(member: RemoteMember): Promise<void> {
     const endpoint = new MemberEndpoint(member.url, member.access ?? {});
     if (member.isForeign === null) {
       const answer = await endpoint.api.send(getClusterView, quickRead);
       // Don't fill the member's log with requests for routes that it doesn't have.
       if (!answer.ok && answer.error.code === 'not-found') this.watch.close(member.name);
     }
+
     const [view] = await Promise.all([
       member.hasVendorList ? fetchVendorList(endpoint) : null,
       this.topics.read(member.name, endpoint.api),
     ]);
-    if (this.isClosed || this.members.get(member.name) !== member) return;
+    if (this.isGone(member)) return;
+
     member.isForeign = true;
     member.hasVendorList = view !== null;
     this.tryAgainIn(member, foreignEveryMs);
     const { store } = this.options;
     const topics = this.topics.merged();
     if (JSON.stringify(topics) !== JSON.stringify(store.state.topics)) store.change({ part: 'topics', value: topics });
+
     if (view !== null) {
       updateMember(this.options, member.name, (shown) =>
         withClusterView(shown, view, nameOf(this.options), Date.now()),
@@ -342,7 +395,8 @@ export class RemoteCluster {
     this.showReach();
   }
 
-  private retry(member: Reached): void {
+  /** Shows the member as unreachable, and schedules the next probe with backoff. */
+  private retry(member: RemoteMember): void {
     // The member may be running a different version when it responds again.
     member.isForeign = null;
     member.hasVendorList = true;
@@ -350,6 +404,7 @@ export class RemoteCluster {
     this.watch.close(member.name);
     this.options.logs?.close(member.name);
     this.showProcess(member, 'unreachable', member.report?.cause ?? null);
+
     const waitMs = Math.min(lastRetryMs, firstRetryMs * 2 ** member.failures);
     member.nextTryAt = Date.now() + waitMs;
     this.tryAgainIn(member, waitMs);
@@ -357,16 +412,17 @@ export class RemoteCluster {
     this.showReach();
   }
 
-  private tryAgainIn(member: Reached, ms: number): void {
+  private tryAgainIn(member: RemoteMember, ms: number): void {
     if (this.isClosed) return;
     if (member.timer !== null) clearTimeout(member.timer);
     member.timer = setTimeout(() => void this.tryNow(member), ms);
   }
 
   /** Called after each attempt to read a member's list. A failed attempt triggers a probe to determine the cause. */
-  private viewed(name: string, view: ApiResult<ClusterView>): void {
+  private handleView(name: string, view: ApiResult<ClusterView>): void {
     const member = this.members.get(name);
     if (member === undefined) return;
+
     if (view.ok) {
       const wasOurs = member.isForeign === false;
       member.isForeign = false;
@@ -381,35 +437,50 @@ export class RemoteCluster {
     }
   }
 
-  private discover(asked: Reached, view: ClusterView): void {
-    const { name, url } = asked;
-    const { store } = this.options;
-    const own = view['member-id'];
-    const { protocol } = new URL(url);
-    const listedUrl = `${protocol}//${view.members.find(({ id }) => id === own)?.api ?? ''}`;
-    const isSame = (other: Reached): boolean => {
-      const id = memberState({ store }, other.name)?.id ?? null;
-      const wasFound = !this.options.settings.urls.includes(other.url);
-      return other === asked || id === own || (id === null && wasFound && other.url === listedUrl);
-    };
-    // If several addresses lead to one member, the first stays. The user's addresses come first, however slow they are.
-    for (const double of [...this.members.values()].filter(isSame).slice(1)) this.drop(double.name);
-    if (!this.members.has(name)) return;
-    // Members list each other in random order, but the UI and rollouts need a stable order.
-    for (const { id, api } of view.members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }))) {
-      const found = `${protocol}//${api}`;
-      const isKnown =
-        id === own ||
-        store.state.members.some((member) => member.id === id) ||
-        [...this.members.values()].some((member) => member.url === found);
-      if (!isKnown && URL.canParse(found)) this.add(found, asked.via);
-      // A member that is down can't give its ID, and would not be recognized in the others' lists.
-      const unnamed = store.state.members.find((member) => member.api === found && member.id === null);
-      if (unnamed !== undefined && store.state.members.every((member) => member.id !== id))
-        updateMember(this.options, unnamed.name, (shown) => ({ ...shown, id }));
-    }
+  /** Brings the connection's members in line with the list that one of them has returned. */
+  private discover(asked: RemoteMember, view: ClusterView): void {
+    this.dropDuplicates(asked, view);
+    if (!this.members.has(asked.name)) return;
+
+    this.addListed(asked, view);
     asked.view = view;
     this.dropRemoved();
+  }
+
+  /** If several addresses lead to one member, the first stays. The user's addresses come first, however slow they are. */
+  private dropDuplicates(asked: RemoteMember, view: ClusterView): void {
+    const askedId = view['member-id'];
+    const listedAddress = view.members.find(({ id }) => id === askedId)?.api ?? '';
+    const listedUrl = `${new URL(asked.url).protocol}//${listedAddress}`;
+
+    const sameMember = [...this.members.values()].filter((other) => {
+      const id = memberState(this.options, other.name)?.id ?? null;
+      if (other === asked || id === askedId) return true;
+
+      const wasEntered = this.options.settings.urls.includes(other.url);
+      return id === null && !wasEntered && other.url === listedUrl;
+    });
+
+    for (const duplicate of sameMember.slice(1)) this.drop(duplicate.name);
+  }
+
+  private addListed(asked: RemoteMember, view: ClusterView): void {
+    const { store } = this.options;
+    const { protocol } = new URL(asked.url);
+    // Members list each other in random order, but the UI and rollouts need a stable order.
+    const listed = view.members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }));
+
+    for (const { id, api } of listed) {
+      if (store.state.members.some((member) => member.id === id)) continue;
+
+      const url = `${protocol}//${api}`;
+      const isWatched = id === view['member-id'] || [...this.members.values()].some((member) => member.url === url);
+      if (!isWatched && URL.canParse(url)) this.add(url, asked.via);
+
+      // A member that is down can't give its ID, and would not be recognized in the others' lists.
+      const unnamed = store.state.members.find((member) => member.api === url && member.id === null);
+      if (unnamed !== undefined) updateMember(this.options, unnamed.name, (shown) => ({ ...shown, id }));
+    }
   }
 
   /** Drops members that their cluster no longer lists. Dead members are still listed, so they stay. */
@@ -418,8 +489,9 @@ export class RemoteCluster {
     for (const member of this.members.values()) {
       const id = memberState(this.options, member.name)?.id;
       const listsIt = ({ members }: ClusterView): boolean =>
-        members.some((one) => one.id === id || member.url.endsWith(`//${one.api}`));
+        members.some((listed) => listed.id === id || member.url.endsWith(`//${listed.api}`));
       member.listedIn ??= views.find((view) => view.members.length > 1 && listsIt(view))?.['cluster-id'] ?? null;
+
       // Only the lists from the member's original cluster count. A removed member still lists itself, but under a new
       // cluster ID.
       const ofCluster = views.filter((view) => view['cluster-id'] === member.listedIn);
@@ -431,6 +503,7 @@ export class RemoteCluster {
     const member = this.members.get(name);
     if (member === undefined) return;
     if (member.timer !== null) clearTimeout(member.timer);
+
     this.members.delete(name);
     this.topics.forget(name);
     this.watch.close(name);
@@ -440,33 +513,30 @@ export class RemoteCluster {
     this.showReach();
   }
 
-  private tunnelChanged(): void {
+  private handleTunnelChange(): void {
     if (this.isClosed) return;
     this.showReach();
     if (this.tunnel?.failure === null) void this.probeNow();
   }
 
-  private showProcess({ name }: Reached, process: LabMember['process'], reason: string | null): void {
-    updateMember(this.options, name, (shown) =>
-      shown.process === process && shown.reason === reason && process !== 'running'
-        ? shown
-        : {
-            ...shown,
-            process,
-            reason,
-            processSince: shown.process === process ? shown.processSince : Date.now(),
-            seenAt: process === 'running' ? Date.now() : shown.seenAt,
-          },
-    );
+  private showProcess({ name }: RemoteMember, process: LabMember['process'], reason: string | null): void {
+    updateMember(this.options, name, (shown) => {
+      const isSameProcess = shown.process === process;
+      if (isSameProcess && shown.reason === reason && process !== 'running') return shown;
+
+      const processSince = isSameProcess ? shown.processSince : Date.now();
+      const seenAt = process === 'running' ? Date.now() : shown.seenAt;
+      return { ...shown, process, reason, processSince, seenAt };
+    });
   }
 
+  /** What the page can't show, because all responding servers are originals. */
   private lacks(): ConnectionState['lacks'] {
-    const known = this.options.store.state.members;
-    const running = [...this.members.values()].filter(({ name }) =>
-      known.some((member) => member.name === name && member.process === 'running'),
-    );
+    const shownMembers = this.options.store.state.members;
+    const running = [...this.members.values()].filter(({ name }) => this.isRunning(name));
     if (running.length === 0 || running.some(({ isForeign }) => isForeign !== true)) return [];
-    const hasList = known.some(({ process, clusterState }) => process === 'running' && clusterState !== null);
+
+    const hasList = shownMembers.some(({ process, clusterState }) => process === 'running' && clusterState !== null);
     return hasList ? ['alerts'] : ['members', 'alerts'];
   }
 

@@ -5,7 +5,7 @@ import { listedWarnings } from '../../member/api/listed-warnings.ts';
 import { getInfluxConfig } from '../../member/api/routes/config.ts';
 import type { Place } from '../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../member/base/find-secrets.ts';
-import { err, ok } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabMember } from '../contract/state.ts';
 import type { InfluxAccess } from '../deploy/server/influx-access.ts';
 import { reportedWarning } from '../watch/member-reports.ts';
@@ -16,20 +16,20 @@ import { SubscriptionCheck, type Subscriber } from '../watch/survey/subscription
 import { Surveyor, type ServerFacts } from '../watch/survey/surveyor.ts';
 import { usedInflux, type UsedInflux } from './used-influx.ts';
 import type { ReadBudget } from './read-budget.ts';
-import { askingInflux } from './recent-data.ts';
+import { readFromInflux } from './recent-data.ts';
 import type { RemoteCluster } from './remote-cluster.ts';
 
 export interface SurveysOptions {
   readonly store: StateStore;
   readonly cluster: Pick<RemoteCluster, 'endpoint' | 'detourTo' | 'isForeign'>;
-  /** What the user has said about the way to InfluxDB. `used` is the one that a server names. */
-  readonly influxAccess: (used: UsedInflux | null) => InfluxAccess;
+  /** What the user has said about the way to InfluxDB. */
+  readonly influxAccess: () => InfluxAccess;
 }
 
-interface Surveyed {
+interface SurveyedServer {
   readonly surveyor: Surveyor;
   readonly subscriptions: SubscriptionCheck;
-  /** Null before the first round, and infinite during one. */
+  /** When the next round begins. Null before the first round, and infinite during one. */
   dueAt: number | null;
   error: string | null;
   influx: { readonly used: UsedInflux | null; readonly at: number } | null;
@@ -41,9 +41,10 @@ const configEveryMs = 120_000;
 /** Long enough for a node to fail for ten seconds, and for Telegraf to write once. */
 const secondLookMs = 11_000;
 
+/** Schedules the surveys of all originals and older members in one state store. */
 export class Surveys {
   readonly #options: SurveysOptions;
-  readonly #all = new Map<string, Surveyed>();
+  readonly #servers = new Map<string, SurveyedServer>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -51,36 +52,43 @@ export class Surveys {
     this.#options = options;
   }
 
-  /** For a window, or a command that keeps watching. All rounds but a server's first take turns with what the screens read. */
+  /**
+   * Surveys the servers again and again, for a window or a command that keeps watching. All rounds but a server's
+   * first take turns with what the screens read.
+   */
   follow(budgetOf: (member: string) => ReadBudget | null): void {
     this.#timer = setInterval(() => {
-      for (const [name, one] of this.#wanted())
-        if (Date.now() >= (one.dueAt ?? 0)) void this.#round(name, one, one.dueAt === null ? null : budgetOf(name));
+      for (const [name, server] of this.#updateServers()) {
+        if (server.dueAt === null) void this.#runRound(name, server, null);
+        else if (Date.now() >= server.dueAt) void this.#runRound(name, server, budgetOf(name));
+      }
     }, lookEveryMs);
   }
 
-  /** For a command. One reading shows what has always failed. A second shows what still does, and whether points arrive. */
+  /**
+   * Surveys the servers once, for a command. One reading shows what has always failed. If that leaves a doubt, a
+   * second shows what still does, and whether points arrive.
+   */
   async readNow(wait: (ms: number) => Promise<unknown> = delay): Promise<void> {
-    const readAll = async (): Promise<void> => {
-      await Promise.all(this.#wanted().map(([name, one]) => this.#round(name, one, null)));
-      // Only now are the IDs of all servers known.
-      for (const [name, one] of this.#wanted()) this.#show(name, one);
-    };
-    await readAll();
-    const isInDoubt = ([name, one]: readonly [string, Surveyed]): boolean =>
-      !this.#knownOf(name).report?.tasks &&
-      (one.surveyor.hasErrors || one.subscriptions.hasErrors || mayLackSubscription(one));
-    if (!this.#wanted().some(isInDoubt)) return;
+    await this.#readAll();
+
+    const servers = this.#updateServers();
+    if (!servers.some(([name, server]) => this.#needsSecondLook(name, server))) return;
+
     await wait(secondLookMs);
-    await readAll();
+    await this.#readAll();
   }
 
-  /** The app judges a surveyed server's tasks, so it is the app that must hear what is intended. False for any other server. */
+  /**
+   * Stops warning of what these tasks lack, because somebody has called it intended. Returns false if the server is
+   * not surveyed, and so must be told itself.
+   */
   accept(name: string, tasks: readonly string[]): boolean {
-    const one = this.#all.get(name);
-    if (one === undefined) return false;
-    one.surveyor.accept(tasks);
-    this.#show(name, one);
+    const server = this.#servers.get(name);
+    if (server === undefined) return false;
+
+    server.surveyor.accept(tasks);
+    this.#show(name, server);
     return true;
   }
 
@@ -89,78 +97,108 @@ export class Surveys {
     clearInterval(this.#timer);
   }
 
-  /** A server that is down keeps its last survey, and one that was upgraded loses it. */
-  #wanted(): readonly (readonly [string, Surveyed])[] {
+  /** Runs one round for each server. */
+  async #readAll(): Promise<void> {
+    const rounds = this.#updateServers().map(([name, server]) => this.#runRound(name, server, null));
+    await Promise.all(rounds);
+
+    // Only now are the IDs of all servers known.
+    for (const [name, server] of this.#updateServers()) this.#show(name, server);
+  }
+
+  #needsSecondLook(name: string, server: SurveyedServer): boolean {
+    if (this.#serverFacts(name).report?.tasks) return false;
+    return server.surveyor.hasErrors || server.subscriptions.hasErrors || mayLackSubscription(server);
+  }
+
+  /**
+   * Returns the servers to survey now, by name. One that is down keeps its last survey, and one that was upgraded
+   * loses it.
+   */
+  #updateServers(): readonly (readonly [string, SurveyedServer])[] {
     const { store, cluster } = this.#options;
-    return store.state.members.flatMap((member) => {
+    const servers: [string, SurveyedServer][] = [];
+
+    for (const member of store.state.members) {
       const { name, process, report, survey } = member;
+
       if (judgesItself(member)) {
-        this.#all.delete(name);
+        this.#servers.delete(name);
         if (survey !== undefined) updateMember(this.#options, name, ({ survey: _gone, ...rest }) => rest);
-        return [];
+      } else if (process !== 'running') {
+        this.#servers.get(name)?.surveyor.figures.expire();
+      } else if (report || cluster.isForeign(name)) {
+        const server = this.#servers.get(name) ?? newSurveyedServer();
+        this.#servers.set(name, server);
+        servers.push([name, server]);
       }
-      if (process !== 'running') this.#all.get(name)?.surveyor.figures.expire();
-      if (process !== 'running' || !(report || cluster.isForeign(name))) return [];
-      const one = this.#all.get(name) ?? unsurveyed();
-      this.#all.set(name, one);
-      return [[name, one] as const];
-    });
-  }
-
-  async #round(name: string, one: Surveyed, budget: ReadBudget | null): Promise<void> {
-    const [ask, startedAt] = [this.#asking(name, budget), Date.now()];
-    one.dueAt = Infinity;
-    const read = await one.surveyor.read(ask, this.#knownOf(name), this.#timer === undefined);
-    one.error = read.ok ? null : maskedText(read.error.message);
-    if (read.ok && this.#options.cluster.isForeign(name)) {
-      const error = await this.#readSubscriptions(name, one, ask);
-      one.influxError = error && maskedText(error);
-      if (mayLackSubscription(one)) one.surveyor.figures.hurry();
     }
-    // A node must fail for ten seconds, so two readings must not be closer than that, however late the first was answered.
-    one.dueAt = Math.max(startedAt, one.surveyor.readAt) + one.surveyor.everyMs;
-    this.#show(name, one);
+
+    return servers;
   }
 
-  /** Returns why they can't be read, or null. */
-  async #readSubscriptions(name: string, one: Surveyed, ask: SurveyReader): Promise<string | null> {
+  async #runRound(name: string, server: SurveyedServer, budget: ReadBudget | null): Promise<void> {
+    const ask = this.#makeReader(name, budget);
+    const startedAt = Date.now();
+    const isOnce = this.#timer === undefined;
+    server.dueAt = Infinity;
+
+    const read = await server.surveyor.read(ask, this.#serverFacts(name), isOnce);
+    server.error = read.ok ? null : maskedText(read.error.message);
+
+    if (read.ok && this.#options.cluster.isForeign(name)) {
+      const subscriptions = await this.#readSubscriptions(name, server, ask);
+      server.influxError = subscriptions.ok ? null : maskedText(subscriptions.error);
+      if (mayLackSubscription(server)) server.surveyor.figures.hurry();
+    }
+
+    // A node must fail for ten seconds, so two readings must not be closer than that, however late the first was answered.
+    server.dueAt = Math.max(startedAt, server.surveyor.readAt) + server.surveyor.everyMs;
+    this.#show(name, server);
+  }
+
+  async #readSubscriptions(name: string, server: SurveyedServer, ask: SurveyReader): Promise<Result<void, string>> {
     const { cluster, influxAccess } = this.#options;
-    if (one.surveyor.figures.shown === null) return 'the server does not tell its ID';
-    if (one.influx === null || Date.now() - one.influx.at > configEveryMs) {
+    if (server.surveyor.figures.shown === null) return err('the server does not tell its ID');
+
+    if (server.influx === null || Date.now() - server.influx.at > configEveryMs) {
       const section = await ask(getInfluxConfig);
       const api = memberState(this.#options, name)?.api ?? '';
-      one.influx = { used: section.ok ? usedInflux(section.value.body, api) : null, at: Date.now() };
+      server.influx = { used: section.ok ? usedInflux(section.value.body, api) : null, at: Date.now() };
     }
-    const read = await askingInflux(
-      one.influx.used,
-      influxAccess(one.influx.used),
+
+    return readFromInflux(
+      server.influx.used,
+      influxAccess(),
       (url) => cluster.detourTo(url),
-      (influx) => one.subscriptions.read(influx),
+      (influx) => server.subscriptions.read(influx),
     );
-    return read.ok ? null : read.error;
   }
 
-  #show(name: string, surveyed: Surveyed): void {
-    const { surveyor, subscriptions, error, influxError } = surveyed;
+  #show(name: string, server: SurveyedServer): void {
+    const { surveyor, subscriptions, error, influxError } = server;
     const { store, cluster } = this.#options;
     const member = memberState(this.#options, name);
     if (this.#isClosed || member?.process !== 'running' || judgesItself(member)) return;
+
     const { figures } = surveyor;
-    const { tasks, warnings } = surveyor.judge(this.#knownOf(name));
-    const ids = store.state.members.map((other) => this.#all.get(other.name)?.surveyor.figures.ids ?? []);
+    const { tasks, warnings } = surveyor.judge(this.#serverFacts(name));
+
+    const ids = store.state.members.map((other) => this.#servers.get(other.name)?.surveyor.figures.ids ?? []);
     const everyId = ids.every(({ length }) => length > 0) ? ids.flat() : null;
-    const ofInflux = influxError === null ? subscriptions.warnings(subscriberOf(surveyed), everyId) : [];
+    const subscriptionWarnings = influxError === null ? subscriptions.warnings(subscriberOf(server), everyId) : [];
     const listed = listedWarnings(
-      [...ofInflux, ...warnings],
+      [...subscriptionWarnings, ...warnings],
       () => 0,
       (id) => tasks.find((task) => task.id === id)?.name,
     );
+
     const survey = {
       isOriginal: cluster.isForeign(name),
       error,
       tasks,
       // The counters don't say when a trouble has begun.
-      warnings: listed.warnings.map((one) => reportedWarning(one, null)),
+      warnings: listed.warnings.map((warning) => reportedWarning(warning, null)),
       unlisted: listed['unlisted-warnings'],
       server: figures.shown,
       influxError,
@@ -168,14 +206,14 @@ export class Surveys {
     updateMember(this.#options, name, (shown) => ({ ...shown, survey }));
   }
 
-  #knownOf(name: string): ServerFacts {
+  #serverFacts(name: string): ServerFacts {
     const { store, cluster } = this.#options;
     const report = cluster.isForeign(name) ? null : (memberState(this.#options, name)?.report ?? null);
     return { report, topics: store.state.topics.map(({ topic }) => topic) };
   }
 
   /** A survey needs the size and the date of each response, so it takes them from the endpoint and checks them itself. */
-  #asking(name: string, budget: ReadBudget | null): SurveyReader {
+  #makeReader(name: string, budget: ReadBudget | null): SurveyReader {
     return async (request) => {
       const send = async () => {
         const endpoint = this.#isClosed ? null : this.#options.cluster.endpoint(name);
@@ -203,7 +241,7 @@ export class Surveys {
 
 const judgesItself = ({ report }: LabMember): boolean => report?.tasks?.states !== undefined;
 
-function subscriberOf({ surveyor, influx }: Surveyed): Subscriber {
+function subscriberOf({ surveyor, influx }: SurveyedServer): Subscriber {
   const { figures } = surveyor;
   // A server that doesn't subscribe, and has had points all the same, gets them from the writers.
   const needsSubscription = (place: Place): boolean =>
@@ -216,11 +254,11 @@ function subscriberOf({ surveyor, influx }: Surveyed): Subscriber {
   };
 }
 
-function mayLackSubscription(surveyed: Surveyed): boolean {
-  return surveyed.subscriptions.missing({ ...subscriberOf(surveyed), standsStill: () => true }).length > 0;
+function mayLackSubscription(server: SurveyedServer): boolean {
+  return server.subscriptions.missing({ ...subscriberOf(server), standsStill: () => true }).length > 0;
 }
 
-function unsurveyed(): Surveyed {
+function newSurveyedServer(): SurveyedServer {
   const parts = { surveyor: new Surveyor(() => Date.now()), subscriptions: new SubscriptionCheck() };
   return { ...parts, dueAt: null, error: null, influx: null, influxError: null };
 }

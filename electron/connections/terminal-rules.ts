@@ -24,6 +24,7 @@ const terminalRules = z.object({
   members: z.array(z.object({ url: z.string(), clusterId: z.string().nullable() })),
 });
 
+type GuardedMember = z.infer<typeof terminalRules>['members'][number];
 type Variables = Readonly<Record<string, string | undefined>>;
 type Target = ApiClient | { readonly settings: ConnectionSettings; readonly secrets: ConnectionSecrets };
 
@@ -37,48 +38,64 @@ export function rulesVariable(
   return { [variable]: JSON.stringify({ name, isReadOnly, isProduction, members: relayed }) };
 }
 
-/** Call this before a change. Fails if the terminal forbids it. Otherwise, returns the name that the user must type, or null. */
+/**
+ * Checks whether this terminal allows a change to the target, and fails if not. Otherwise, returns the name that the
+ * user must type to confirm it, or null if no confirmation is needed.
+ */
 export async function checkTerminalRules(target: Target, variables: Variables): Promise<Result<string | null, string>> {
   const text = variables[variable];
   if (!text) return ok(null);
+
   const json = parseJson(text);
   const rules = terminalRules.safeParse(json.ok ? json.value : null).data;
   if (rules === undefined) return err(`${variable} is damaged, so nothing was changed; open a new terminal`);
+
   const { name, isReadOnly, isProduction, members } = rules;
   if (!isReadOnly && !isProduction) return ok(null);
-  const [guarded, changed] = await Promise.all([Promise.all(members.map(idOfMember)), idsOf(target)]);
-  const isSame = changed.some((id) => id !== null && guarded.includes(id));
-  const isKnown = !guarded.includes(null) && changed.some((id) => id !== null);
-  if (isKnown && !isSame) return ok(null);
+
+  const relation = await compareClusters(members, target);
+  if (relation === 'other') return ok(null);
   if (!isReadOnly) return ok(name);
-  const doubt = ". A server has not told its ID, so this may be that cluster; if it isn't, use another shell";
-  return err(`${name} is read-only, so nothing was changed${isSame ? '' : doubt}`);
+
+  const refusal = `${name} is read-only, so nothing was changed`;
+  if (relation === 'same') return err(refusal);
+  return err(`${refusal}. A server has not told its ID, so this may be that cluster; if it isn't, use another shell`);
 }
 
-async function idOfMember({
-  url,
-  clusterId,
-}: z.infer<typeof terminalRules>['members'][number]): Promise<string | null> {
+/** Finds out whether the target is the terminal's own cluster. */
+async function compareClusters(
+  members: readonly GuardedMember[],
+  target: Target,
+): Promise<'same' | 'other' | 'unknown'> {
+  const askingGuarded = Promise.all(members.map(fetchGuardedId));
+  const [guarded, targeted] = await Promise.all([askingGuarded, fetchTargetIds(target)]);
+  const guardedIds = guarded.filter((id) => id.ok).map((id) => id.value);
+  const targetIds = targeted.filter((id) => id.ok).map((id) => id.value);
+
+  if (targetIds.some((id) => guardedIds.includes(id))) return 'same';
+  return guardedIds.length === members.length && targetIds.length > 0 ? 'other' : 'unknown';
+}
+
+/** Asks for a member's cluster ID, and falls back on the one that was known when the terminal opened. */
+async function fetchGuardedId({ url, clusterId }: GuardedMember): Promise<Result<string, string>> {
   const api = retryingClient(url);
-  return (api.ok ? await clusterIdOf(api.value) : null) ?? clusterId;
+  const current = api.ok ? await fetchClusterId(api.value) : api;
+  return current.ok || clusterId === null ? current : ok(clusterId);
 }
 
-/** Each address is asked, because each original is a cluster of its own. */
-async function idsOf(target: Target): Promise<readonly (string | null)[]> {
-  if (target instanceof ApiClient) return [await clusterIdOf(target)];
+/** Asks each of the target's addresses for its cluster ID, because each original is a cluster of its own. */
+async function fetchTargetIds(target: Target): Promise<readonly Result<string, string>[]> {
+  if (target instanceof ApiClient) return [await fetchClusterId(target)];
+
   const { settings, secrets } = target;
-  const read = async (api: ApiClient): Promise<Result<string, string>> => {
-    const id = await clusterIdOf(api);
-    return id === null ? err(`${api.shown} does not tell its ID`) : ok(id);
-  };
-  const ids = await Promise.all(settings.urls.map((url) => fromAnyMember({ ...settings, urls: [url] }, secrets, read)));
-  return ids.map((id) => (id.ok ? id.value : null));
+  const ids = settings.urls.map((url) => fromAnyMember({ ...settings, urls: [url] }, secrets, fetchClusterId));
+  return Promise.all(ids);
 }
 
-async function clusterIdOf(api: ApiClient): Promise<string | null> {
+async function fetchClusterId(api: ApiClient): Promise<Result<string, string>> {
   const cluster = await api.send(getCluster(['cluster-id']));
-  if (cluster.ok) return cluster.value['cluster-id'];
+  if (cluster.ok) return ok(cluster.value['cluster-id']);
 
   const vars = await api.send(getDebugVars(['cluster_id']));
-  return vars.ok ? vars.value.cluster_id : null;
+  return vars.ok ? ok(vars.value.cluster_id) : err(`${api.shown} does not tell its ID`);
 }

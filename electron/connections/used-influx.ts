@@ -8,18 +8,24 @@ import { couldNotCheck } from '../deploy/server/read-failure.ts';
 import { subscribes, type InfluxSections } from '../contract/influx-sections.ts';
 import { defaultInflux, influxAt, seenFromHere, type InfluxSource } from '../deploy/server/influx-access.ts';
 
+/** A server's default InfluxDB, and whether the server is configured to subscribe to a database there. */
 export type UsedInflux = InfluxSource & { subscribes(place: Place): boolean };
 
-/** `api` is the server's address. Null if it has no InfluxDB. */
+/**
+ * Finds the default InfluxDB in a server's configuration. `api` is the server's address. Null if it has no InfluxDB.
+ */
 export function usedInflux({ elements }: ResponseTo<typeof getInfluxConfig>, api: string): UsedInflux | null {
-  const all = elements.map(({ options }) => options);
-  const options = defaultInflux(all);
+  const options = defaultInflux(elements.map((element) => element.options));
   const source = seenFromHere(influxAt(options), api);
   if (options === undefined || source === null) return null;
+
   return { ...source, subscribes: (place) => subscribes(options, place) };
 }
 
-/** Empty if the server doesn't show its configuration to this login. A copy's writes then never come back. */
+/**
+ * Reads what a server subscribes to in each of its InfluxDBs. Empty if the server doesn't show its configuration to
+ * this login. A copy's writes then never come back.
+ */
 export async function readInfluxSections(api: ApiClient): Promise<Result<InfluxSections, string>> {
   const section = await api.send(getInfluxConfig);
   if (!section.ok && isUnavailable(section.error)) return ok([]);
@@ -27,11 +33,18 @@ export async function readInfluxSections(api: ApiClient): Promise<Result<InfluxS
 
   const enabled = section.value.elements.map(({ options }) => options).filter((options) => options['enabled'] === true);
   const usual = defaultInflux(enabled);
-  const sections = enabled.map((options) => ({
-    ...subscriptionOptions.parse(options),
-    clusters: enabled
-      .filter((other) => influxAt(other)?.url === influxAt(options)?.url)
-      .flatMap((other) => [String(other['name']), ...(other === usual ? [''] : [])]),
-  }));
+  const sections = enabled.map((options) => {
+    const sameServer = enabled.filter((other) => influxAt(other)?.url === influxAt(options)?.url);
+
+    const clusters: string[] = [];
+    for (const other of sameServer) {
+      clusters.push(String(other['name']));
+      // A script reaches the default one without a name too.
+      if (other === usual) clusters.push('');
+    }
+
+    return { ...subscriptionOptions.parse(options), clusters };
+  });
+
   return ok(sections);
 }

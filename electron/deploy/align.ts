@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { alertsIn } from '../../member/health/routes/outline.ts';
 import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
-import { compiler } from '../watch/outlines.ts';
+import { loadCompiler } from '../watch/outlines.ts';
 import { isSameDefinition, keyOfName, flattenDefinitions, nameOfDefinition, taskFacts } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import { withTaskSharing } from './server/task-sharing.ts';
@@ -49,7 +49,7 @@ export interface ReadContent {
 
 /** `sharesHandlers` means that the members form a cluster, in which all of them have the same handlers. */
 export async function compareContents(read: readonly ReadContent[], sharesHandlers = true): Promise<Comparison> {
-  const { outlineOfTask } = await compiler();
+  const { outlineOfTask } = await loadCompiler();
   const hasAlerts = (task: Task): boolean => alertsIn(outlineOfTask(task)).length > 0;
   const contents = read.flatMap(({ content }) => (content.ok ? [content.value] : []));
   const unread = read.flatMap(({ name, content }) => (content.ok ? [] : [{ member: name, reason: content.error }]));

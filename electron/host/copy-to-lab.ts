@@ -19,7 +19,7 @@ import type { LabFolder } from '../lab/storage/lab-folder.ts';
 import { copyService, leftBehind, usedIn, type AlertService } from '../connections/alert-services.ts';
 import type { ClusterSetup } from '../connections/read-connection.ts';
 import { recordCopy } from '../deploy/lab/copy-record.ts';
-import { compiler, inTurns } from '../watch/outlines.ts';
+import { loadCompiler, inTurns } from '../watch/outlines.ts';
 import { connectControl } from './control/control-client.ts';
 
 const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => usedIn(services);
@@ -75,7 +75,7 @@ export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): Clust
     handlers: setup.handlers.filter(({ id, topic }) => isChosen('handler', id, topic)),
     unreadable: [],
     influx: setup.influx,
-    services: ok({ all: servicesOf(setup).filter(({ id }) => isChosen('config', id)), others: [] }),
+    services: ok({ alertServices: servicesOf(setup).filter(({ id }) => isChosen('config', id)), others: [] }),
   };
 }
 
@@ -144,7 +144,7 @@ export async function copyIntoLab(
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
   const caveats = new Map<string, string | undefined>();
-  const { outlineOfTask } = await compiler();
+  const { outlineOfTask } = await loadCompiler();
   await inTurns(setup.tasks, (task) =>
     caveats.set(task.id, caveatOf(task, outlineOfTask(task), plan.value?.data.kind ?? 'none')),
   );

@@ -16,7 +16,7 @@ import type { Programs } from '../system/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './transport/channel-server.ts';
 import { ClusterListWatch, listClusters } from './cluster-list.ts';
-import { ConnectionBook } from '../connections/connection-book.ts';
+import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import type { SecretStore } from '../connections/secrets/secret-store.ts';
@@ -51,7 +51,7 @@ export class PageHost implements WireServer {
   private readonly options: PageHostOptions;
   private readonly home: string;
   private readonly gateways: LabGateway[];
-  private readonly book: ConnectionBook;
+  private readonly book: ConnectionRegistry;
   private readonly connections = new Map<string, ConnectionGateway>();
   private readonly wire: WireServer;
   private film: string | null;
@@ -59,7 +59,7 @@ export class PageHost implements WireServer {
   private constructor(
     options: PageHostOptions,
     home: string,
-    book: ConnectionBook,
+    book: ConnectionRegistry,
     first: LabGateway,
     supervisor: number | null,
   ) {
@@ -135,7 +135,7 @@ export class PageHost implements WireServer {
     const { kind, programs, onTrouble } = this.options;
     const gateway = new ConnectionGateway({
       settings,
-      secrets: () => this.book.secretsOf(name),
+      secrets: () => this.book.loadSecrets(name),
       onFound: (found) =>
         void this.book
           .remember(settings, found)
@@ -262,9 +262,9 @@ export class PageHost implements WireServer {
   }
 }
 
-async function openBook({ secrets, onTrouble }: PageHostOptions, home: string): Promise<ConnectionBook> {
+async function openBook({ secrets, onTrouble }: PageHostOptions, home: string): Promise<ConnectionRegistry> {
   const store = secrets ?? (await desktopSecrets()) ?? memorySecrets();
-  const book = await ConnectionBook.open(join(home, 'connections.json'), store);
+  const book = await ConnectionRegistry.open(join(home, 'connections.json'), store);
   if (book.trouble !== null) onTrouble(book.trouble);
   return book;
 }

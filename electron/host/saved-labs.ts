@@ -5,7 +5,7 @@ import { join, resolve, sep } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { ConnectionBook } from '../connections/connection-book.ts';
+import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { readProjectRecord } from '../lab/project/project-record.ts';
 import { foreignFolder, labFiles, lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
@@ -106,6 +106,6 @@ async function movePaths(file: string, from: string, to: string): Promise<void> 
 
 /** A lab can't have one of these names. */
 export async function connectionNames(home: string): Promise<readonly string[]> {
-  const book = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
+  const book = await ConnectionRegistry.open(join(home, 'connections.json'), memorySecrets());
   return book.all.map(({ name }) => name);
 }

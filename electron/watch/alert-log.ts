@@ -388,7 +388,7 @@ function copyOf(record: AlertRecord): AlertRecord {
  * Migrates a record from an earlier version's journal. Earlier versions did not store `owners` or `facts`, and did not
  * mark failed attempts. They also wrongly marked an event as lost if it had been handled before a restart.
  */
-export function asWrittenToday(record: AlertRecord): AlertRecord {
+export function migrateAlertRecord(record: AlertRecord): AlertRecord {
   const steps = record.steps.map((step) => (isOldFailure(step) ? { ...step, did: 'failed' as const } : step));
   const published = steps.find(({ did }) => did === 'published');
   const stored: Partial<AlertRecord> = record;

@@ -4,13 +4,13 @@ import type { Outline } from '../../member/health/routes/outline.ts';
 import type { TaskToOutline } from '../../member/tasks/outline-task.ts';
 
 /** Loads the code that compiles and outlines scripts. */
-export const compiler = () => import('../../member/tasks/outline-task.ts');
+export const loadCompiler = () => import('../../member/tasks/outline-task.ts');
 /** Loads the code that follows alerts through handlers. */
-export const routing = () => import('../../member/handlers/routes/routes.ts');
+export const loadRouting = () => import('../../member/handlers/routes/routes.ts');
 
 /** Compiles a task's script, and returns what it reads and where its alerts go. */
-export async function outlined(task: TaskToOutline): Promise<Outline> {
-  const { outlineOfTask } = await compiler();
+export async function compileOutline(task: TaskToOutline): Promise<Outline> {
+  const { outlineOfTask } = await loadCompiler();
   return outlineOfTask(task);
 }
 

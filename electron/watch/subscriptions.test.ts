@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { dropStatement, dropSubscription, sentCounts, sentKey, subscriptionsTo } from './subscriptions.ts';
+import { dropStatement, dropSubscription, fetchSentCounts, sentKey, fetchSubscriptionsTo } from './subscriptions.ts';
 
 /** The fake InfluxDB's responses, keyed by the beginning of the statement. */
 let answers: Record<string, { status: number; body: string }> = {};
@@ -35,7 +35,7 @@ describe('subscriptions to an address', () => {
       ['autogen', 'shared', 'ALL', ['http://127.0.0.1:9095', 'http://127.0.0.1:9092']],
       ['week', 'kapacitor-b', 'ANY', ['http://127.0.0.1:9095']],
     ]);
-    expect(await subscriptionsTo(url, 'http://127.0.0.1:9095')).toEqual({
+    expect(await fetchSubscriptionsTo(url, 'http://127.0.0.1:9095')).toEqual({
       ok: true,
       value: [
         { database: 'telegraf', retentionPolicy: 'autogen', name: 'kapacitor-b' },
@@ -63,14 +63,14 @@ describe('subscriptions to an address', () => {
     const series = [total, row('a', 30), row('b', 12)];
     answers['SHOW STATS'] = { status: 200, body: JSON.stringify({ results: [{ series }] }) };
     const key = sentKey({ database: 'telegraf', retentionPolicy: 'autogen', name: 'k' });
-    expect([...(await sentCounts(url))]).toEqual([[key, { points: 42, failures: 4 }]]);
+    expect([...(await fetchSentCounts(url))]).toEqual([[key, { points: 42, failures: 4 }]]);
     answers['SHOW STATS'] = { status: 403, body: '{"error":"not allowed"}' };
-    expect((await sentCounts(url)).size).toBe(0);
+    expect((await fetchSentCounts(url)).size).toBe(0);
   });
 
   test('errors name the statement when there is no answer, an unexpected one or a refusal', async () => {
     const errorOf = async (): Promise<string> => {
-      const found = await subscriptionsTo(url, 'x');
+      const found = await fetchSubscriptionsTo(url, 'x');
       return found.ok ? '' : found.error;
     };
     expect(await errorOf()).toBe('InfluxDB responded to SHOW SUBSCRIPTIONS with status 404: ');
@@ -78,7 +78,7 @@ describe('subscriptions to an address', () => {
     expect(await errorOf()).toBe('InfluxDB responded to SHOW SUBSCRIPTIONS with status 200: <html>');
     answers['SHOW'] = { status: 200, body: '{"results":[{"error":"not allowed"}]}' };
     expect(await errorOf()).toBe('InfluxDB refused SHOW SUBSCRIPTIONS: not allowed');
-    expect(await subscriptionsTo('http://127.0.0.1:1', 'x')).toMatchObject({
+    expect(await fetchSubscriptionsTo('http://127.0.0.1:1', 'x')).toMatchObject({
       ok: false,
       error: expect.stringContaining('is not responding'),
     });

@@ -39,7 +39,7 @@ const answerShape = z.object({
  * Returns the subscriptions whose only destination is `destination`. Subscriptions that also have other destinations
  * are excluded, because they must not be dropped.
  */
-export async function subscriptionsTo(
+export async function fetchSubscriptionsTo(
   influx: string,
   destination: string,
 ): Promise<Result<readonly Subscription[], string>> {
@@ -54,11 +54,11 @@ export async function subscriptionsTo(
 
 /** Lists all subscriptions of the InfluxDB at this URL. */
 export function listSubscriptions(influx: string): Promise<Result<readonly FullSubscription[], string>> {
-  return subscriptionsIn((statement) => askInflux(influx, statement));
+  return querySubscriptions((statement) => askInflux(influx, statement));
 }
 
 /** Like `listSubscriptions`, for a caller that has its own way to InfluxDB. */
-export async function subscriptionsIn(ask: AskInflux): Promise<Result<readonly FullSubscription[], string>> {
+export async function querySubscriptions(ask: AskInflux): Promise<Result<readonly FullSubscription[], string>> {
   const listed = await ask('SHOW SUBSCRIPTIONS');
   if (!listed.ok) return listed;
 
@@ -89,7 +89,7 @@ export interface SentCount {
  * Returns each subscription's send counts since InfluxDB started, keyed by `sentKey`. Empty if the user does not have
  * permission to read InfluxDB's statistics.
  */
-export async function sentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
+export async function fetchSentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
   const stats = await askInflux(influx, subscriberStatistics);
   return sentCountsIn(stats.ok ? stats.value : []);
 }
@@ -132,14 +132,14 @@ export async function dropSubscription(influx: string, subscription: Subscriptio
 
 /** The InfluxQL statement that drops a subscription. */
 export function dropStatement({ database, retentionPolicy, name }: Subscription): string {
-  return `DROP SUBSCRIPTION ${quoted(name)} ON ${quoted(database)}.${quoted(retentionPolicy)}`;
+  return `DROP SUBSCRIPTION ${quoteIdentifier(name)} ON ${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}`;
 }
 
 /** The InfluxQL statement that recreates a dropped subscription. */
 export function createStatement({ mode, destinations, ...subscription }: FullSubscription): string {
   const { database, retentionPolicy, name } = subscription;
   const list = destinations.map((destination) => `'${destination.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`);
-  return `CREATE SUBSCRIPTION ${quoted(name)} ON ${quoted(database)}.${quoted(retentionPolicy)} DESTINATIONS ${mode} ${list.join(', ')}`;
+  return `CREATE SUBSCRIPTION ${quoteIdentifier(name)} ON ${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)} DESTINATIONS ${mode} ${list.join(', ')}`;
 }
 
 /** The address without a user name and password, for messages and command lines. */
@@ -148,7 +148,7 @@ export function withoutLogin(url: string): string {
 }
 
 /** Quotes a name for use in an InfluxQL statement. */
-export function quoted(name: string): string {
+export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n')}"`;
 }
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { safeStorage } from 'electron';
 import { labHome } from '../lab/storage/lab-files.ts';
 import { encryptedSecrets } from '../connections/secrets/encrypted-secrets.ts';
-import { keyStoreOf } from '../connections/secrets/key-store.ts';
+import { wrapSafeStorage } from '../connections/secrets/key-store.ts';
 import { onDemandSecrets } from '../connections/secrets/on-demand-secrets.ts';
 import type { SecretStore } from '../connections/secrets/secret-store.ts';
 
 /** Call this when the app is ready. */
 export function systemSecrets(): SecretStore {
-  const keyStore = keyStoreOf(safeStorage, process.platform);
+  const keyStore = wrapSafeStorage(safeStorage, process.platform);
   return onDemandSecrets(encryptedSecrets(join(labHome(), 'secrets.json'), keyStore), keyStore.isAvailable);
 }

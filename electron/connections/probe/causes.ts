@@ -1,6 +1,6 @@
 /** Explains why a step of a connection probe probably failed, and what to do about it. */
 import type { ProbeStepName } from '../../contract/connections.ts';
-import type { StepFailure } from './probe.ts';
+import type { ProbeError } from './probe.ts';
 
 interface Place {
   readonly host: string;
@@ -15,7 +15,7 @@ const localNetworkAdvice =
 /** The likely cause of a failed step and its remedy, as sentences for the user. */
 export function explainFailure(
   step: ProbeStepName,
-  { code, text }: StepFailure,
+  { code, text }: ProbeError,
   place: Place,
   platform = process.platform,
 ): string {

@@ -31,13 +31,13 @@ export interface ProbeOptions {
 }
 
 /** Why a step failed. `code` is the system's error code, or one of our own. */
-export interface StepFailure {
+export interface ProbeError {
   readonly code: string;
   readonly text: string;
 }
 
 /** Ends a probe at the step that has failed. */
-export class ProbeFailure extends Error implements StepFailure {
+export class ProbeFailure extends Error implements ProbeError {
   readonly code: string;
   readonly text: string;
   constructor(code: string, text: string) {
@@ -60,7 +60,7 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
   const runner = new ProbeSteps(options.stepLimitMs ?? usualStepLimitMs);
   let version: string | null = null;
   let socket: Socket | null = null;
-  let failure: StepFailure | null = null;
+  let failure: ProbeError | null = null;
   try {
     socket = await openSocket(runner, options, host, portNumber);
     if (protocol === 'https:') {

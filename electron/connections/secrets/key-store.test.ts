@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keyStoreOf } from './key-store.ts';
+import { wrapSafeStorage } from './key-store.ts';
 
 const blocking = (mark: string, isAvailable = true) => ({
   isEncryptionAvailable: () => isAvailable,
@@ -26,13 +26,13 @@ const electrons = [
 ] as const;
 
 test.each(electrons)('Electron %s decrypts what it has encrypted', async (_version, storage) => {
-  const store = keyStoreOf(storage('v11'), 'linux');
+  const store = wrapSafeStorage(storage('v11'), 'linux');
   expect(await store.decrypt(await store.encrypt('hunter2'))).toBe('hunter2');
 });
 
 test.each(electrons)("in Electron %s, Linux's fixed key does not count as a key store", async (_version, storage) => {
-  expect(await keyStoreOf(storage('v10'), 'linux').isAvailable()).toBe(false);
-  expect(await keyStoreOf(storage('v11'), 'linux').isAvailable()).toBe(true);
-  expect(await keyStoreOf(storage('v10'), 'darwin').isAvailable()).toBe(true);
-  expect(await keyStoreOf(storage('v10', false), 'darwin').isAvailable()).toBe(false);
+  expect(await wrapSafeStorage(storage('v10'), 'linux').isAvailable()).toBe(false);
+  expect(await wrapSafeStorage(storage('v11'), 'linux').isAvailable()).toBe(true);
+  expect(await wrapSafeStorage(storage('v10'), 'darwin').isAvailable()).toBe(true);
+  expect(await wrapSafeStorage(storage('v10', false), 'darwin').isAvailable()).toBe(false);
 });

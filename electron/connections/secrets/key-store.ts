@@ -22,7 +22,7 @@ interface BlockingCalls {
 const fixedKeyMark = 'v10';
 
 /** Wraps the `safeStorage` of any Electron version. It counts as available only if it really protects secrets. */
-export function keyStoreOf(storage: Calls | BlockingCalls, platform: NodeJS.Platform): KeyStore {
+export function wrapSafeStorage(storage: Calls | BlockingCalls, platform: NodeJS.Platform): KeyStore {
   const store = adaptStorage(storage);
 
   const isAvailable = async (): Promise<boolean> => {

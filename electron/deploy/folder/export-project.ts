@@ -12,7 +12,7 @@ import { settingsFile, testEnding } from '../../../member/base/project-files.ts'
 import { windowMarkOf } from '../../../member/base/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
-import { compiler } from '../../watch/outlines.ts';
+import { loadCompiler } from '../../watch/outlines.ts';
 import { withoutShortTimes } from '../lab/short-times.ts';
 import { hiddenRefusal, type Definitions, type TaskDefinition } from '../server/definitions.ts';
 import { valueWithoutSecrets } from '../../../member/base/find-secrets.ts';
@@ -41,7 +41,7 @@ trial: optional
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
 
 async function addTask(files: Files, task: TaskDefinition, notes: string[]): Promise<void> {
-  const { hasUnsetVars } = await compiler();
+  const { hasUnsetVars } = await loadCompiler();
   const { id, script, dbrps, members } = task;
   const folder = task.status === 'enabled' ? 'tasks' : 'disabled';
   if (folder === 'disabled') notes.push(`${id} is disabled, so it is in the folder disabled, and is not started.`);

@@ -3,7 +3,7 @@ import { digests } from '../../../member/api/hidden.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import type { WireValue } from '../../../member/base/wire-value.ts';
 import { wiringOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
-import { outlined, turnTaker } from '../../watch/outlines.ts';
+import { compileOutline, turnTaker } from '../../watch/outlines.ts';
 import { notShown } from '../folder/digests.ts';
 import type { HandlerDefinition, TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
 
@@ -22,7 +22,7 @@ export class Outlines {
     if (known !== undefined) return known;
     if (hasHiddenPart(key)) return { known: 'nothing', why: 'hidden' };
     await this.#giveWay();
-    const outline = await outlined({ id, script, vars, isTemplate: vars === undefined });
+    const outline = await compileOutline({ id, script, vars, isTemplate: vars === undefined });
     this.#known.set(key, outline);
     return outline;
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../../contract/testing/states.ts';
 import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
-import { ConnectionBook } from '../../connections/connection-book.ts';
+import { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import { memorySecrets } from '../../connections/secrets/memory-secrets.ts';
 import { connectionCalls } from './connection-calls.ts';
 import { serveContract } from '../transport/serve-contract.ts';
@@ -14,7 +14,7 @@ const saved = aConnection({ login: 'token' });
 async function hostWithConnection(isRollingOut = false) {
   const folder = await mkdtemp(join(tmpdir(), 'kl-calls-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const book = await ConnectionBook.open(join(folder, 'connections.json'), memorySecrets());
+  const book = await ConnectionRegistry.open(join(folder, 'connections.json'), memorySecrets());
   await book.save(saved, { token: 'hunter22' });
   const calls = connectionCalls({
     book,

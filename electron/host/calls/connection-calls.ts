@@ -3,7 +3,7 @@ import type { ConnectionSecrets, ConnectionSettings } from '../../contract/conne
 import type { RequestOutput } from '../../contract/requests.ts';
 import { readAddress } from '../../connections/address.ts';
 import { accountName } from '../../connections/change-log.ts';
-import { readConnections, type ConnectionBook } from '../../connections/connection-book.ts';
+import { readConnections, type ConnectionRegistry } from '../../connections/connection-registry.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
@@ -26,7 +26,7 @@ import type { MemberSetting } from '../../lab/provisioning/member-setting.ts';
 const probeLimitMs = 10_000;
 
 interface ConnectionCallOptions {
-  readonly book: ConnectionBook;
+  readonly book: ConnectionRegistry;
   /** Whether a lab already has this name. */
   readonly isLab: (name: string) => boolean;
   readonly isRollingOut: (name: string) => boolean;
@@ -55,7 +55,7 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     'connections.probe': async ({ settings, secrets, before }) =>
       tried(
         book.withFound(settings, before),
-        { ...(before === null ? {} : await book.secretsOf(before)), ...secrets },
+        { ...(before === null ? {} : await book.loadSecrets(before)), ...secrets },
         network,
       ),
     'connections.readAddress': async ({ text }) => {
@@ -114,14 +114,14 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
 }
 
 function influxLoginCalls(
-  book: ConnectionBook,
+  book: ConnectionRegistry,
 ): Pick<CallGroup<'connections'>, 'connections.influxLogin' | 'connections.keepInfluxLogin'> {
   const known = (name: string): string => {
     if (book.find(name) === undefined) throw new HostFailure('not-found', `there is no connection named ${name}`);
     return name;
   };
   return {
-    'connections.influxLogin': async ({ name }) => book.influxLoginOf(known(name)),
+    'connections.influxLogin': async ({ name }) => book.loadInfluxLogin(known(name)),
     'connections.keepInfluxLogin': async ({ name, login }) => {
       const kept = await book.keepInfluxLogin(known(name), login);
       if (!kept.ok) throw new HostFailure('refused', kept.error);
@@ -144,18 +144,18 @@ async function tried(
   return { clusterId, state: connection ?? { settings, reach: [], lacks: [], rollout: null, tunnel: null } };
 }
 
-function readSetup(book: ConnectionBook, name: string, work: LongWork): Promise<ClusterSetup> {
+function readSetup(book: ConnectionRegistry, name: string, work: LongWork): Promise<ClusterSetup> {
   return readFrom(book, name, (settings, secrets) => readConnection(settings, secrets, work));
 }
 
 async function readFrom<T>(
-  book: ConnectionBook,
+  book: ConnectionRegistry,
   name: string,
   read: (settings: ConnectionSettings, secrets: ConnectionSecrets) => Promise<Result<T, string>>,
 ): Promise<T> {
   const settings = book.find(name);
   if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
-  const found = await read(settings, await book.secretsOf(name));
+  const found = await read(settings, await book.loadSecrets(name));
   if (!found.ok) throw new HostFailure('unreachable', found.error);
   return found.value;
 }

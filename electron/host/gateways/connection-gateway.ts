@@ -8,7 +8,7 @@ import { intention } from '../../../member/api/task-health.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { parseJson } from '../../../member/base/text-checks.ts';
-import { askingInflux } from '../../connections/recent-data.ts';
+import { readFromInflux } from '../../connections/recent-data.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
 import { Surveys } from '../../connections/surveys.ts';
 import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
@@ -276,7 +276,7 @@ export class ConnectionGateway implements WireServer {
       throw new HostFailure('unreachable', 'no member of this cluster is responding');
     const named = await fetchClusterInflux(this.influxAccess, [first]);
     if (!named.ok) throw new HostFailure('unreachable', named.error);
-    const found = await askingInflux(named.value, this.influxAccess, (url) => cluster.detourTo(url), read);
+    const found = await readFromInflux(named.value, this.influxAccess, (url) => cluster.detourTo(url), read);
     if (!found.ok) throw new HostFailure('unreachable', found.error);
     return found.value;
   }

@@ -6,7 +6,7 @@ import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
-import { quoted, subscriptionsIn, type AskInflux, type Subscription } from '../../watch/subscriptions.ts';
+import { quoteIdentifier, querySubscriptions, type AskInflux, type Subscription } from '../../watch/subscriptions.ts';
 
 /** Maximum number of series per measurement. */
 const seriesLimit = 200;
@@ -27,7 +27,7 @@ export async function recentInInflux(
   if (!places.ok) return places;
   const writes: RecentWrite[] = [];
   for (const place of places.value) {
-    const lines = await recentLines(ask, place, seconds, measurements?.map(quoted) ?? ['/.*/']);
+    const lines = await recentLines(ask, place, seconds, measurements?.map(quoteIdentifier) ?? ['/.*/']);
     if (!lines.ok) return lines;
     if (lines.value !== '') writes.push({ db: place.database, rp: place.retentionPolicy, lines: lines.value });
   }
@@ -40,9 +40,9 @@ export async function storedInInflux(ask: AskInflux): Promise<Result<StoredMeasu
   if (!places.ok) return places;
   const stored: StoredMeasurement[] = [];
   for (const { database: db, retentionPolicy: rp } of places.value) {
-    const fields = await ask(`SHOW FIELD KEYS ON ${quoted(db)} FROM ${quoted(rp)}./.*/`);
+    const fields = await ask(`SHOW FIELD KEYS ON ${quoteIdentifier(db)} FROM ${quoteIdentifier(rp)}./.*/`);
     if (!fields.ok) return fields;
-    const tags = await ask(`SHOW TAG KEYS ON ${quoted(db)}`);
+    const tags = await ask(`SHOW TAG KEYS ON ${quoteIdentifier(db)}`);
     if (!tags.ok) return tags;
     const tagsOf = new Map(tags.value.map(({ name, values }) => [name, values.flat().map(String)]));
     for (const { name, values } of fields.value) {
@@ -57,7 +57,7 @@ export async function storedInInflux(ask: AskInflux): Promise<Result<StoredMeasu
 }
 
 async function subscribedPlaces(ask: AskInflux): Promise<Result<readonly Place[], string>> {
-  const subscriptions = await subscriptionsIn(ask);
+  const subscriptions = await querySubscriptions(ask);
   if (!subscriptions.ok) return subscriptions;
   const places = new Map(
     subscriptions.value
@@ -73,8 +73,10 @@ async function recentLines(
   seconds: number,
   names: readonly string[],
 ): Promise<Result<string, string>> {
-  const sources = names.map((name) => `${quoted(database)}.${quoted(retentionPolicy)}.${name}`).join(', ');
-  const integers = await integerFields(ask, `ON ${quoted(database)} FROM ${sources}`);
+  const sources = names
+    .map((name) => `${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}.${name}`)
+    .join(', ');
+  const integers = await integerFields(ask, `ON ${quoteIdentifier(database)} FROM ${sources}`);
   if (!integers.ok) return integers;
   const series = await ask(
     `SELECT * FROM ${sources} WHERE time > now() - ${seconds}s ` +

@@ -18,7 +18,7 @@ import {
   dropStatement,
   dropSubscription,
   listSubscriptions,
-  sentCounts,
+  fetchSentCounts,
   sentKey,
   withoutLogin,
   type FullSubscription,
@@ -38,7 +38,7 @@ export async function readSubscriptions(
   const tookMs = performance.now() - startedAt;
   const listed = await listSubscriptions(influx.value);
   if (!listed.ok) return failure('refused', listed.error);
-  const [surroundings, counts] = await Promise.all([surroundingsOf(lab, listed.value), sentCounts(influx.value)]);
+  const [surroundings, counts] = await Promise.all([surroundingsOf(lab, listed.value), fetchSentCounts(influx.value)]);
   const judged = judgeSubscriptions(listed.value, surroundings);
   const subscriptions = listed.value.flatMap((subscription, index) => {
     const { database, retentionPolicy, name, destinations } = subscription;

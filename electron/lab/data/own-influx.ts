@@ -9,8 +9,8 @@ import {
   askInflux,
   createStatement,
   listSubscriptions,
-  quoted,
-  sentCounts,
+  quoteIdentifier,
+  fetchSentCounts,
   sentKey,
 } from '../../watch/subscriptions.ts';
 import { apiOf, clientOf, runningMembers, type LabContext } from '../lab-context.ts';
@@ -88,7 +88,7 @@ export class OwnInflux {
     }
     // InfluxDB starts a subscription a moment after it has confirmed it. From then on, its statistics list it.
     for (const limit = performance.now() + activeWithinMs; performance.now() < limit; await pause(20)) {
-      const active = await sentCounts(this.#url);
+      const active = await fetchSentCounts(this.#url);
       if (wanted.every((one) => active.has(sentKey(one)))) break;
     }
     return ok(undefined);
@@ -100,14 +100,17 @@ export async function createPlace(
   url: string,
   { db, rp }: Pick<TimedLines, 'db' | 'rp'>,
 ): Promise<Result<unknown, string>> {
-  const created = await askInflux(url, `CREATE DATABASE ${quoted(db)}`);
+  const created = await askInflux(url, `CREATE DATABASE ${quoteIdentifier(db)}`);
   const policies = created.ok ? await policiesOf(url, db) : created;
   if (!policies.ok || policies.value.some(({ name }) => name === rp)) return policies;
-  return askInflux(url, `CREATE RETENTION POLICY ${quoted(rp)} ON ${quoted(db)} DURATION INF REPLICATION 1`);
+  return askInflux(
+    url,
+    `CREATE RETENTION POLICY ${quoteIdentifier(rp)} ON ${quoteIdentifier(db)} DURATION INF REPLICATION 1`,
+  );
 }
 
 async function policiesOf(url: string, db: string) {
-  const shown = await askInflux(url, `SHOW RETENTION POLICIES ON ${quoted(db)}`);
+  const shown = await askInflux(url, `SHOW RETENTION POLICIES ON ${quoteIdentifier(db)}`);
   if (!shown.ok) return shown.error.includes('database not found') ? ok([]) : err(shown.error);
   return ok(
     shown.value.flatMap(({ columns, values }) =>

@@ -3,7 +3,7 @@ import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
-import { dropStatement, dropSubscription, subscriptionsTo } from '../../watch/subscriptions.ts';
+import { dropStatement, dropSubscription, fetchSubscriptionsTo } from '../../watch/subscriptions.ts';
 import type { LabCore } from '../lab-core.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function unsubscribe(lab: LabCore, destination: string): Promise<Re
   if (influx === null) return failure('wrong-state', 'this lab has no InfluxDB');
   const member = lab.plan.members.find((one) => apiOf(one) === destination);
   if (member !== undefined) return failure('refused', `${destination} belongs to ${member.name}, a member of this lab`);
-  const found = await subscriptionsTo(influx, destination);
+  const found = await fetchSubscriptionsTo(influx, destination);
   if (!found.ok) return failure('unreachable', found.error);
   for (const subscription of found.value) {
     const dropped = await lab.act(`influx -execute ${shellWord(dropStatement(subscription))}`, async () => {

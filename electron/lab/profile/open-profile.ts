@@ -8,7 +8,7 @@ import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { writeWhole } from '../../system/write-whole.ts';
-import { outlined } from '../../watch/outlines.ts';
+import { compileOutline } from '../../watch/outlines.ts';
 import { keepExercise } from '../exercise/exercise-file.ts';
 import { labFiles, savePlan } from '../storage/lab-files.ts';
 import { newFolder, type LabFolder } from '../storage/lab-folder.ts';
@@ -72,7 +72,9 @@ export async function openProfile(
     const countsTogether = profile.profile < 5 && (exercise.explanation ?? exercise.check.receiver) === undefined;
     // A file need not name its receiver, which may be a log file.
     const { handlers, tasks } = read.value;
-    const inScripts = (await Promise.all(tasks.map(outlined))).flatMap(alertsIn).flatMap((alert) => alert.handlers);
+    const inScripts = (await Promise.all(tasks.map(compileOutline)))
+      .flatMap(alertsIn)
+      .flatMap((alert) => alert.handlers);
     const onlyLogs =
       handlers.every(({ kind }) => kind === 'log') && [...handlers, ...inScripts].some(({ kind }) => kind === 'log');
     const check = { ...(onlyLogs && !countsTogether && { receiver: 'log' }), ...exercise.check };

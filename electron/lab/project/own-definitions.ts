@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Route } from '../../../member/health/routes/route.ts';
 import type { Definitions } from '../../deploy/server/definitions.ts';
-import { compiler, routing } from '../../watch/outlines.ts';
+import { loadCompiler, loadRouting } from '../../watch/outlines.ts';
 import type { Samples } from '../data/samples.ts';
 
 type Task = Definitions['tasks'][number] | Samples['tasks'][number];
@@ -24,7 +24,7 @@ export async function withoutUntouchedSamples<All extends Definitions>(
 ): Promise<All> {
   const isOwnHandler = ({ topic, id, kind, match, options }: All['handlers'][number]): boolean =>
     match !== '' || !samples.handlers.some((sample) => isDeepStrictEqual(sample, { topic, id, kind, options }));
-  const [{ outlineOfTask }, { routesOf, topicRoutes, wiringOf }] = await Promise.all([compiler(), routing()]);
+  const [{ outlineOfTask }, { routesOf, topicRoutes, wiringOf }] = await Promise.all([loadCompiler(), loadRouting()]);
   const [wiring, own] = [wiringOf(all.handlers as Parameters<typeof wiringOf>[0]), all.handlers.filter(isOwnHandler)];
   const topicsOn = (routes: readonly Route[]): readonly string[] =>
     routes.flatMap(({ via }) => via.map(({ topic }) => topic));

@@ -13,7 +13,7 @@ import type {
   ProcessState,
   ScenarioResult,
 } from '../../contract/state.ts';
-import { asWrittenToday } from '../../watch/alert-log.ts';
+import { migrateAlertRecord } from '../../watch/alert-log.ts';
 import { FaultBook, type ProcessFault } from '../faults/fault-book.ts';
 import type { JournalEntry } from './journal.ts';
 import { eachLine, openPart } from './read-lines.ts';
@@ -65,7 +65,7 @@ export async function readPast(journal: string): Promise<Past> {
   };
   for (const file of [`${journal}.1`, journal].map(openPart)) await eachLine(file, take);
   return {
-    alerts: Array.from(alerts.values(), asWrittenToday).toSorted(newestFirst),
+    alerts: Array.from(alerts.values(), migrateAlertRecord).toSorted(newestFirst),
     changes: changesOf(entries),
     scenarios,
     marks,

@@ -13,7 +13,7 @@ import type { Route } from '../../../member/health/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
-import { compiler, inTurns, routing } from '../outlines.ts';
+import { loadCompiler, inTurns, loadRouting } from '../outlines.ts';
 import { listScripts, scriptsPerPage, type CountedTask, type SurveyReader } from './requests.ts';
 
 /** What a survey knows about one task's script. */
@@ -97,7 +97,7 @@ export class DefinitionCache {
       const page = await ask(listScripts(offset));
       if (!page.ok) return page;
 
-      const reader = await compiler();
+      const reader = await loadCompiler();
       await inTurns(page.value.body.tasks, (task) => this.#cacheScript(task, marks.get(task.id) ?? '', reader));
     }
 
@@ -105,7 +105,11 @@ export class DefinitionCache {
     return ok(undefined);
   }
 
-  #cacheScript(task: ListedTask, mark: string, { examineTask, codeOf }: Awaited<ReturnType<typeof compiler>>): void {
+  #cacheScript(
+    task: ListedTask,
+    mark: string,
+    { examineTask, codeOf }: Awaited<ReturnType<typeof loadCompiler>>,
+  ): void {
     const { id, type, dbrps, script, vars } = task;
     const values = Object.entries(vars ?? {})
       .map(([name, { value }]) => JSON.stringify([name, value]))
@@ -184,7 +188,7 @@ export class DefinitionCache {
     const changed = this.#changed;
     if (changed.tasks.size + changed.topics.size === 0) return;
 
-    const { routesOf } = await routing();
+    const { routesOf } = await loadRouting();
     await inTurns(this.#tasks, ([id, { outline }]) => {
       const before = this.#routed.get(id)?.topics ?? [];
       if (!changed.tasks.has(id) && ![...before].some((topic) => changed.topics.has(topic))) return;

@@ -7,7 +7,7 @@ import { finding, type Warning } from '../../../member/health/warnings/warning.t
 import {
   sentCountsIn,
   sentKey,
-  subscriptionsIn,
+  querySubscriptions,
   type AskInflux,
   type FullSubscription,
   type SentCount,
@@ -52,7 +52,7 @@ export class SubscriptionCheck {
 
   /** Reads the subscriptions, the databases and the counts of failed writes. */
   async read(ask: AskInflux): Promise<Result<void, string>> {
-    const subscriptions = await subscriptionsIn(ask);
+    const subscriptions = await querySubscriptions(ask);
     if (!subscriptions.ok) return subscriptions;
 
     const databases = await ask('SHOW DATABASES');

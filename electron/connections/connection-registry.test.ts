@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ConnectionBook, readConnections } from './connection-book.ts';
+import { ConnectionRegistry, readConnections } from './connection-registry.ts';
 import { encryptedSecrets, type Cipher } from './secrets/encrypted-secrets.ts';
 import { memorySecrets } from './secrets/memory-secrets.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
@@ -19,7 +19,7 @@ const cipher: Cipher = {
 };
 
 async function openBook(secrets: SecretStore = encryptedSecrets(join(folder, 'secrets.json'), cipher)) {
-  return ConnectionBook.open(join(folder, 'connections.json'), secrets);
+  return ConnectionRegistry.open(join(folder, 'connections.json'), secrets);
 }
 
 async function allText(): Promise<string> {
@@ -33,7 +33,7 @@ describe('saved connections', () => {
     await (await openBook()).save(settings, { password: 'hunter22', tunnelPassword: 'jump-22' });
     const book = await openBook();
     expect(book.all).toEqual([settings]);
-    expect(await book.secretsOf('prod-eu')).toEqual({ password: 'hunter22', tunnelPassword: 'jump-22' });
+    expect(await book.loadSecrets('prod-eu')).toEqual({ password: 'hunter22', tunnelPassword: 'jump-22' });
     expect(await allText()).not.toMatch(/hunter22|jump-22/);
     expect(book.export(['prod-eu'])).not.toMatch(/hunter22|jump-22/);
   });
@@ -43,10 +43,10 @@ describe('saved connections', () => {
     await book.save(aConnection(), { password: 'one', token: 'two' });
     await book.save(aConnection({ name: 'prod-us' }), { token: null }, 'prod-eu');
     expect(book.all.map(({ name }) => name)).toEqual(['prod-us']);
-    expect(await book.secretsOf('prod-us')).toEqual({ password: 'one' });
-    expect(await book.secretsOf('prod-eu')).toEqual({});
+    expect(await book.loadSecrets('prod-us')).toEqual({ password: 'one' });
+    expect(await book.loadSecrets('prod-eu')).toEqual({});
     await book.remove('prod-us');
-    expect(await book.secretsOf('prod-us')).toEqual({});
+    expect(await book.loadSecrets('prod-us')).toEqual({});
   });
 
   it('keep the login of InfluxDB with its address through a restart and a rename, until they are removed', async () => {
@@ -57,9 +57,9 @@ describe('saved connections', () => {
     expect(await allText()).not.toMatch(/hunter22|influx\.example/);
     const book = await openBook();
     await book.save(aConnection({ name: 'prod-us' }), {}, 'prod-eu');
-    expect([await book.influxLoginOf('prod-us'), await book.influxLoginOf('prod-eu')]).toEqual([login, null]);
+    expect([await book.loadInfluxLogin('prod-us'), await book.loadInfluxLogin('prod-eu')]).toEqual([login, null]);
     await book.remove('prod-us');
-    expect(await book.influxLoginOf('prod-us')).toBeNull();
+    expect(await book.loadInfluxLogin('prod-us')).toBeNull();
   });
 
   it('cannot be renamed to a name that is already taken', async () => {

@@ -27,7 +27,7 @@ const influxKey = (name: string): string => `${name}/influxdb`;
 /**
  * Reads and changes the file of saved connections, together with their secrets and the members that they have found.
  */
-export class ConnectionBook {
+export class ConnectionRegistry {
   private readonly file: string;
   private readonly secrets: SecretStore;
   private readonly foundMembers: FoundMembers;
@@ -44,12 +44,12 @@ export class ConnectionBook {
   }
 
   /** Reads the file. A missing one is empty, and an invalid one sets `trouble`. */
-  static async open(file: string, secrets: SecretStore): Promise<ConnectionBook> {
+  static async open(file: string, secrets: SecretStore): Promise<ConnectionRegistry> {
     try {
       const text = savedText(file);
-      return new ConnectionBook(file, secrets, text === null ? ok([]) : readConnections(text));
+      return new ConnectionRegistry(file, secrets, text === null ? ok([]) : readConnections(text));
     } catch (error) {
-      return new ConnectionBook(file, secrets, err(errorText(error)));
+      return new ConnectionRegistry(file, secrets, err(errorText(error)));
     }
   }
 
@@ -79,7 +79,7 @@ export class ConnectionBook {
     return this.foundMembers.set(settings, members);
   }
 
-  async secretsOf(name: string): Promise<ConnectionSecrets> {
+  async loadSecrets(name: string): Promise<ConnectionSecrets> {
     const text = await this.secrets.get(name);
     const json = parseJson(text ?? '{}');
     if (!json.ok) return {};
@@ -87,7 +87,7 @@ export class ConnectionBook {
     return connectionSecrets.safeParse(json.value).data ?? {};
   }
 
-  async influxLoginOf(name: string): Promise<InfluxLogin | null> {
+  async loadInfluxLogin(name: string): Promise<InfluxLogin | null> {
     const text = await this.secrets.get(influxKey(name));
     const json = parseJson(text ?? 'null');
     if (!json.ok) return null;
@@ -131,7 +131,7 @@ export class ConnectionBook {
     changed: ConnectionSecrets,
     before: string | null,
   ): Promise<Result<void, string>> {
-    const earlier = before === null ? {} : await this.secretsOf(before);
+    const earlier = before === null ? {} : await this.loadSecrets(before);
     const entries = Object.entries({ ...earlier, ...changed }).filter(([, secret]) => typeof secret === 'string');
     const text = entries.length > 0 ? JSON.stringify(Object.fromEntries(entries)) : null;
 
@@ -139,7 +139,7 @@ export class ConnectionBook {
     if (!stored.ok || before === name) return stored;
 
     // A new connection must not inherit what an earlier release has left behind under its name.
-    const login = before === null ? null : await this.influxLoginOf(before);
+    const login = before === null ? null : await this.loadInfluxLogin(before);
     return this.keepInfluxLogin(name, login);
   }
 
