@@ -120,6 +120,18 @@ describe('a remote cluster', () => {
     expect(store.state.members.every(({ clusterState }) => clusterState === null)).toBe(true);
   });
 
+  it('does not take a member for an original because its first list has failed', async () => {
+    const only = await member('a', () => [only]);
+    only.listFailures.push(502);
+
+    const store = connect(only.url);
+    const lacks = new Set<string>();
+    store.watch(({ connection }) => connection.lacks.forEach((lack) => lacks.add(lack)));
+
+    expect(await store.until(({ connection }) => connection.reach[0]?.isOurs === true, 20_000)).toBe(true);
+    expect([...lacks]).toEqual([]);
+  });
+
   it('gets only GET requests', async () => {
     const all: SomeMember[] = [];
     all.push(await member('a', () => all));

@@ -6,7 +6,7 @@
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import { getCluster, getClusterView } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { ApiResult, Audit } from '../../member/api/client.ts';
+import type { ApiError, ApiResult, Audit } from '../../member/api/client.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { ClusterWatch, quickRead, type Noticed } from '../watch/cluster-watch.ts';
 import type { Access } from '../watch/http-call.ts';
@@ -22,7 +22,7 @@ import {
   type ProbeReport,
 } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
-import { pollingClient, retryingClient } from '../watch/api-transport.ts';
+import { isTransientError, pollingClient, retryingClient } from '../watch/api-transport.ts';
 import { accessTo, settingsFor, type Detour } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
@@ -70,6 +70,8 @@ interface RemoteMember {
   report: ProbeReport | null;
   /** True if the member responds but has no member list, like Kapacitor 1.5.4. Null until this is known. */
   isForeign: boolean | null;
+  /** Why the last read of its member list has failed. Null if it has succeeded. */
+  listError: ApiError | null;
   /**
    * Whether to try InfluxData's `kapacitorctl member list` if this member's API has no cluster routes. Becomes false
    * once that command has failed too.
@@ -142,9 +144,17 @@ export class RemoteCluster {
     });
   }
 
-  /** True once the member is known to lack our cluster routes, as an original does. */
+  /** True once the member responds without a member list, as an original does. See also `doubtAbout`. */
   isForeign(name: string): boolean {
     return this.members.get(name)?.isForeign === true;
+  }
+
+  /** Why a member that counts as foreign may be one of ours after all. Null if its own answer has settled that. */
+  doubtAbout(name: string): string | null {
+    const error = this.members.get(name)?.listError;
+    if (!this.isForeign(name) || !error || !isTransientError(error)) return null;
+
+    return `it does not say whether it is in a cluster: ${error.message}`;
   }
 
   /** Reads the members' reports and the topics' owners at once. */
@@ -241,6 +251,7 @@ export class RemoteCluster {
       detour: null,
       report: null,
       isForeign: null,
+      listError: null,
       hasVendorList: true,
       view: null,
       listedIn: recalled?.clusterId ?? null,
@@ -369,8 +380,16 @@ export class RemoteCluster {
     const endpoint = new MemberEndpoint(member.url, member.access ?? {});
     if (member.isForeign === null) {
       const answer = await endpoint.api.send(getClusterView, quickRead);
+      if (this.isGone(member)) return;
+      if (answer.ok) {
+        this.showView(member, answer.value);
+        this.handleView(member.name, answer);
+        return;
+      }
+
+      member.listError = answer.error;
       // Don't fill the member's log with requests for routes that it doesn't have.
-      if (!answer.ok && answer.error.code === 'not-found') this.watch.close(member.name);
+      if (answer.error.code === 'not-found') this.watch.close(member.name);
     }
 
     const [view] = await Promise.all([
@@ -387,12 +406,14 @@ export class RemoteCluster {
     if (JSON.stringify(topics) !== JSON.stringify(store.state.topics)) store.change({ part: 'topics', value: topics });
 
     if (view !== null) {
-      updateMember(this.options, member.name, (shown) =>
-        withClusterView(shown, view, nameOf(this.options), Date.now()),
-      );
+      this.showView(member, view);
       this.discover(member, view);
     }
     this.showReach();
+  }
+
+  private showView({ name }: RemoteMember, view: ClusterView): void {
+    updateMember(this.options, name, (shown) => withClusterView(shown, view, nameOf(this.options), Date.now()));
   }
 
   /** Shows the member as unreachable, and schedules the next probe with backoff. */
@@ -423,6 +444,7 @@ export class RemoteCluster {
     const member = this.members.get(name);
     if (member === undefined) return;
 
+    member.listError = view.ok ? null : view.error;
     if (view.ok) {
       const wasOurs = member.isForeign === false;
       member.isForeign = false;

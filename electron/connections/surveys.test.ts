@@ -15,8 +15,9 @@ import { recordedOriginals } from './testing/recorded-originals.ts';
 afterEach(() => void vi.useRealTimers());
 
 /** The servers are called `a` and `b` in the returned members. */
-async function surveyed({ hasInflux = true } = {}) {
+async function surveyed({ hasInflux = true, failures = {} } = {}) {
   const recorded = await recordedOriginals();
+  for (const [path, statuses] of Object.entries(failures)) recorded.servers[1].failures.set(path, [...statuses]);
   const settings = aConnection({ urls: recorded.servers.map(({ url }) => url), login: 'none' });
   const store = new StateStore(connectionHost(settings));
   const cluster = new RemoteCluster({ settings, secrets: {}, store, network: realNetwork, onNoticed: () => undefined });
@@ -160,4 +161,28 @@ test('reads each event once, even if thousands have the same time', async () => 
     next = value.next;
   }
   expect(ids).toEqual(rows.map(([, id]) => id));
+});
+
+const always = (status: number) => Array.from({ length: 1_000 }, () => status);
+
+test.for([
+  ['/cluster', always(502), 'it does not say whether it is in a cluster: HTTP status 502'],
+  ['/alerts/topics/ops/handlers', always(502), 'the handlers of ops are unknown: HTTP status 502'],
+])('a failed read of %s leaves it unknown whether a server may stop', async ([path, statuses, error]) => {
+  const { members } = await surveyed({ failures: { [path]: statuses } });
+
+  expect(members[1].survey.error).toBe(error);
+  expect(members[1].survey.tasks.map(({ name }) => name)).toContain('Queue age');
+  expect(outlookOf('b', { members, topics: [] }, new Map()).doubts).toContain('The tasks of b are not known.');
+});
+
+test.for([
+  ['/cluster', 'fails once', [502]],
+  ['/cluster', 'is blocked', always(403)],
+  ['/alerts/topics/ops/handlers', 'fails once in each round', [502, 404, 502]],
+  ['/alerts/topics/ops/handlers', 'is blocked', always(403)],
+])('a survey is complete although %s %s', async ([path, , statuses]) => {
+  const { members } = await surveyed({ failures: { [path]: statuses } });
+
+  expect(members[1].survey).toMatchObject({ isOriginal: true, error: null });
 });

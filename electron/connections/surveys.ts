@@ -21,7 +21,7 @@ import type { RemoteCluster } from './remote-cluster.ts';
 
 export interface SurveysOptions {
   readonly store: StateStore;
-  readonly cluster: Pick<RemoteCluster, 'endpoint' | 'detourTo' | 'isForeign'>;
+  readonly cluster: Pick<RemoteCluster, 'endpoint' | 'detourTo' | 'isForeign' | 'doubtAbout'>;
   /** What the user has said about the way to InfluxDB. */
   readonly influxAccess: () => InfluxAccess;
 }
@@ -144,7 +144,9 @@ export class Surveys {
     server.dueAt = Infinity;
 
     const read = await server.surveyor.read(ask, this.#serverFacts(name), isOnce);
-    server.error = read.ok ? null : maskedText(read.error.message);
+    const doubt = this.#options.cluster.doubtAbout(name) ?? server.surveyor.doubt;
+    const problem = read.ok ? doubt : read.error.message;
+    server.error = problem === null ? null : maskedText(problem);
 
     if (read.ok && this.#options.cluster.isForeign(name)) {
       const subscriptions = await this.#readSubscriptions(name, server, ask);

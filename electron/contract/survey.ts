@@ -20,7 +20,7 @@ const surveyedTask = z.object({
 
 export const survey = z.object({
   isOriginal: z.boolean(),
-  /** Why the last reading has failed. The rest is then from an earlier one, or empty. */
+  /** Why the last reading has failed, or is incomplete. The rest may then be from an earlier one, or empty. */
   error: z.string().nullable(),
   tasks: z.array(surveyedTask),
   warnings: shownReport.shape.warnings,

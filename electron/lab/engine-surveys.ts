@@ -14,6 +14,7 @@ export function engineSurveys(context: LabContext): Surveys {
         return member === undefined ? null : endpointOf(context.plan, member);
       },
       detourTo: async () => ok(null),
+      doubtAbout: () => null,
       isForeign: (name) => memberState(context, name)?.report === undefined,
     },
   });

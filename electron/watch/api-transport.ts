@@ -1,6 +1,6 @@
 /** Connects the API's client to a server over HTTP. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { ApiClient, type Audit, type RawResponse, type Transport } from '../../member/api/client.ts';
+import { ApiClient, type ApiError, type Audit, type RawResponse, type Transport } from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access, type HttpCall } from './http-call.ts';
@@ -79,9 +79,15 @@ function retryingTransport(server: URL, access: ApiAccess): Transport {
   };
 }
 
-function isTransientFailure(response: Result<RawResponse, string>): boolean {
-  if (!response.ok) return true;
+/** Whether the network, a proxy or an overload may have caused the error. It then says nothing about the route. */
+export function isTransientError({ code, status }: ApiError): boolean {
+  return code === 'unreachable' || (status !== null && isTransientStatus(status));
+}
 
-  const { status } = response.value;
+function isTransientFailure(response: Result<RawResponse, string>): boolean {
+  return !response.ok || isTransientStatus(response.value.status);
+}
+
+function isTransientStatus(status: number): boolean {
   return status >= 500 || status === 408 || status === 429;
 }

@@ -16,6 +16,8 @@ export interface RecordedServer {
   readonly url: string;
   /** The method and the path of each request. */
   readonly asked: string[];
+  /** The statuses with which a path fails, one for each of its next requests. */
+  readonly failures: Map<string, number[]>;
   readonly stop: () => void;
 }
 
@@ -26,8 +28,12 @@ const [first, second]: [Reading, Reading] = JSON.parse(
 /** A request gets the first reading's answer, and from then on that of the second. An empty answer is a 404. */
 async function serve(answer: (url: URL, reading: Reading) => string): Promise<RecordedServer> {
   const asked: string[] = [];
+  const failures = new Map<string, number[]>();
   const server = createServer((request, response) => {
     const [line, url] = [`${request.method} ${request.url}`, new URL(request.url ?? '', 'http://localhost')];
+    const failure = failures.get(url.pathname.replace('/kapacitor/v1', ''))?.shift();
+    if (failure !== undefined) return void response.writeHead(failure).end();
+
     const reading = asked.includes(line) ? second : first;
     asked.push(line);
     const body = answer(url, reading) || answer(url, first);
@@ -38,7 +44,7 @@ async function serve(answer: (url: URL, reading: Reading) => string): Promise<Re
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  return { url: `http://127.0.0.1:${port}`, asked, stop: () => server.close().closeAllConnections() };
+  return { url: `http://127.0.0.1:${port}`, asked, failures, stop: () => server.close().closeAllConnections() };
 }
 
 const textOf = (answer: unknown): string => (answer === undefined ? '' : JSON.stringify(answer));

@@ -12,6 +12,8 @@ export interface SomeMember {
   readonly status?: 'dead';
   /** The method and path of each request. */
   readonly asked: string[];
+  /** The statuses with which the next requests for the member list fail. */
+  readonly listFailures: number[];
   /** The log streams that are open. */
   readonly logReaders: ReadonlySet<unknown>;
   readonly stop: () => Promise<void>;
@@ -23,6 +25,7 @@ export interface SomeMember {
  */
 export async function someMember(id: string, others: (() => readonly SomeMember[]) | null): Promise<SomeMember> {
   const asked: string[] = [];
+  const listFailures: number[] = [];
   const logReaders = new Set<unknown>();
   // Like a real member, it forms a cluster of its own once it has been removed.
   const isRemoved = (): boolean => others?.().every((other) => other.id !== id) === true;
@@ -52,7 +55,8 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
     }
     if (others === null) return void response.writeHead(404).end('{"error":"Not Found"}');
     if (request.url?.endsWith('/ready') === true) return void response.end('{"status":"pass","reasons":[]}');
-    if (request.url === '/kapacitor/v1/cluster') return void response.end(JSON.stringify(view()));
+    if (request.url === '/kapacitor/v1/cluster')
+      return void response.writeHead(listFailures.shift() ?? 200).end(JSON.stringify(view()));
     if (request.url === '/kapacitor/v1/cluster/topics') return void response.end('{"topics":[]}');
     response.write('\n');
   });
@@ -64,6 +68,7 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
     url: `http://${api}`,
     api,
     asked,
+    listFailures,
     logReaders,
     async stop() {
       server.closeAllConnections();

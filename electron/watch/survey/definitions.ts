@@ -13,6 +13,7 @@ import type { Route } from '../../../member/health/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
+import { isTransientError } from '../api-transport.ts';
 import { loadCompiler, inTurns, loadRouting } from '../outlines.ts';
 import { listScripts, scriptsPerPage, type CountedTask, type SurveyReader } from './requests.ts';
 
@@ -57,6 +58,7 @@ export class DefinitionCache {
   readonly #changed = { topics: new Set<string>(), tasks: new Set<string>() };
   #config: { readonly sections: unknown; readonly services: Services } | null = null;
   #rounds = 0;
+  #doubt: string | null = null;
 
   get(id: string): SurveyedScript | undefined {
     return this.#tasks.get(id);
@@ -72,6 +74,14 @@ export class DefinitionCache {
    */
   get knowsServices(): boolean {
     return this.#config !== null;
+  }
+
+  /**
+   * Why some routes may be missing after the last round, or null. Handlers that the login may not read are no such
+   * reason.
+   */
+  get doubt(): string | null {
+    return this.#doubt;
   }
 
   /** Reads what has changed or is due. `isOnce` is for a command, which has no later rounds. */
@@ -137,6 +147,9 @@ export class DefinitionCache {
    */
   async #readServices(ask: SurveyReader): Promise<void> {
     const read = await ask(getConfig);
+    // A failed read must not end the warnings about services that are off.
+    if (!read.ok && isTransientError(read.error)) return;
+
     const sections = read.ok ? read.value.body.sections : undefined;
     if (isDeepStrictEqual(sections, this.#config?.sections)) return;
 
@@ -155,6 +168,7 @@ export class DefinitionCache {
   async #readHandlers(ask: SurveyReader, isOnce: boolean): Promise<void> {
     const limit = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
     const asked = new Set<string>();
+    this.#doubt = null;
     let again = [...this.#handlers.keys()].slice(0, topicsPerRound.again);
 
     for (;;) {
@@ -177,7 +191,15 @@ export class DefinitionCache {
   }
 
   async #readTopic(topic: string, ask: SurveyReader): Promise<void> {
-    const listed = await ask(listHandlers(topic));
+    let listed = await ask(listHandlers(topic));
+
+    // Once a retry has failed in this round, more of them would only delay it.
+    const mayRetry = this.#doubt === null;
+    if (!listed.ok && isTransientError(listed.error) && mayRetry) listed = await ask(listHandlers(topic));
+    if (!listed.ok && isTransientError(listed.error)) {
+      this.#doubt ??= `the handlers of ${topic} are unknown: ${listed.error.message}`;
+    }
+
     const handlers = listed.ok ? listed.value.body.handlers.map((handler) => ({ ...handler, topic })) : undefined;
     if (!isDeepStrictEqual(handlers, this.#handlers.get(topic))) this.#changed.topics.add(topic);
     this.#handlers.delete(topic);

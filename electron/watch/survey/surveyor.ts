@@ -67,6 +67,11 @@ export class Surveyor {
     return nodes.some(({ errors = 0 }) => errors > 0);
   }
 
+  /** Why the last reading is incomplete although the tasks were listed, or null. */
+  get doubt(): string | null {
+    return this.#definitions.doubt;
+  }
+
   /** What each enabled stream task reads, unless a running task feeds it through a loopback. */
   readers(): readonly (readonly Place[])[] {
     const outputs = this.#runningOutlines().flatMap((outline) => outline.outputs);
