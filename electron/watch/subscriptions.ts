@@ -139,7 +139,8 @@ export function dropStatement({ database, retentionPolicy, name }: Subscription)
 export function createStatement({ mode, destinations, ...subscription }: FullSubscription): string {
   const { database, retentionPolicy, name } = subscription;
   const list = destinations.map((destination) => `'${destination.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`);
-  return `CREATE SUBSCRIPTION ${quoteIdentifier(name)} ON ${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)} DESTINATIONS ${mode} ${list.join(', ')}`;
+  const source = `${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}`;
+  return `CREATE SUBSCRIPTION ${quoteIdentifier(name)} ON ${source} DESTINATIONS ${mode} ${list.join(', ')}`;
 }
 
 /** The address without a user name and password, for messages and command lines. */
