@@ -37,6 +37,10 @@ export const historyPath = '/alerts/history';
 export const summaryPath = '/alerts/history/summary';
 export const sendAgainPath = '/alerts/send-again';
 
+export const taskPath = (id: string): string => `${tasksPath}/${encodeURIComponent(id)}`;
+export const templatePath = (id: string): string => `${templatesPath}/${encodeURIComponent(id)}`;
+export const wholeTaskPath = (id: string): string => `${wholeTasksPath}/${encodeURIComponent(id)}`;
+
 /** Like the paths above. A topic and an alert's ID can be any text (http-api.md#alert-topics). */
 export const topicPath = (topic: string): string => `${topicsPath}/${segmentOf(topic)}`;
 export const handlersPath = (topic: string): string => `${topicPath(topic)}/handlers`;

@@ -1,6 +1,7 @@
 /** `kapacitorctl user` changes a user on every member, and says which members have confirmed (rule D27). */
 import { randomUUID } from 'node:crypto';
-import { basePath } from '../api/paths.ts';
+import { basePath, clusterPath } from '../api/paths.ts';
+import type { ClusterBody } from '../api/routes/cluster.ts';
 import { option } from '../base/command-help.ts';
 import { grouped } from '../base/grouped.ts';
 import { ownOf } from '../base/own-members.ts';
@@ -10,7 +11,7 @@ import type { Command, CommandContext } from './client/context.ts';
 import { badArguments, exit, failed, Failure } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';
 import { fitted, table } from './client/format.ts';
-import { objectsOf, textOf, type JsonObject } from './client/shape.ts';
+import { objectsOf, textOf, type JsonObject, type Lenient } from './client/shape.ts';
 import { warn } from './client/warn.ts';
 import { readPassword, readPermissions, warnOfEverything, warnOfShort } from './user-input.ts';
 
@@ -81,7 +82,7 @@ interface Job {
 }
 
 async function membersOf({ connection }: CommandContext): Promise<readonly Member[]> {
-  const view = await connection.json('GET', '/cluster');
+  const view: Lenient<ClusterBody> = await connection.json('GET', clusterPath);
   return objectsOf(view['members']).map((member) => {
     const [id, api] = [textOf(member, 'id'), textOf(member, 'api')];
     const isCalled = id === view['member-id'];

@@ -1,10 +1,12 @@
+import { clusterPath, membersPath } from '../api/paths.ts';
+import type { ClusterBody } from '../api/routes/cluster.ts';
 import { option } from '../base/command-help.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';
 import { fitted, table } from './client/format.ts';
 import { labAddress, labNames } from './client/lab-terminal.ts';
-import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
+import { numberOf, objectsOf, textOf, textsOf, type JsonObject, type Lenient } from './client/shape.ts';
 import { warn } from './client/warn.ts';
 
 const options = [option('releases', null, 'member list: adds a column with the release that each member runs')];
@@ -28,7 +30,7 @@ export const memberCommand: Command = {
       case 'list':
         if (operand !== undefined) throw badArguments('member list takes no argument');
         context.out(
-          memberList(await context.connection.json('GET', '/cluster'), {
+          memberList(await context.connection.json('GET', clusterPath), {
             hasReleases: flags.bool.has('releases'),
             width: process.stdout.columns || Infinity,
             // A program that reads the list gets only the vendor's columns.
@@ -53,7 +55,7 @@ export const memberCommand: Command = {
 
 async function add(context: CommandContext, rpc: string): Promise<void> {
   const json = { rpc: labAddress(rpc, process.env, context.connection.address) };
-  const answer = await context.connection.json('POST', '/cluster/members', { json });
+  const answer = await context.connection.json('POST', membersPath, { json });
   if (answer['was-already-there'] === true) warn(`nothing was changed, because ${rpc} is already a member`);
   const setAside = answer['handlers-set-aside'];
   if (Array.isArray(setAside))
@@ -61,7 +63,7 @@ async function add(context: CommandContext, rpc: string): Promise<void> {
 }
 
 async function remove(context: CommandContext, id: string): Promise<void> {
-  const answer = await context.connection.json('DELETE', `/cluster/members/${encodeURIComponent(id)}`);
+  const answer = await context.connection.json('DELETE', `${membersPath}/${encodeURIComponent(id)}`);
   context.out(removedText(id, numberOf(answer, 'undelivered'), answer['was-told'] !== false));
   const from = answer['history-complete-from'];
   if (typeof from === 'string') warn(`the history of the other members is complete only from ${from}`);
@@ -104,7 +106,7 @@ interface ListLayout {
 
 /** In a terminal with too few columns for the table, each member gets several lines. */
 export function memberList(
-  view: JsonObject,
+  view: Lenient<ClusterBody>,
   { hasReleases = false, width = Infinity, names }: ListLayout = {},
 ): string {
   const members = objectsOf(view['members']);

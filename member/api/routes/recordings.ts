@@ -42,3 +42,5 @@ export function createRecording(kind: 'stream' | 'batch' | 'query' | 'points', r
 export const stopRecording = (id: string) => change('POST', `${recordingsPath}/stop`, { id });
 export const deleteRecording = (id: string) => change('DELETE', recordingPath(id));
 export const createReplay = (replay: object) => change('POST', replaysPath, replay);
+
+export type RecordingBody = z.output<typeof recordingBody>;

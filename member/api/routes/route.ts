@@ -33,6 +33,9 @@ export type ResponseTo<R> = R extends (...args: never[]) => infer Request
 /** What the server must send for a schema. It imports only types from this folder, so that it doesn't load zod. */
 export type Sent<Schema extends z.ZodType> = DeepReadonly<z.input<Schema>>;
 
+/** Like `Sent`, but it checks only the fields' names. It is for bodies whose values are arbitrary JSON. */
+export type SentFields<Schema extends z.ZodType> = Readonly<Record<keyof z.input<Schema>, unknown>>;
+
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
 
 /** The parameters of a query. A list repeats its parameter, and undefined leaves it out. */

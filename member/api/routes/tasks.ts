@@ -1,6 +1,6 @@
 /** The routes for tasks and templates (http-api.md#tasks). */
 import { z } from 'zod';
-import { fluxTasksPath, tasksPath, templatesPath, wholeTasksPath } from '../paths.ts';
+import { fluxTasksPath, tasksPath, templatesPath, taskPath, templatePath, wholeTaskPath } from '../paths.ts';
 import { taskFindings } from '../task-health.ts';
 import { FieldTable } from './field-table.ts';
 import { change, ignoredBody, listOrNull, read, readItem, type QueryParameters } from './route.ts';
@@ -69,10 +69,6 @@ function scriptFormat(fields: readonly string[]): QueryParameters {
 function listQuery({ fields, pattern, offset, limit = unlimited }: ListOptions<string>): QueryParameters {
   return { pattern, offset, limit, ...scriptFormat(fields), fields };
 }
-
-const taskPath = (id: string): string => `${tasksPath}/${encodeURIComponent(id)}`;
-const templatePath = (id: string): string => `${templatesPath}/${encodeURIComponent(id)}`;
-const wholeTaskPath = (id: string): string => `${wholeTasksPath}/${encodeURIComponent(id)}`;
 
 export function listTasks<Field extends keyof TaskBody>(options: ListOptions<Field>) {
   return read(tasksPath, taskTable.list('tasks', ['id', ...options.fields]), listQuery(options));

@@ -68,3 +68,6 @@ export const handlerTestResult = z.object({ error: z.string().nullable(), 'durat
 export function testHandler(test: { readonly topic: string; readonly handler: string; readonly level?: string }) {
   return answeredWith(handlerTestResult, change('POST', handlerTestsPath, test));
 }
+
+export type TopicBody = z.output<typeof topicBody>;
+export type HandlerBody = z.output<typeof handlerBody>;

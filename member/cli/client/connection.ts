@@ -4,6 +4,7 @@
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { basePath, pingPath } from '../../api/paths.ts';
 import { commandHeader, isRelay, originalHeader, relayedUrl } from '../../api/relay.ts';
 import { errorText } from '../../base/error-text.ts';
 import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
@@ -42,8 +43,6 @@ export interface Reply {
   readonly body: Buffer;
 }
 
-const base = '/kapacitor/v1';
-
 export class Connection {
   readonly #options: ConnectionOptions;
   readonly #url: URL;
@@ -64,7 +63,7 @@ export class Connection {
    * @throws Failure with the server's message, or the reason the server could not be reached.
    */
   async json(method: Call['method'], path: string, more: Pick<Call, 'query' | 'json'> = {}): Promise<JsonObject> {
-    return this.objectIn(await this.call({ method, path: `${base}${path}`, ...more }), `${method} ${path}`);
+    return this.objectIn(await this.call({ method, path: basePath + path, ...more }), `${method} ${path}`);
   }
 
   /** Reads a reply as `json` does. `request` names the call in errors. */
@@ -90,7 +89,9 @@ export class Connection {
 
   /** Whether it leads through the app's relay to an original Kapacitor. */
   async isRelayedToOriginal(): Promise<boolean> {
-    return isRelay(this.#url) && originalHeader in (await this.call({ method: 'GET', path: `${base}/ping` })).headers;
+    return (
+      isRelay(this.#url) && originalHeader in (await this.call({ method: 'GET', path: basePath + pingPath })).headers
+    );
   }
 
   /** Fetches the list that the response contains under `key`. */

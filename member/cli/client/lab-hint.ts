@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../api/lab-home.ts';
+import { basePath, pingPath } from '../../api/paths.ts';
 import { Connection } from './connection.ts';
 
 const pingLimitMs = 1_000;
@@ -30,7 +31,7 @@ function answers(url: string, userAgent: string): Promise<boolean> {
   return new Promise((resolve) => {
     signal.addEventListener('abort', () => resolve(false));
     new Connection({ url, skipVerify: false, userAgent })
-      .open({ method: 'GET', path: '/kapacitor/v1/ping' }, signal)
+      .open({ method: 'GET', path: basePath + pingPath }, signal)
       .then(
         (response) => resolve(response.resume().statusCode === 204),
         () => resolve(false),

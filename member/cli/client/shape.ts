@@ -6,6 +6,9 @@ import { isObject } from '../../base/shape.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
+/** A body that `member/api/routes` declares, as another release may send it: any field may be missing or different. */
+export type Lenient<Body> = { readonly [Field in keyof Body]?: unknown };
+
 export function objectOf(value: unknown): JsonObject {
   return isObject(value) ? value : {};
 }
@@ -14,12 +17,12 @@ export function objectsOf(value: unknown): readonly JsonObject[] {
   return Array.isArray(value) ? value.filter(isObject) : [];
 }
 
-export function textOf(object: JsonObject, key: string): string {
+export function textOf<Body extends JsonObject>(object: Body, key: keyof Body): string {
   const value = object[key];
   return typeof value === 'string' ? value : '';
 }
 
-export function textsOf(object: JsonObject, ...keys: readonly string[]): string[] {
+export function textsOf<Body extends JsonObject>(object: Body, ...keys: readonly (keyof Body)[]): string[] {
   return keys.map((key) => textOf(object, key));
 }
 
@@ -28,7 +31,7 @@ export function warningsOf({ warnings }: JsonObject): readonly string[] {
   return Array.isArray(warnings) ? warnings.filter((one) => typeof one === 'string') : [];
 }
 
-export function numberOf(object: JsonObject, key: string): number {
+export function numberOf<Body extends JsonObject>(object: Body, key: keyof Body): number {
   const value = object[key];
   return typeof value === 'number' ? value : 0;
 }

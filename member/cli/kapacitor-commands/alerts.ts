@@ -1,7 +1,8 @@
 /** `ack` and `clear`, which do what the keys A and Delete do in the window's Firing screen. */
 import { userInfo } from 'node:os';
 import { isWorthAcknowledging, outlookText, willSend } from '../../api/group-outlook-text.ts';
-import { acknowledgementsPath, basePath, eventPath, firingPath } from '../../api/paths.ts';
+import { acknowledgementsPath, basePath, eventPath, firingPath, clusterPath } from '../../api/paths.ts';
+import type { ClusterBody } from '../../api/routes/cluster.ts';
 import type { GroupOutlook } from '../../api/silences.ts';
 import { option } from '../../base/command-help.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
@@ -9,7 +10,7 @@ import type { Connection } from '../client/connection.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed, Failure } from '../client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
-import { objectOf, objectsOf, textOf, type JsonObject } from '../client/shape.ts';
+import { objectOf, objectsOf, textOf, type JsonObject, type Lenient } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 
 export const authorOption = option('author', 'NAME', 'default: your user name');
@@ -116,7 +117,7 @@ async function clearOn(connection: Connection, alerts: readonly JsonObject[], fl
 
 /** Each member keeps the alerts of its scripts' handlers for itself. */
 async function clearOnOthers(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
-  const cluster = await connection.json('GET', '/cluster');
+  const cluster: Lenient<ClusterBody> = await connection.json('GET', clusterPath);
   const isNamed = ({ topic, id }: JsonObject): boolean =>
     alerts.some((alert) => alert['topic'] === topic && alert['id'] === id);
   const problems: string[] = [];

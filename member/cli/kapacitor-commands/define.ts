@@ -1,4 +1,14 @@
-import { handlerPath, topicPath, wholeTasksPath } from '../../api/paths.ts';
+import {
+  handlerPath,
+  topicPath,
+  basePath,
+  taskPath,
+  templatePath,
+  wholeTaskPath,
+  tasksPath,
+  templatesPath,
+} from '../../api/paths.ts';
+import type { TaskBody } from '../../api/routes/tasks.ts';
 import { option } from '../../base/command-help.ts';
 import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
@@ -6,7 +16,7 @@ import { handlerKeys, taskKeys } from '../../tasks/load/definition.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
-import { objectOf, selfOf, textOf, warningsOf, type JsonObject } from '../client/shape.ts';
+import { objectOf, selfOf, textOf, warningsOf, type JsonObject, type Lenient } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 import { readObjectFile, readText } from './files.ts';
 
@@ -46,14 +56,12 @@ export const define: Command = {
       warn('with -file, the other flags that define the task are ignored');
     if (flags.bool.has('replace')) {
       if (flags.bool.has('no-reload')) throw failed('-replace restarts the task, so it does not work with -no-reload');
-      showWarnings(
-        await context.connection.json('PUT', `${wholeTasksPath}/${encodeURIComponent(id)}`, { json: wanted }),
-      );
+      showWarnings(await context.connection.json('PUT', wholeTaskPath(id), { json: wanted }));
       return;
     }
-    const existing = await find(context, `/tasks/${encodeURIComponent(id)}`);
+    const existing = await find(context, taskPath(id));
     if (existing === null) {
-      showWarnings(await context.connection.json('POST', '/tasks', { json: { id, ...wanted, status: 'disabled' } }));
+      showWarnings(await context.connection.json('POST', tasksPath, { json: { id, ...wanted, status: 'disabled' } }));
       return;
     }
     const path = selfOf(existing);
@@ -69,7 +77,7 @@ function warnIfEmpty(wanted: JsonObject): void {
     warn('nothing was changed, because no flag says what to change');
 }
 
-function showWarnings(task: JsonObject): void {
+function showWarnings(task: Lenient<TaskBody>): void {
   for (const warning of warningsOf(task)) warn(warning);
 }
 
@@ -127,7 +135,7 @@ export function parseDbrp(text: string): { readonly db: string; readonly rp: str
 
 /** Fetches the object at an API path. Returns null if there is none. */
 async function find(context: CommandContext, path: string): Promise<JsonObject | null> {
-  const reply = await context.connection.call({ method: 'GET', path: `/kapacitor/v1${path}` });
+  const reply = await context.connection.call({ method: 'GET', path: basePath + path });
   if (reply.status === 404) return null;
   if (reply.status !== 200) return context.connection.json('GET', path);
   return objectOf(JSON.parse(reply.body.toString('utf8')));
@@ -142,8 +150,8 @@ export const defineTemplate: Command = {
     if (id === undefined || id.startsWith('-'))
       throw badArguments('no template ID given: it must come right after define-template');
     const wanted = fromFlags(parseFlags(rest, flagsOf(scriptOptions)));
-    const existing = await find(context, `/templates/${encodeURIComponent(id)}`);
-    if (existing === null) await context.connection.json('POST', '/templates', { json: { id, ...wanted } });
+    const existing = await find(context, templatePath(id));
+    if (existing === null) await context.connection.json('POST', templatesPath, { json: { id, ...wanted } });
     else await context.connection.json('PATCH', selfOf(existing), { json: wanted });
     warnIfEmpty(wanted);
   },

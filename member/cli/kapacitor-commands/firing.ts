@@ -10,7 +10,8 @@ import {
   type Firing,
 } from '../../api/firing-account.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
-import { basePath, firingPath } from '../../api/paths.ts';
+import { basePath, firingPath, clusterPath } from '../../api/paths.ts';
+import type { ClusterBody } from '../../api/routes/cluster.ts';
 import { option } from '../../base/command-help.ts';
 import { lengthText } from '../../base/duration.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
@@ -19,7 +20,7 @@ import type { Command } from '../client/context.ts';
 import { badArguments, failed, Failure } from '../client/failure.ts';
 import { flagsOf, parseFlags } from '../client/flags.ts';
 import { fitted, localDate, table } from '../client/format.ts';
-import { objectsOf, textOf } from '../client/shape.ts';
+import { objectsOf, textOf, type Lenient } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 
 const levels = ['CRITICAL', 'WARNING', 'INFO'] as const;
@@ -75,7 +76,7 @@ function oneOf<Word extends string>(flag: string, words: readonly Word[], given:
 /** Each member keeps the alerts of its scripts' handlers for itself, and knows best how its own sends have fared. */
 async function readMembers(connection: Connection) {
   const own = await listOf(connection);
-  const cluster = await connection.json('GET', '/cluster');
+  const cluster: Lenient<ClusterBody> = await connection.json('GET', clusterPath);
   const members = objectsOf(cluster['members']).filter(({ status }) => status !== 'dead' && status !== 'left');
   const [self] = members.filter(({ id }) => id === cluster['member-id']).map((member) => textOf(member, 'api'));
   const others = members.map((member) => textOf(member, 'api')).filter((address) => address !== self);

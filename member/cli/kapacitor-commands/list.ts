@@ -1,8 +1,11 @@
+import type { RecordingBody } from '../../api/routes/recordings.ts';
+import type { TaskBody, TemplateBody } from '../../api/routes/tasks.ts';
+import type { TopicBody, HandlerBody } from '../../api/routes/topics.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { dbrpList, decimalSize, fitted, localDate, table } from '../client/format.ts';
-import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject } from '../client/shape.ts';
+import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject, type Lenient } from '../client/shape.ts';
 import { allOf, handlersOf, servicesOf, topicsOf } from './pages.ts';
 
 type Lister = (context: CommandContext, patterns: readonly string[]) => Promise<string>;
@@ -19,7 +22,7 @@ const kinds: Readonly<Record<string, Lister>> = {
     const tasks = await allOf(context, 'tasks', patterns, ['type', 'status', 'executing', 'dbrps']);
     const rows = tasks
       .toSorted(byId)
-      .map((task) => [
+      .map((task: Lenient<TaskBody>) => [
         ...textsOf(task, 'id', 'type', 'status'),
         String(task['executing'] === true),
         dbrpList(objectsOf(task['dbrps'])),
@@ -30,7 +33,7 @@ const kinds: Readonly<Record<string, Lister>> = {
     const templates = await allOf(context, 'templates', patterns, ['type', 'vars']);
     const rows = templates
       .toSorted(byId)
-      .map((template) => [
+      .map((template: Lenient<TemplateBody>) => [
         ...textsOf(template, 'id', 'type'),
         Object.keys(objectOf(template['vars'])).sort().join(','),
       ]);
@@ -38,7 +41,7 @@ const kinds: Readonly<Record<string, Lister>> = {
   },
   async recordings(context, patterns) {
     const recordings = await allOf(context, 'recordings', patterns, ['type', 'size', 'date', 'status']);
-    const rows = recordings.map((recording) => [
+    const rows = recordings.map((recording: Lenient<RecordingBody>) => [
       ...textsOf(recording, 'id', 'type', 'status'),
       decimalSize(numberOf(recording, 'size')),
       localDate(textOf(recording, 'date')),
@@ -57,14 +60,21 @@ const kinds: Readonly<Record<string, Lister>> = {
     const topics = await topicsOf(context, patterns);
     const rows = topics
       .toSorted(byId)
-      .map((topic) => [...textsOf(topic, 'id', 'level'), String(numberOf(topic, 'collected')).padStart(10)]);
+      .map((topic: Lenient<TopicBody>) => [
+        ...textsOf(topic, 'id', 'level'),
+        String(numberOf(topic, 'collected')).padStart(10),
+      ]);
     return table({ ID: fitted(), Level: fitted({ atLeast: 9 }), ' Collected': 0 }, rows);
   },
   async 'topic-handlers'(context, [topicPattern = '', ...patterns]) {
     const rows: string[][] = [];
     for (const topic of (await topicsOf(context, [topicPattern])).toSorted(byId)) {
       const handlers = await handlersOf(context, idOf(topic), patterns);
-      rows.push(...handlers.toSorted(byId).map((handler) => [idOf(topic), ...textsOf(handler, 'id', 'kind')]));
+      rows.push(
+        ...handlers
+          .toSorted(byId)
+          .map((handler: Lenient<HandlerBody>) => [idOf(topic), ...textsOf(handler, 'id', 'kind')]),
+      );
     }
     return table({ Topic: fitted({ atLeast: 11 }), ID: fitted({ atLeast: 11 }), Kind: 0 }, rows);
   },

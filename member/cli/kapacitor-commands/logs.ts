@@ -1,3 +1,4 @@
+import { basePath, previewPath, taskPath } from '../../api/paths.ts';
 import { logRisk } from '../../api/relay.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
@@ -15,7 +16,7 @@ async function follow(context: CommandContext, filters: readonly string[], task:
   // The app ends the stream before the computer sleeps, but Windows doesn't always tell it in time.
   if (await context.connection.isRelayedToOriginal()) warn(logRisk);
   const response = await context.connection.open(
-    { method: 'GET', path: '/kapacitor/v1preview/logs', query },
+    { method: 'GET', path: `${previewPath}/logs`, query },
     context.interrupted,
   );
   try {
@@ -37,7 +38,7 @@ export const watch: Command = {
     if (task === undefined) throw failed('no task ID given');
     const { status } = await context.connection.call({
       method: 'GET',
-      path: `/kapacitor/v1/tasks/${encodeURIComponent(task)}`,
+      path: basePath + taskPath(task),
     });
     if (status === 404) warn(`there is no task ${JSON.stringify(task)}, so nothing is shown until it is defined`);
     await follow(context, filters, task);

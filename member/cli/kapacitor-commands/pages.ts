@@ -1,5 +1,5 @@
 /** Fetches the objects whose IDs match the patterns on a command line. */
-import { topicPath } from '../../api/paths.ts';
+import { topicPath, topicsPath, serviceTestsPath } from '../../api/paths.ts';
 import type { CommandContext } from '../client/context.ts';
 import type { JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
@@ -27,9 +27,7 @@ export function allOf(
 }
 
 export function topicsOf({ connection }: CommandContext, patterns: readonly string[]): Found {
-  return forEachPattern(patterns, (pattern) =>
-    connection.list('/alerts/topics', 'topics', { pattern, 'min-level': 'OK' }),
-  );
+  return forEachPattern(patterns, (pattern) => connection.list(topicsPath, 'topics', { pattern, 'min-level': 'OK' }));
 }
 
 export function handlersOf({ connection }: CommandContext, topic: string, patterns: readonly string[]): Found {
@@ -38,7 +36,7 @@ export function handlersOf({ connection }: CommandContext, topic: string, patter
 }
 
 export function servicesOf({ connection }: CommandContext, patterns: readonly string[]): Found {
-  return forEachPattern(patterns, (pattern) => connection.list('/service-tests', 'services', { pattern }));
+  return forEachPattern(patterns, (pattern) => connection.list(serviceTestsPath, 'services', { pattern }));
 }
 
 /**

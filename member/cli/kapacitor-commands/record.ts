@@ -1,3 +1,4 @@
+import { recordingsPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Command } from '../client/context.ts';
@@ -53,7 +54,7 @@ export const record: Command = {
     const known = ownOf(kinds, kind);
     if (known === undefined) throw failed(`cannot record ${JSON.stringify(kind)}: it must be stream, batch or query`);
     const flags = parseFlags(rest, { 'no-wait': 'bool', 'recording-id': 'text', ...known.flags });
-    await startWork(context, `/recordings/${kind}`, flags, {
+    await startWork(context, `${recordingsPath}/${kind}`, flags, {
       id: flags.text.get('recording-id'),
       ...known.body(flags),
     });

@@ -1,3 +1,4 @@
+import { replaysPath } from '../../api/paths.ts';
 import { option } from '../../base/command-help.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
@@ -21,7 +22,7 @@ export const replay: Command = {
   options: replayOptions,
   async run(context, args) {
     const flags = parseFlags(args, flagsOf(replayOptions));
-    await startWork(context, '/replays', flags, { ...common(flags), recording: requiredFlag(flags, 'recording') });
+    await startWork(context, replaysPath, flags, { ...common(flags), recording: requiredFlag(flags, 'recording') });
   },
 };
 
@@ -45,13 +46,13 @@ export const replayLive: Command = {
 
 async function batch(context: CommandContext, args: readonly string[]): Promise<void> {
   const flags = parseFlags(args, { ...shared, ...rangeFlags });
-  await startWork(context, '/replays/batch', flags, { ...common(flags), ...rangeOf(flags) });
+  await startWork(context, `${replaysPath}/batch`, flags, { ...common(flags), ...rangeOf(flags) });
 }
 
 async function query(context: CommandContext, args: readonly string[]): Promise<void> {
   const flags = parseFlags(args, { ...shared, ...flagsOf(queryOptions) });
   const body = { ...common(flags), query: requiredFlag(flags, 'query'), cluster: flags.text.get('cluster') };
-  await startWork(context, '/replays/query', flags, body);
+  await startWork(context, `${replaysPath}/query`, flags, body);
 }
 
 function common(flags: ParsedFlags): JsonObject {

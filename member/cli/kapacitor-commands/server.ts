@@ -1,10 +1,11 @@
+import { basePath, debugVarsPath } from '../../api/paths.ts';
 import { errorText } from '../../base/error-text.ts';
 import { replaceNamedFile } from '../../shell/files/replace-file.ts';
 import { bytesIn, storeDamage } from '../../shell/store/store-damage.ts';
 import { isWholeBolt } from '../../shell/store/store-file.ts';
+import { refuse } from '../client/connection.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { refuse } from '../client/connection.ts';
 import { fitted, row, table } from '../client/format.ts';
 import { numberOf, objectOf, selfOf, textOf, textsOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
@@ -28,7 +29,7 @@ export const stats: Command = {
   async run(context, args) {
     const [kind] = args;
     if (kind === undefined) throw failed('no kind given: it must be general, ingress or unread');
-    const vars = await context.connection.json('GET', '/debug/vars');
+    const vars = await context.connection.json('GET', debugVarsPath);
     if (kind === 'general') context.out(general(vars));
     else if (kind === 'ingress') context.out(ingress(vars));
     else if (kind === 'unread') context.out(unread(vars));
@@ -78,7 +79,7 @@ export const vars: Command = {
   words: '',
   text: 'Prints the debug variables of the member as JSON.',
   async run(context) {
-    const reply = await context.connection.call({ method: 'GET', path: '/kapacitor/v1/debug/vars' });
+    const reply = await context.connection.call({ method: 'GET', path: basePath + debugVarsPath });
     refuse(reply);
     context.out(reply.body.toString('utf8'));
   },

@@ -1,11 +1,22 @@
-import { handlerPath, topicPath } from '../../api/paths.ts';
+import { handlerPath, topicPath, taskPath, templatePath } from '../../api/paths.ts';
+import type { TaskBody, TemplateBody } from '../../api/routes/tasks.ts';
+import type { TopicBody, HandlerBody } from '../../api/routes/topics.ts';
 import { option } from '../../base/command-help.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { parseFlags } from '../client/flags.ts';
 import { dbrpList, fitted, localDate, sentDate, table } from '../client/format.ts';
-import { numberOf, objectOf, objectsOf, textOf, textsOf, warningsOf, type JsonObject } from '../client/shape.ts';
+import {
+  numberOf,
+  objectOf,
+  objectsOf,
+  textOf,
+  textsOf,
+  warningsOf,
+  type JsonObject,
+  type Lenient,
+} from '../client/shape.ts';
 import { handlersOf } from './pages.ts';
 
 export const show: Command = {
@@ -16,11 +27,11 @@ export const show: Command = {
     const flags = parseFlags(args, { replay: 'text' });
     const id = onlyWord(flags.words, 'task ID');
     const query = { 'replay-id': flags.text.get('replay') };
-    context.out(taskText(await context.connection.json('GET', `/tasks/${encodeURIComponent(id)}`, { query })));
+    context.out(taskText(await context.connection.json('GET', taskPath(id), { query })));
   },
 };
 
-function taskText(task: JsonObject): string {
+function taskText(task: Lenient<TaskBody>): string {
   const vars = sortedVars(task).map(([name, variable]) => [name, textOf(variable, 'type'), varText(variable), '']);
   return [
     labelled('ID', textOf(task, 'id')),
@@ -79,7 +90,7 @@ export const showTemplate: Command = {
   text: 'Prints a template: its script, variables with defaults and descriptions, and graph.',
   async run(context, args) {
     const id = onlyWord(args, 'template ID');
-    const template = await context.connection.json('GET', `/templates/${encodeURIComponent(id)}`);
+    const template: Lenient<TemplateBody> = await context.connection.json('GET', templatePath(id));
     const vars = sortedVars(template).map(([name, variable]) => {
       const value = (variable['value'] ?? null) === null ? '<required>' : varText(variable);
       return [name, textOf(variable, 'type'), value, textOf(variable, 'description')];
@@ -108,7 +119,7 @@ export const showTopicHandler: Command = {
     if (topic === undefined || id === undefined) throw badArguments('a topic and a handler ID are required');
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
     const path = handlerPath(topic, id);
-    const handler = await context.connection.json('GET', path);
+    const handler: Lenient<HandlerBody> = await context.connection.json('GET', path);
     context.out(
       [
         labelled('ID', textOf(handler, 'id')),
@@ -137,7 +148,7 @@ export const showTopic: Command = {
   async run(context, args) {
     const id = onlyWord(args, 'topic');
     const path = topicPath(id);
-    const topic = await context.connection.json('GET', path);
+    const topic: Lenient<TopicBody> = await context.connection.json('GET', path);
     const events = await context.connection.list(`${path}/events`, 'events', { 'min-level': 'OK' });
     const handlers = await handlersOf(context, id, []);
     context.out(

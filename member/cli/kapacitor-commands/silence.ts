@@ -1,14 +1,15 @@
-import { shownEnd } from '../../alerts/model/schedule.ts';
 import { readTagTerms, tagTermsOf } from '../../alerts/matchers/tag-terms.ts';
+import { shownEnd } from '../../alerts/model/schedule.ts';
+import { silencesPath } from '../../api/paths.ts';
 import type { SilenceView } from '../../api/silences.ts';
-import { personText } from '../../base/history-words.ts';
 import { option } from '../../base/command-help.ts';
+import { personText } from '../../base/history-words.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
 import { fitted, localDate, table } from '../client/format.ts';
-import { objectOf, objectsOf, textOf, warningsOf, type JsonObject } from '../client/shape.ts';
+import { objectOf, objectsOf, textOf, warningsOf, type JsonObject, type Lenient } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 import { acknowledge, authorOf, authorOption } from './alerts.ts';
 
@@ -45,13 +46,13 @@ const actions: Readonly<Record<string, Action>> = {
     const when = { start, end, for: flags.text.get('for'), weekly: weeklyOf(flags) };
     const about = { reason: requiredFlag(flags, 'reason'), author: authorOf(flags), replaces };
     const json = { match: { topic, id, task, ...tagsOf(flags) }, ...when, ...about };
-    const made = objectOf(await connection.json('POST', '/alerts/silences', { json }));
+    const made = objectOf(await connection.json('POST', silencesPath, { json }));
     out(`${textOf(made, 'id')}\n`);
     for (const warning of warningsOf(made)) warn(warning);
   },
 
   async list({ connection, out }) {
-    const answer = objectOf(await connection.json('GET', '/alerts/silences'));
+    const answer = objectOf(await connection.json('GET', silencesPath));
     const width = fitted({ gap: 2 });
     const columns = { ID: width, Status: width, Matches: width, When: width, Author: width, Reason: width };
     out(table(columns, objectsOf(answer['silences']).map(rowOf)));
@@ -60,8 +61,8 @@ const actions: Readonly<Record<string, Action>> = {
 
   async end({ connection }, flags) {
     const [id = ''] = wordsOf(flags, 1, 'give the ID of one silence or acknowledgement');
-    const before = await connection.list('/alerts/silences', 'silences', {});
-    await connection.json('DELETE', `/alerts/silences/${encodeURIComponent(id)}`, {
+    const before = await connection.list(silencesPath, 'silences', {});
+    await connection.json('DELETE', `${silencesPath}/${encodeURIComponent(id)}`, {
       query: { author: authorOf(flags) },
     });
     if (before.some((one) => one['id'] === id && one['status'] === 'ended'))
@@ -132,7 +133,7 @@ function weeklyOf({ text }: ParsedFlags): JsonObject | undefined {
   return { days: days.split(','), from, to, zone };
 }
 
-function rowOf(one: JsonObject): readonly string[] {
+function rowOf(one: Lenient<SilenceView>): readonly string[] {
   const match = objectOf(one['match']);
   const fields = ['topic', 'id', 'task'].flatMap((name) => (match[name] ? [`${name}:${textOf(match, name)}`] : []));
   const tags = tagTermsOf(match).map((term) => term.join(''));
@@ -141,7 +142,7 @@ function rowOf(one: JsonObject): readonly string[] {
   return [textOf(one, 'id'), textOf(one, 'status'), matches, whenOf(one), author, textOf(one, 'reason')];
 }
 
-function whenOf(one: JsonObject): string {
+function whenOf(one: Lenient<SilenceView>): string {
   const weekly = objectOf(one['weekly']);
   const days = weekly['days'];
   if (Array.isArray(days))

@@ -1,6 +1,8 @@
 /** `/cluster/carried-alerts`: takes the open alerts of the server that this member replaces (http-api.md). */
 import { carryOrder, type CarryOrder, type CarryResult } from '../../../api/carried-alerts.ts';
 import { basePath, carriedAlertsPath } from '../../../api/paths.ts';
+import type { carryResult } from '../../../api/routes/cluster.ts';
+import type { Sent } from '../../../api/routes/route.ts';
 import type { Result } from '../../../base/result.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
@@ -20,5 +22,5 @@ async function carry(exchange: Exchange, api: CarryApi): Promise<PlainReply> {
   const problem = carryOrder(body.value, 'body');
   if (problem !== null) return failure(400, problem);
   const carried = await api.carryAlerts(body.value as CarryOrder);
-  return carried.ok ? json(carried.value) : failure(500, carried.error);
+  return carried.ok ? json(carried.value satisfies Sent<typeof carryResult>) : failure(500, carried.error);
 }

@@ -3,23 +3,34 @@ import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
 import type { ClusterComparison, ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cluster-routes.ts';
 import type { MemberDuties } from '../../../api/duties.ts';
-import type { LoadedDefinition } from '../../../api/loaded.ts';
+import type { LoadedDefinition, loadedList } from '../../../api/loaded.ts';
 import type { MemberReport } from '../../../api/member-report.ts';
-import type { SharedScriptHandlers } from '../../../api/script-sharing.ts';
+import type { OperationError } from '../../../api/operation-error.ts';
+import {
+  clusterPath,
+  clusterTopicsPath,
+  membersPath,
+  trafficPath,
+  basePath,
+  dutiesPath,
+  loadedPath,
+  receiversPath,
+  sharedTasksPath,
+  sourcesPath,
+} from '../../../api/paths.ts';
+import type { ListedReceivers } from '../../../api/receivers.ts';
+import type { ClusterBody, clusterBody, clusterTopicsBody, trafficBody } from '../../../api/routes/cluster.ts';
+import type { Sent } from '../../../api/routes/route.ts';
 import type { SharedTasksView } from '../../../api/shared-tasks.ts';
 import type { MemberSources } from '../../../api/sources.ts';
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, dutiesPath, loadedPath, receiversPath, sharedTasksPath, sourcesPath } from '../../../api/paths.ts';
-import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
-import type { OperationError } from '../../../api/operation-error.ts';
-import type { ListedReceivers } from '../../../api/receivers.ts';
-import type { GoJson } from '../../json/go-json.ts';
-import { readJson } from '../json-body.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
-import { lineBatcher } from './line-batcher.ts';
+import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
+import { lineBatcher } from './line-batcher.ts';
 
 export interface ClusterApi {
   view(): ClusterView;
@@ -57,7 +68,7 @@ export interface ClusterApi {
   report(): MemberReport | undefined;
   /** Null for a standalone member. */
   comparison(): ClusterComparison | null;
-  sharedScriptHandlers(): SharedScriptHandlers;
+  sharedScriptHandlers(): ClusterBody['shared-script-handlers'];
   sharedTasks(): SharedTasksView;
   traffic(): ClusterTraffic;
   loaded(): readonly LoadedDefinition[];
@@ -87,7 +98,7 @@ function receiversRoute(api: Pick<ClusterApi, 'receivers'>): Route {
 }
 
 export function clusterRoutes(api: ClusterApi): readonly Route[] {
-  const cluster = `${basePath}/cluster`;
+  const cluster = basePath + clusterPath;
   return [
     {
       method: 'GET',
@@ -99,9 +110,9 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
           comparison: api.comparison() ?? undefined,
           'shared-script-handlers': api.sharedScriptHandlers(),
           definitions: showsDigests === true ? 'digests' : hidesSecrets === true ? 'hidden' : undefined,
-        }),
+        } satisfies Sent<typeof clusterBody>),
     },
-    { method: 'POST', pattern: `${cluster}/members`, handle: (exchange) => addMember(exchange, api) },
+    { method: 'POST', pattern: basePath + membersPath, handle: (exchange) => addMember(exchange, api) },
     {
       method: 'DELETE',
       pattern: `${cluster}/members/`,
@@ -125,13 +136,21 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
       handle: async () => replyOf(await api.rotateKeys(), (members) => json({ 'waiting-for': members })),
     },
     { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
-    { method: 'GET', pattern: basePath + loadedPath, handle: () => json({ loaded: api.loaded() }) },
+    {
+      method: 'GET',
+      pattern: basePath + loadedPath,
+      handle: () => json({ loaded: api.loaded() } satisfies Sent<typeof loadedList>),
+    },
     { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickJson(api.duties()) },
     receiversRoute(api),
     { method: 'GET', pattern: basePath + sharedTasksPath, handle: () => quickJson(api.sharedTasks()) },
     { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
-    { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
-    { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },
+    {
+      method: 'GET',
+      pattern: basePath + trafficPath,
+      handle: () => json({ ...api.traffic() } satisfies Sent<typeof trafficBody>),
+    },
+    { method: 'GET', pattern: basePath + clusterTopicsPath, handle: () => json(topicsJson(api.topics())) },
     {
       method: 'GET',
       pattern: `${cluster}/observations`,
@@ -169,7 +188,7 @@ async function addMember(exchange: Exchange, api: ClusterApi): Promise<PlainRepl
   );
 }
 
-function viewJson(view: ClusterView, warnings: readonly string[]): { readonly [key: string]: GoJson } {
+function viewJson(view: ClusterView, warnings: readonly string[]): Sent<typeof clusterBody> {
   return {
     state: view.state,
     'cluster-id': view['cluster-id'],
@@ -179,10 +198,10 @@ function viewJson(view: ClusterView, warnings: readonly string[]): { readonly [k
   };
 }
 
-function topicsJson({ topics, backlogs = [] }: ClusterTopics): GoJson {
+function topicsJson({ topics, backlogs = [] }: ClusterTopics): Sent<typeof clusterTopicsBody> {
   return {
     topics: topics.map((topic) => ({ ...topic, owners: topic.owners.map((owner) => ({ ...owner })) })),
-    ...(backlogs.length === 0 ? {} : { backlogs }),
+    backlogs: backlogs.length === 0 ? undefined : backlogs,
   };
 }
 

@@ -1,14 +1,16 @@
 /** `/config`: changes sections of the configuration at run time (http-api.md#configuration-overrides). */
 import type { EffectiveConfig } from '../../../api/effective-config.ts';
+import { basePath, effectiveConfigPath } from '../../../api/paths.ts';
+import type { configBody, configElement, configSection } from '../../../api/routes/config.ts';
+import type { SentFields } from '../../../api/routes/route.ts';
 import { overridableSections } from '../../../config/overrides/config-overrides.ts';
 import { fixedOptions } from '../../../config/overrides/fixed-options.ts';
 import type { ConfigElement, ConfigPath, LiveConfig } from '../../config/live-config.ts';
-import { basePath, effectiveConfigPath } from '../../../api/paths.ts';
-import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../../json/go-json.ts';
+import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { selfLink } from './task-view.ts';
+import { type Linked, selfLink } from './task-view.ts';
 
 const configPath = `${basePath}/config`;
 
@@ -31,7 +33,7 @@ function allSections(config: LiveConfig): PlainReply {
     const elements = config.section(name) ?? [];
     if (elements.length > 0) shown[name] = sectionJson(name, elements);
   }
-  return compact({ link: selfLink(configPath), sections: shown });
+  return compact({ link: selfLink(configPath), sections: shown } satisfies Linked<SentFields<typeof configBody>>);
 }
 
 function effective(config: LiveConfig): EffectiveConfig {
@@ -74,7 +76,10 @@ function pathOf(exchange: Exchange): ConfigPath {
 }
 
 function sectionJson(name: string, elements: readonly ConfigElement[]): GoJson {
-  return { link: selfLink(`${configPath}/${name}`), elements: elements.map((element) => elementJson(name, element)) };
+  return {
+    link: selfLink(`${configPath}/${name}`),
+    elements: elements.map((element) => elementJson(name, element)),
+  } satisfies Linked<SentFields<typeof configSection>>;
 }
 
 function elementJson(section: string, element: ConfigElement): GoJson {
@@ -82,5 +87,5 @@ function elementJson(section: string, element: ConfigElement): GoJson {
     link: selfLink(`${configPath}/${section}/${element.element}`),
     options: element.options,
     redacted: element.redacted.length === 0 ? null : element.redacted,
-  };
+  } satisfies Linked<SentFields<typeof configElement>> & { redacted: GoJson };
 }

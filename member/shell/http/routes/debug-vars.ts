@@ -1,10 +1,12 @@
 /** `GET /debug/vars`: this member's identity, its workload, and statistics for its tasks and topics. */
+import { debugVarsPath, basePath } from '../../../api/paths.ts';
+import type { Sent, SentFields } from '../../../api/routes/route.ts';
+import type { debugVars } from '../../../api/routes/server.ts';
 import { formatGoDuration } from '../../../base/duration.ts';
-import { basePath } from '../../../api/paths.ts';
 import { compactJson, type GoJson } from '../../json/go-json.ts';
-import type { Route } from '../router.ts';
 import type { MemberFigures, Statistic } from '../../statistics/statistics.ts';
 import { mapInTurns } from '../../time/in-turns.ts';
+import type { Route } from '../router.ts';
 
 export interface DebugVarsApi {
   readonly version: string;
@@ -20,7 +22,7 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
   return [
     {
       method: 'GET',
-      pattern: `${basePath}/debug/vars`,
+      pattern: basePath + debugVarsPath,
       isDebug: true,
       isForEverybody: true,
       handle: async () => ({ kind: 'text', status: 200, text: lines(view(api), await statisticsText(api)) }),
@@ -49,7 +51,11 @@ const identityOf = (api: DebugVarsApi) => ({ cluster_id: api.clusterId(), host: 
 async function statisticsText(api: DebugVarsApi): Promise<string> {
   const identity = identityOf(api);
   const texts = await mapInTurns(api.statistics(), ({ name, tags, values }, index) => {
-    const shown = { name, tags: { ...tags, ...identity }, values: { ...values, ...durationText(values) } };
+    const shown = {
+      name,
+      tags: { ...tags, ...identity },
+      values: { ...values, ...durationText(values) },
+    } satisfies Record<keyof Sent<typeof debugVars>['kapacitor'][string], GoJson>;
     // Any unique key will do. Kapacitor 1.5.4 uses random keys, so clients identify a statistic by its name and tags.
     return `${compactJson(`${name}-${index}`)}:${compactJson(shown)}`;
   });
@@ -57,7 +63,7 @@ async function statisticsText(api: DebugVarsApi): Promise<string> {
 }
 
 /** `lines` fills in `kapacitor`. */
-function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
+function view(api: DebugVarsApi): SentFields<typeof debugVars> & Readonly<Record<string, GoJson>> {
   const identity = identityOf(api);
   const { enabledTasks, subscriptions, tasks, memory } = api.figures();
   return {

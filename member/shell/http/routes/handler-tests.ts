@@ -1,13 +1,15 @@
 /** `/cluster/handler-tests`: sends a test alert through one handler, and `/cluster/handler-checks` sends nothing (http-api.md#alert-topics). */
-import { choosingOptions, handlerChecksPath } from '../../../api/handler-check.ts';
-import { ownOf } from '../../../base/own-members.ts';
-import type { JsonObject } from '../../../handlers/json-parts.ts';
-import { handlerKind } from '../../../handlers/registry.ts';
-import { handlerTestId } from '../../../api/handler-test.ts';
 import { emptyEvent, type AlertEvent, type HandlerSpec, type PrepareHandler } from '../../../alerts/model/event.ts';
 import { levels, type Level } from '../../../alerts/model/publication.ts';
+import { choosingOptions, handlerChecksPath } from '../../../api/handler-check.ts';
+import { handlerTestId } from '../../../api/handler-test.ts';
+import { handlerTestsPath, basePath } from '../../../api/paths.ts';
+import type { Sent } from '../../../api/routes/route.ts';
+import type { handlerCheck, handlerTestResult } from '../../../api/routes/topics.ts';
+import { ownOf } from '../../../base/own-members.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../../../api/paths.ts';
+import type { JsonObject } from '../../../handlers/json-parts.ts';
+import { handlerKind } from '../../../handlers/registry.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
@@ -26,7 +28,7 @@ export interface HandlerTestApi {
 
 export function handlerTestRoutes(api: HandlerTestApi): readonly Route[] {
   return [
-    { method: 'POST', pattern: `${basePath}/cluster/handler-tests`, handle: (exchange) => run(exchange, api) },
+    { method: 'POST', pattern: basePath + handlerTestsPath, handle: (exchange) => run(exchange, api) },
     { method: 'GET', pattern: basePath + handlerChecksPath, handle: (exchange) => check(exchange, api) },
   ];
 }
@@ -39,7 +41,7 @@ function check({ query }: Exchange, api: HandlerTestApi): PlainReply {
   const valid = { post: { url: 'http://localhost' }, tcp: { address: 'localhost:1' }, publish: { topics: ['t'] } };
   const options = { ...ownOf<JsonObject>(valid, kind), ...(choosing !== undefined && { [choosing]: entry }) };
   const problem = api.kindObstacle({ topic: 'check', id: 'check', kind, options, match: '' });
-  return json({ problem, globals: api.globalKinds() });
+  return json({ problem, globals: api.globalKinds() } satisfies Sent<typeof handlerCheck>);
 }
 
 async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {
@@ -62,7 +64,7 @@ async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply>
   const startedMs = api.nowMs();
   const error = await api.testHandler(spec, testEvent(spec, level, api.wallNs()));
   api.onTested(spec, error);
-  return json({ error, 'duration-ms': api.nowMs() - startedMs });
+  return json({ error, 'duration-ms': api.nowMs() - startedMs } satisfies Sent<typeof handlerTestResult>);
 }
 
 function testEvent({ topic, id: handler }: HandlerSpec, level: Level, timeNs: bigint): AlertEvent {

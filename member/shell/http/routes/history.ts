@@ -1,26 +1,28 @@
 /** What has happened to alerts and to members, and the way to send an alert again (http-api.md#history). */
-import type { MemberChange, MemberEvents } from '../../../api/member-events.ts';
-import { historyOutcomes } from '../../../base/history-words.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
-import { parseRfc3339 } from '../../../base/rfc3339.ts';
-import { flag, text } from '../../../base/shape.ts';
-import { plainJson } from '../../../base/wire-value.ts';
-import type { Person } from '../../../alerts/model/notes.ts';
 import { readPosition, startOf } from '../../../alerts/history/position.ts';
 import type { Search } from '../../../alerts/history/search.ts';
 import type { Focus } from '../../../alerts/history/steps.ts';
 import { packMatch } from '../../../alerts/matchers/packed-match.ts';
 import { readTagTerms } from '../../../alerts/matchers/tag-terms.ts';
+import type { Person } from '../../../alerts/model/notes.ts';
 import type { HistorySummary } from '../../../api/history-summary.ts';
 import type { HistoryPage, SentAgain } from '../../../api/history.ts';
+import type { MemberChange, MemberEvents } from '../../../api/member-events.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { basePath, eventsPath, historyPath, sendAgainPath, summaryPath } from '../../../api/paths.ts';
+import type { resendResult } from '../../../api/routes/alerts.ts';
+import type { Sent } from '../../../api/routes/route.ts';
+import { historyOutcomes } from '../../../base/history-words.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import { parseRfc3339 } from '../../../base/rfc3339.ts';
+import { flag, text } from '../../../base/shape.ts';
+import { plainJson } from '../../../base/wire-value.ts';
 import type { Query } from '../../network/query.ts';
+import { authorCheck, exactly, lengthOf, optional } from '../../silences/silence-request.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { authorCheck, exactly, lengthOf, optional } from '../../silences/silence-request.ts';
 
 export interface HistoryRoutesApi {
   wallMs(): number;
@@ -173,7 +175,10 @@ async function sendAgain(exchange: Exchange, api: HistoryRoutesApi): Promise<Pla
   const person = { login: exchange.login ?? '', author: author ?? '' };
   if ((id === null) !== (refused === true))
     return failure(400, 'give either the "id" of one alert, or "refused": true');
-  if (id === null) return replyOf(await api.sendRefused({ topic, handler }, person), quickJson);
+  if (id === null)
+    return replyOf(await api.sendRefused({ topic, handler }, person), (result) =>
+      quickJson(result satisfies Sent<typeof resendResult>),
+    );
   if (exchange.hidesSecrets !== true) return replyOf(api.sendAgain({ topic, event: id, handler }, person));
   // The person on call may only repeat what has not arrived.
   const sent = await api.sendRefused({ topic, event: id, handler }, person);

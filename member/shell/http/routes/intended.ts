@@ -1,9 +1,10 @@
 /** `/cluster/intended`: says that what some tasks lack is meant to be missing (http-api.md#cluster). */
 import { basePath, intendedPath } from '../../../api/paths.ts';
-import type { Intention } from '../../../api/task-health.ts';
+import type { Sent } from '../../../api/routes/route.ts';
+import type { intentionAnswer, Intention } from '../../../api/task-health.ts';
 import { isObject } from '../../../base/shape.ts';
-import { isReach } from '../../../health/tasks/route-memory.ts';
 import { plainJson } from '../../../base/wire-value.ts';
+import { isReach } from '../../../health/tasks/route-memory.ts';
 import { failure, json } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
@@ -22,7 +23,7 @@ export function intendedRoute(accept: (intended: Intention) => readonly string[]
           400,
           'give "tasks", which is a list of IDs, "losses", each with a "task" and what is "left", or "cut-within-ms", which is a number from 0',
         );
-      return json({ unknown: accept(data) });
+      return json({ unknown: accept(data) } satisfies Sent<typeof intentionAnswer>);
     },
   };
 }

@@ -1,17 +1,19 @@
 /** `/recordings` (http-api.md#recordings). */
+import { recordingsPath, basePath } from '../../../api/paths.ts';
+import type { recordedData, recordingBody } from '../../../api/routes/recordings.ts';
+import type { Sent } from '../../../api/routes/route.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import type { Recording } from '../../../tasks/recordings/recording.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import type { RecordingService } from '../../recordings/recording-service.ts';
-import { basePath } from '../../../api/paths.ts';
-import { failure, json, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import type { Recording } from '../../../tasks/recordings/recording.ts';
 import type { GoJson } from '../../json/go-json.ts';
+import type { RecordingService } from '../../recordings/recording-service.ts';
+import { failure, json, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
-import { selfLink } from './task-view.ts';
+import { type Linked, selfLink } from './task-view.ts';
 
-const path = `${basePath}/recordings`;
+const path = basePath + recordingsPath;
 const fields = ['link', 'id', 'type', 'size', 'date', 'error', 'status', 'progress'];
 
 export function recordingRoutes(api: RecordingService): readonly Route[] {
@@ -40,7 +42,9 @@ export function recordingRoutes(api: RecordingService): readonly Route[] {
 function recordingView(recording: Recording): Readonly<Record<string, GoJson>> {
   const { id, type, size, dateNs, error, status, progress } = recording;
   const link = selfLink(`${path}/${id}`);
-  return { link, id, type, size, date: formatRfc3339(dateNs), error, status, progress };
+  return { link, id, type, size, date: formatRfc3339(dateNs), error, status, progress } satisfies Linked<
+    Sent<typeof recordingBody>
+  > & { progress: number };
 }
 
 async function show(id: string, exchange: Exchange, api: RecordingService): Promise<PlainReply> {
@@ -67,7 +71,7 @@ async function showData(id: string, { query }: Exchange, api: RecordingService):
     dbrps: dbrps.map((dbrp) => ({ ...dbrp })),
     writes: writes.map((write) => ({ ...write })),
     queries,
-  });
+  } satisfies Sent<typeof recordedData>);
 }
 
 async function stop(exchange: Exchange, api: RecordingService): Promise<PlainReply> {

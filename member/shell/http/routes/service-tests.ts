@@ -1,18 +1,19 @@
 /** `/service-tests`: tests a configured service (http-api.md#storage-and-service-tests). */
-import { ownOf } from '../../../base/own-members.ts';
+import { serviceTestsPath, basePath } from '../../../api/paths.ts';
+import type { serviceTestList, serviceTestResult } from '../../../api/routes/config.ts';
+import type { Sent } from '../../../api/routes/route.ts';
 import { compileGlob } from '../../../base/glob.ts';
+import { ownOf } from '../../../base/own-members.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../../../api/paths.ts';
-import { compact, failure, type Exchange, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../../json/go-json.ts';
-import { readText } from '../json-body.ts';
 import { parseLenientJson } from '../../json/lenient-json.ts';
-import type { Route } from '../router.ts';
 import { serviceTestOptions, wrongTestOption, type TestDefaults } from '../../service-tests/service-test-options.ts';
-import { selfLink } from './task-view.ts';
 import type { ServiceTestApi } from '../../service-tests/service-tests.ts';
+import { compact, failure, type Exchange, type PlainReply } from '../exchange.ts';
+import { readText } from '../json-body.ts';
+import type { Route } from '../router.ts';
+import { type Linked, selfLink } from './task-view.ts';
 
-const testsPath = `${basePath}/service-tests`;
+const testsPath = basePath + serviceTestsPath;
 
 export function serviceTestRoutes(api: ServiceTestApi): readonly Route[] {
   return [
@@ -37,7 +38,9 @@ function list(exchange: Exchange, api: ServiceTestApi): PlainReply {
     .filter(([name]) => pattern.value(name))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, options]) => serviceJson(name, options));
-  return compact({ link: selfLink(testsPath), services: services.length === 0 ? null : services });
+  return compact({ link: selfLink(testsPath), services: services.length === 0 ? null : services } satisfies Linked<
+    Sent<typeof serviceTestList>
+  >);
 }
 
 async function named(
@@ -63,9 +66,9 @@ async function run(exchange: Exchange, name: string, defaults: TestDefaults, api
   if (wrong !== null) return failure(400, `failed to decode JSON body: ${wrong}`);
   const chosen = Object.entries(given).filter(([, value]) => value !== null);
   const error = await api.run(name, { ...defaults, ...Object.fromEntries(chosen) });
-  return compact({ success: error === null, message: error ?? '' });
+  return compact({ success: error === null, message: error ?? '' } satisfies Sent<typeof serviceTestResult>);
 }
 
-function serviceJson(name: string, options: TestDefaults): GoJson {
+function serviceJson(name: string, options: TestDefaults) {
   return { link: selfLink(`${testsPath}/${name}`), name, options };
 }

@@ -1,19 +1,20 @@
 /** What is firing, and the ways to keep it quiet (http-api.md#firing and #silences). */
-import type { Person } from '../../../alerts/model/notes.ts';
 import type { Matched } from '../../../alerts/matchers/matching.ts';
+import type { Person } from '../../../alerts/model/notes.ts';
 import type { Silence } from '../../../alerts/model/silence.ts';
-import type { FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';
+import type { firingList, FiringAlert, RefusedRecoveries } from '../../../api/firing.ts';
 import type { OperationError } from '../../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';
-import type { GroupOutlook, SilenceView } from '../../../api/silences.ts';
+import type { Sent } from '../../../api/routes/route.ts';
+import type { acknowledgementList, silenceList, GroupOutlook, SilenceView } from '../../../api/silences.ts';
 import type { Result } from '../../../base/result.ts';
 import { list, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
+import { authorCheck, exactly, lengthOf, optional, readSilence } from '../../silences/silence-request.ts';
 import { withoutSecrets } from '../../users/without-secrets.ts';
 import { failure, personOf, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { authorCheck, exactly, lengthOf, optional, readSilence } from '../../silences/silence-request.ts';
 
 type Alerts = readonly { readonly topic: string; readonly id: string }[];
 
@@ -45,14 +46,17 @@ export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): r
       pattern: basePath + firingPath,
       handle({ hidesSecrets }) {
         const recoveries = topics.refusedRecoveries();
-        const list = { alerts: topics.firing(), ...(recoveries.length > 0 && { 'refused-recoveries': recoveries }) };
+        const list: Sent<typeof firingList> = {
+          alerts: topics.firing(),
+          'refused-recoveries': recoveries.length > 0 ? recoveries : undefined,
+        };
         return quickJson(hidesSecrets === true ? withoutSecrets(list) : list);
       },
     },
     {
       method: 'GET',
       pattern: basePath + silencesPath,
-      handle: () => quickJson({ silences: api.list(), warnings: api.warnings() }),
+      handle: () => quickJson({ silences: api.list(), warnings: api.warnings() } satisfies Sent<typeof silenceList>),
     },
     { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics) },
     ending(silencesPath, 'silence'),
@@ -100,5 +104,7 @@ async function acknowledge(exchange: Exchange, api: SilenceRoutesApi, topics: Fi
   const forMs = forNs === null ? undefined : Number(forNs / 1_000_000n);
   const ids = await api.acknowledge(alerts, { ...personOf(exchange), author }, forMs);
   if (ids.length === 0) return failure(404, 'no such alert is firing');
-  return quickJson({ acknowledgements: ids.map((id) => ({ id })), groups: topics.groupsOf(alerts) });
+  return quickJson({ acknowledgements: ids.map((id) => ({ id })), groups: topics.groupsOf(alerts) } satisfies Sent<
+    typeof acknowledgementList
+  >);
 }

@@ -1,13 +1,15 @@
 /** Formats tasks and templates for the API. */
+import { mapValues } from '../../../alerts/wire/events.ts';
+import type { Sent } from '../../../api/routes/route.ts';
+import type { taskBody, templateBody } from '../../../api/routes/tasks.ts';
 import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { DotView, RunStats } from '../../../pipeline/run.ts';
 import { unalignedWarning } from '../../../pipeline/unaligned.ts';
-import { mapValues } from '../../../alerts/wire/events.ts';
 import { defineTask } from '../../../tasks/change-task.ts';
 import { defineTemplate } from '../../../tasks/change-template.ts';
-import type { Task, Template } from '../../../tasks/task.ts';
 import { wireVars } from '../../../tasks/task-vars.ts';
+import type { Task, Template } from '../../../tasks/task.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import type { Var } from '../../../tick/evaluate/vars.ts';
 import type { GoJson } from '../../json/go-json.ts';
@@ -20,16 +22,33 @@ export interface ViewOptions {
 
 const zeroTime = '0001-01-01T00:00:00Z';
 
+/** A declared body, with the link to itself that Kapacitor adds. */
+export type Linked<Body> = Body & { readonly link: GoJson };
+
 export function selfLink(href: string): GoJson {
   return { rel: 'self', href };
 }
 
-/** A getter for each field of a task or template, in the order the API prints them. */
-type Values<Item, Definition> = Readonly<
-  Record<string, (item: Item, shown: ViewContext & ViewOptions & { readonly define: () => Definition }) => GoJson>
->;
+type SentTask = Sent<typeof taskBody>;
+type AddedField = 'members' | 'warnings' | 'last-errors';
+type Getter<Item, Definition, Value = GoJson> = (
+  item: Item,
+  shown: ViewContext & ViewOptions & { readonly define: () => Definition },
+) => Value;
 
-const taskValues: Values<Task, ReturnType<typeof defineTask>> = {
+/** A getter for each declared field of a task or template, in the order the API prints them. */
+type Values<Item, Definition, Body> = {
+  readonly [Field in keyof Required<Body>]: Getter<
+    Item,
+    Definition,
+    Field extends 'link' | 'vars' | 'dot' ? GoJson : Body[Field]
+  >;
+};
+
+type TaskDefinition = ReturnType<typeof defineTask>;
+type TemplateDefinition = ReturnType<typeof defineTemplate>;
+
+const taskValues: Values<Task, TaskDefinition, Omit<SentTask, AddedField | 'template-id' | 'health'>> = {
   link: ({ id }) => selfLink(`/kapacitor/v1/tasks/${id}`),
   id: ({ id }) => id,
   type: ({ type }) => type,
@@ -54,7 +73,7 @@ const taskValues: Values<Task, ReturnType<typeof defineTask>> = {
 };
 
 /** The fields that Kapacitor 1.5.4 lacks. They are left out while they are empty, and lists have them only on request. */
-const addedValues: Values<Task, ReturnType<typeof defineTask>> = {
+const addedValues: Values<Task, TaskDefinition, Pick<SentTask, AddedField>> = {
   members: ({ members }) => (members.length === 0 ? undefined : members),
   warnings(_task, { isClustered, define }) {
     const definition = isClustered() ? define() : undefined;
@@ -70,9 +89,9 @@ const addedValues: Values<Task, ReturnType<typeof defineTask>> = {
     return errors.length === 0 ? undefined : Object.fromEntries(errors);
   },
 };
-const allValues = { ...taskValues, ...addedValues };
+const allValues: Readonly<Record<string, Getter<Task, TaskDefinition>>> = { ...taskValues, ...addedValues };
 
-const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
+const templateValues: Readonly<Record<string, Getter<Template, TemplateDefinition>>> = {
   link: ({ id }) => selfLink(`/kapacitor/v1/templates/${id}`),
   id: ({ id }) => id,
   type: ({ type }) => type,
@@ -88,7 +107,7 @@ const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
   error: () => '',
   created: ({ createdNs }) => formatRfc3339(createdNs),
   modified: ({ modifiedNs }) => formatRfc3339(modifiedNs),
-};
+} satisfies Values<Template, TemplateDefinition, Sent<typeof templateBody>>;
 
 export const taskFields: readonly string[] = Object.keys(allValues);
 export const usualTaskFields: readonly string[] = Object.keys(taskValues);
@@ -117,7 +136,7 @@ export function taskView(task: Task, options: ViewOptions, context: ViewContext)
     dot: rest['dot'] ?? '',
     error: definition.ok ? task.error : definition.error.message,
     stats: rest['stats'] ?? {},
-  };
+  } satisfies Partial<Record<keyof SentTask, GoJson>>;
 }
 
 export function templateView(template: Template, options: ViewOptions, context: ViewContext): GoJson {
@@ -136,12 +155,11 @@ function templateDefinition({ script }: Template, { language, nowNs }: ViewConte
   return defineTemplate(script, { language, nowNs: nowNs() });
 }
 
-export function statsView(stats: Pick<RunStats, 'throughput' | 'nodes'>): GoJson {
-  const nodes: Record<string, GoJson> = {};
+export function statsView(stats: Pick<RunStats, 'throughput' | 'nodes'>): SentTask['stats'] {
+  const nodes: Record<string, Record<string, number>> = {};
   for (const node of [...stats.nodes].sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const values: Record<string, GoJson> = {};
-    for (const name of Object.keys(node.values).sort()) values[name] = node.values[name];
-    nodes[node.name] = values;
+    const values = Object.entries(node.values).sort(([a], [b]) => (a < b ? -1 : 1));
+    nodes[node.name] = Object.fromEntries(values);
   }
   return { 'task-stats': { throughput: stats.throughput }, 'node-stats': nodes };
 }

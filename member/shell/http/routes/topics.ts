@@ -1,4 +1,18 @@
 /** `/alerts/topics`: topics, their events, and their standalone handlers (http-api.md#alert-topics). */
+import type { HandlerSpec } from '../../../alerts/model/event.ts';
+import type { Person } from '../../../alerts/model/notes.ts';
+import { levels, type Level } from '../../../alerts/model/publication.ts';
+import type { EventState } from '../../../alerts/model/register.ts';
+import { basePath } from '../../../api/paths.ts';
+import type { Sent, SentFields } from '../../../api/routes/route.ts';
+import type {
+  eventBody,
+  eventList,
+  handlerBody,
+  handlerList,
+  topicBody,
+  topicList,
+} from '../../../api/routes/topics.ts';
 import { byteOrder } from '../../../base/byte-order.ts';
 import { formatGoDuration } from '../../../base/duration.ts';
 import { compileGlob } from '../../../base/glob.ts';
@@ -6,11 +20,6 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { JsonValue } from '../../../base/store.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import type { EventState } from '../../../alerts/model/register.ts';
-import type { HandlerSpec } from '../../../alerts/model/event.ts';
-import type { Person } from '../../../alerts/model/notes.ts';
-import { levels, type Level } from '../../../alerts/model/publication.ts';
-import { basePath } from '../../../api/paths.ts';
 import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../../handlers/topic-handlers.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { applyJsonPatch } from '../../json/json-patch.ts';
@@ -18,7 +27,7 @@ import { failure, json, noContent, personOf, replyOf, type Exchange, type PlainR
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { linkedName, readTopicPath, type TopicPath } from '../topic-paths.ts';
-import { selfLink } from './task-view.ts';
+import { type Linked, selfLink } from './task-view.ts';
 
 interface TopicSummary {
   readonly id: string;
@@ -68,7 +77,9 @@ function listTopics(exchange: Exchange, api: TopicApi): PlainReply {
   if (!minLevel.ok) return failure(400, minLevel.error);
   const topics = api.topics.list({ pattern: exchange.query.get('pattern'), minLevel: minLevel.value });
   if (!topics.ok) return failure(400, `invalid pattern: ${topics.error}`);
-  return json({ link: selfLink(exchange.uri), topics: topics.value.map(topicJson) });
+  return json({ link: selfLink(exchange.uri), topics: topics.value.map(topicJson) } satisfies Linked<
+    Sent<typeof topicList>
+  >);
 }
 
 function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply {
@@ -102,7 +113,8 @@ function listEvents(exchange: Exchange, topic: string, api: TopicApi): PlainRepl
   // Status 500, as in 1.5.4.
   if (events === undefined) return failure(500, `failed to get topic events: unknown topic ${JSON.stringify(topic)}`);
   const link = selfLink(`${hrefOf(topic)}/events`);
-  return json({ link, topic, events: events.map((event) => eventJson(topic, event.id, event)) });
+  const list: Sent<typeof eventList> = { events: events.map((event) => eventJson(topic, event.id, event)) };
+  return json({ link, topic, ...list });
 }
 
 function listHandlers(exchange: Exchange, topic: string, api: TopicApi): PlainReply {
@@ -110,7 +122,8 @@ function listHandlers(exchange: Exchange, topic: string, api: TopicApi): PlainRe
   if (!pattern.ok) return failure(400, `invalid pattern: ${pattern.error}`);
   const specs = api.handlers.list(topic).filter((spec) => pattern.value(spec.id));
   specs.sort((a, b) => byteOrder(a.id, b.id));
-  return json({ link: selfLink(exchange.uri), topic, handlers: specs.map(handlerJson) });
+  const list = { handlers: specs.map(handlerJson) } satisfies SentFields<typeof handlerList>;
+  return json({ link: selfLink(exchange.uri), topic, ...list });
 }
 
 async function createHandler(exchange: Exchange, topic: string, api: TopicApi): Promise<PlainReply> {
@@ -167,7 +180,9 @@ function hrefOf(topic: string): string {
   return `${topicsPath}/${linkedName(topic, 'topic')}`;
 }
 
-function topicJson(topic: TopicSummary): GoJson {
+function topicJson(
+  topic: TopicSummary,
+): Linked<Sent<typeof topicBody>> & Record<'events-link' | 'handlers-link', GoJson> {
   const href = hrefOf(topic.id);
   return {
     link: selfLink(href),
@@ -179,7 +194,11 @@ function topicJson(topic: TopicSummary): GoJson {
   };
 }
 
-function eventJson(topic: string, id: string, state: ShownState): GoJson {
+function eventJson(
+  topic: string,
+  id: string,
+  state: ShownState,
+): Linked<Sent<typeof eventBody>> & { state: { details: string } } {
   return {
     link: selfLink(`${hrefOf(topic)}/events/${linkedName(id, 'event')}`),
     id,
@@ -201,7 +220,7 @@ function handlerJson(spec: HandlerSpec): GoJson {
     kind: spec.kind,
     options: spec.options === null ? null : sorted(spec.options),
     match: spec.match,
-  };
+  } satisfies Linked<SentFields<typeof handlerBody>>;
 }
 
 /**
