@@ -52,7 +52,7 @@ interface KnownScripts {
 /** Returns a function that puts the names of Chronograf's rules into a text, in place of their IDs. */
 export function ruleNamer({ members, changes }: KnownScripts): (text: string) => string {
   const deployed = members.flatMap(({ before }) => before.tasks);
-  const planned = changes.map((change) => change.own).filter(isTask);
+  const planned = changes.map((change) => change.authored).filter(isTask);
   const tasks = [...deployed, ...planned];
   const names = new Map(tasks.map(({ id, script }) => [id, onOneLine(ruleNameOf(id, script))]));
 

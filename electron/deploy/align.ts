@@ -7,7 +7,14 @@ import { alertsIn } from '../../member/health/routes/outline.ts';
 import { cellsOf, itemName } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../contract/configuration.ts';
 import { loadCompiler } from '../watch/outlines.ts';
-import { isSameDefinition, keyOfName, flattenDefinitions, nameOfDefinition, taskFacts } from './definition.ts';
+import {
+  flattenDefinitions,
+  indexDefinitions,
+  isSameDefinition,
+  keyOfName,
+  nameOfDefinition,
+  taskFacts,
+} from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import { withTaskSharing } from './server/task-sharing.ts';
 import { isUnshared, resaveStep } from './shared-writes.ts';
@@ -16,6 +23,7 @@ import { Writer } from './write/writer.ts';
 
 type Task = Definitions['tasks'][number];
 
+/** What is compared of one member. */
 export interface MemberContent {
   readonly name: string;
   readonly definitions: Definitions;
@@ -47,86 +55,109 @@ export interface ReadContent {
   readonly content: Result<MemberContent, string>;
 }
 
-/** `sharesHandlers` means that the members form a cluster, in which all of them have the same handlers. */
+/** A member's content, with the text of each item by its name, such as `task/cpu_high`. */
+type RenderedContent = MemberContent & { readonly texts: ReadonlyMap<string, string> };
+
+/** Compares the members item by item. `sharesHandlers` means that they form a cluster, which has one set of handlers. */
 export async function compareContents(read: readonly ReadContent[], sharesHandlers = true): Promise<Comparison> {
   const { outlineOfTask } = await loadCompiler();
   const hasAlerts = (task: Task): boolean => alertsIn(outlineOfTask(task)).length > 0;
-  const contents = read.flatMap(({ content }) => (content.ok ? [content.value] : []));
-  const unread = read.flatMap(({ name, content }) => (content.ok ? [] : [{ member: name, reason: content.error }]));
-  const texts = contents.map((content) => ({ content, own: textsOf(content) }));
-  const names = new Set(texts.flatMap(({ own }) => [...own.keys()]));
-  const items = [...names].map((name): ComparedItem => {
-    const slash = name.indexOf('/');
-    const id = name.slice(slash + 1);
-    const isOption = name.startsWith('option/');
-    const readable = texts.filter(({ content }) => !isOption || content.values !== null);
-    const item = {
-      kind: name.slice(0, slash) as ComparedItem['kind'],
-      id,
-      isShared: sharesHandlers && name.startsWith('handler/'),
-      isOwn: isOption && contents.some(({ isOwn }) => isOwn(id)),
-      texts: Object.fromEntries(readable.map(({ content, own }) => [content.name, own.get(name) ?? null])),
-    };
-    const newest = sharesHandlers && item.kind === 'task' ? newestOf(item, contents, hasAlerts) : undefined;
+
+  const contents: RenderedContent[] = [];
+  const unread: { member: string; reason: string }[] = [];
+  for (const { name, content } of read) {
+    if (content.ok) contents.push({ ...content.value, texts: renderItems(content.value) });
+    else unread.push({ member: name, reason: content.error });
+  }
+
+  const names = new Set(contents.flatMap(({ texts }) => [...texts.keys()]));
+  const items = Array.from(names, (name) => {
+    const item = compareItem(name, contents, sharesHandlers);
+    const newest = sharesHandlers && item.kind === 'task' ? findNewest(item, contents, hasAlerts) : undefined;
     return newest === undefined ? item : { ...item, newest };
   });
+
   // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
-  const isShown = (item: ComparedItem): boolean =>
-    item.kind !== 'option' || item.isOwn || Object.values(cellsOf(item)).some((cell) => cell !== 'same');
+  const shown = items.filter((item) => !isEqualOption(item));
+  const withoutOptions = contents.filter(({ values }) => values === null).map(({ name }) => name);
+  return { items: shown, equalOptions: items.length - shown.length, unread, withoutOptions };
+}
+
+function compareItem(name: string, contents: readonly RenderedContent[], sharesHandlers: boolean): ComparedItem {
+  const slash = name.indexOf('/');
+  const kind = name.slice(0, slash) as ComparedItem['kind'];
+  const id = name.slice(slash + 1);
+  const readable = contents.filter(({ values }) => kind !== 'option' || values !== null);
+
   return {
-    items: items.filter(isShown),
-    equalOptions: items.filter((item) => !isShown(item)).length,
-    unread,
-    withoutOptions: contents.flatMap(({ name, values }) => (values === null ? name : [])),
+    kind,
+    id,
+    isShared: sharesHandlers && kind === 'handler',
+    isOwn: kind === 'option' && contents.some(({ isOwn }) => isOwn(id)),
+    texts: Object.fromEntries(readable.map((content) => [content.name, content.texts.get(name) ?? null])),
   };
 }
 
-/** Undefined unless one member alone has the version that was saved last, and that version is meant for others too. */
-function newestOf(
+function isEqualOption(item: ComparedItem): boolean {
+  return item.kind === 'option' && !item.isOwn && Object.values(cellsOf(item)).every((cell) => cell === 'same');
+}
+
+/** Finds the member that alone has a task's last saved version, and the others that should have it. */
+function findNewest(
   { id, texts }: ComparedItem,
   contents: readonly MemberContent[],
   hasAlerts: (task: Task) => boolean,
 ): ComparedItem['newest'] {
+  const savedAt = ({ saved }: MemberContent): number => saved?.times.get(id) ?? Number.NaN;
+  const isNewer = (a: MemberContent, b: MemberContent): boolean =>
+    savedAt(a) > savedAt(b) && texts[a.name] !== texts[b.name];
+
   const holders = contents.filter(({ name }) => texts[name] !== null);
-  const timeOf = ({ saved }: MemberContent): number => saved?.times.get(id) ?? Number.NaN;
-  const last = holders.find((one) =>
-    holders.every((other) => other === one || (timeOf(one) > timeOf(other) && texts[one.name] !== texts[other.name])),
-  );
-  const task = last?.definitions.tasks.find((one) => one.id === id);
-  if (last === undefined || task === undefined) return undefined;
+  const newest = holders.find((holder) => holders.every((other) => other === holder || isNewer(holder, other)));
+  const task = newest?.definitions.tasks.find((candidate) => candidate.id === id);
+  if (newest === undefined || task === undefined) return undefined;
+
   // A draft, or a task that only writes points, may be on one member on purpose.
-  if (holders.length === 1 && !(task.status === 'enabled' && hasAlerts(task))) return undefined;
-  const behind = contents.filter((one) => one !== last && belongsAt(task.members ?? [], one.saved?.api ?? one.name));
-  return behind.length === 0 ? undefined : { member: last.name, behind: behind.map(({ name }) => name) };
+  if (holders.length === 1 && (task.status !== 'enabled' || !hasAlerts(task))) return undefined;
+
+  const others = contents.filter((content) => content !== newest);
+  const behind = others.filter(({ name, saved }) => belongsAt(task.members ?? [], saved?.api ?? name));
+  return behind.length === 0 ? undefined : { member: newest.name, behind: behind.map(({ name }) => name) };
 }
 
-/**
- * The text of each item, by item name, such as `task/cpu_high`. Trailing spaces are insignificant, so they are removed.
- */
-function textsOf({ definitions, values }: MemberContent): ReadonlyMap<string, string> {
-  const { tasks, templates, handlers } = definitions;
-  const lines = (...parts: readonly string[]): string =>
-    parts
-      .join('\n')
-      .replace(/[ \t]+$/gm, '')
-      .trimEnd();
-  return new Map([
-    ...tasks.map((task) => [`task/${task.id}`, lines(...taskFacts(task), task.script)] as const),
-    ...templates.map(({ id, type, script }) => [`template/${id}`, lines(`type: ${type}`, '', script)] as const),
-    ...handlers.map(
-      ({ topic, id, kind, match, options }) =>
-        [
-          `handler/${topic}/${id}`,
-          lines(`kind: ${kind}`, `match: ${match}`, JSON.stringify(options, null, 2)),
-        ] as const,
-    ),
-    ...Object.entries(values ?? {}).map(([path, { text }]) => [`option/${path}`, text] as const),
-  ]);
+function renderItems({ definitions, values }: MemberContent): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>();
+
+  for (const task of definitions.tasks) {
+    texts.set(`task/${task.id}`, joinLines(...taskFacts(task), task.script));
+  }
+  for (const { id, type, script } of definitions.templates) {
+    texts.set(`template/${id}`, joinLines(`type: ${type}`, '', script));
+  }
+  for (const { topic, id, kind, match, options } of definitions.handlers) {
+    texts.set(
+      `handler/${topic}/${id}`,
+      joinLines(`kind: ${kind}`, `match: ${match}`, JSON.stringify(options, null, 2)),
+    );
+  }
+  for (const [path, { text }] of Object.entries(values ?? {})) {
+    texts.set(`option/${path}`, text);
+  }
+
+  return texts;
+}
+
+/** Joins lines, and removes trailing spaces, which make no difference. */
+function joinLines(...lines: readonly string[]): string {
+  return lines
+    .join('\n')
+    .replace(/[ \t]+$/gm, '')
+    .trimEnd();
 }
 
 interface Copy {
   readonly items: readonly ComparedItem[];
-  readonly own: MemberContent;
+  readonly target: MemberContent;
   readonly model: MemberContent;
   /** The API client for the member being changed. */
   readonly api: ApiClient;
@@ -135,56 +166,61 @@ interface Copy {
 }
 
 /**
- * Copies the items from the reference member (`model`) to the member being changed (`own`). If the copy is aborted, the
+ * Copies the items from the reference member (`model`) to the member being changed (`target`). If the copy is aborted, the
  * error says why.
  */
 export async function copyItems(copy: Copy): Promise<Result<AlignedItem[], string>> {
-  const { items, own, model, api } = copy;
-  const isWanted = (kind: ComparedItem['kind'], id: string): boolean =>
-    items.some((item) => item.kind === kind && item.id === id);
-  const { definitions } = model;
-  const tasks = definitions.tasks.filter(({ id }) => isWanted('task', id));
-  const isLacking = (id: string): boolean =>
-    tasks.some((task) => task['template-id'] === id) && own.definitions.templates.every((one) => one.id !== id);
   const aligned: AlignedItem[] = [];
-  const copied = await copyDefinitions(
-    {
-      templates: definitions.templates.filter(({ id }) => isWanted('template', id) || isLacking(id)),
-      tasks,
-      handlers: definitions.handlers.filter(({ topic, id }) => isWanted('handler', `${topic}/${id}`)),
-      unreadable: [],
-    },
-    {
-      targets: [{ name: own.name, api }],
-      replaces: true,
-      isLab: true,
-      signal: new AbortController().signal,
-      onItem: ({ kind, id, topic, reason }) =>
-        aligned.push({ kind, id: topic === null ? id : `${topic}/${id}`, error: reason }),
-    },
-  );
+  const copied = await copyDefinitions(chosenDefinitions(copy), {
+    targets: [{ name: copy.target.name, api: copy.api }],
+    replaces: true,
+    isLab: true,
+    signal: new AbortController().signal,
+    onItem: ({ kind, id, topic, reason }) =>
+      aligned.push({ kind, id: topic === null ? id : `${topic}/${id}`, error: reason }),
+  });
   if (!copied.ok) return copied;
-  const shared = await shareEqual(copy);
+
+  const shared = await shareEqualItems(copy);
   return shared.ok ? ok([...aligned, ...shared.value]) : shared;
 }
 
-/** With `[cluster] share-tasks`, what both members already have becomes shared only when it is saved again. */
-async function shareEqual({ own, model, api, only }: Copy): Promise<Result<AlignedItem[], string>> {
-  const read = await withTaskSharing([{ name: own.name, api }]);
-  if (!read.ok) return read;
-  const held = new Map(flattenDefinitions(model.definitions).map((one) => [keyOfName(nameOfDefinition(one)), one]));
+/** The model's versions of the items, with the templates that the target lacks for them. */
+function chosenDefinitions({ items, target, model: { definitions } }: Copy): Definitions {
+  const isChosen = (kind: ComparedItem['kind'], id: string): boolean =>
+    items.some((item) => item.kind === kind && item.id === id);
+
+  const tasks = definitions.tasks.filter(({ id }) => isChosen('task', id));
+  const missingTemplates = new Set(tasks.map((task) => task['template-id']));
+  for (const { id } of target.definitions.templates) missingTemplates.delete(id);
+
+  return {
+    templates: definitions.templates.filter(({ id }) => isChosen('template', id) || missingTemplates.has(id)),
+    tasks,
+    handlers: definitions.handlers.filter(({ topic, id }) => isChosen('handler', `${topic}/${id}`)),
+    unreadable: [],
+  };
+}
+
+/** Saves again what both members already have. With `[cluster] share-tasks`, only that makes it shared. */
+async function shareEqualItems({ target, model, api, only }: Copy): Promise<Result<AlignedItem[], string>> {
+  const members = await withTaskSharing([{ name: target.name, api }]);
+  if (!members.ok) return members;
+
+  const modelVersions = indexDefinitions(model.definitions);
   const aligned: AlignedItem[] = [];
-  for (const one of flattenDefinitions(own.definitions)) {
-    const name = nameOfDefinition(one);
-    if (
-      !read.value.some((member) => isUnshared(one, member)) ||
-      !isSameDefinition(one, held.get(keyOfName(name)) ?? null)
-    )
-      continue;
+
+  for (const definition of flattenDefinitions(target.definitions)) {
+    const name = nameOfDefinition(definition);
     if (only.length > 0 && !only.includes(itemName(name))) continue;
-    const written = await new Writer(() => api).write([resaveStep(own.name, one)]);
+    if (!members.value.some((member) => isUnshared(definition, member))) continue;
+    if (!isSameDefinition(definition, modelVersions.get(keyOfName(name)) ?? null)) continue;
+
+    const written = await new Writer(() => api).write([resaveStep(target.name, definition)]);
     if (!written.ok && written.error.refused === undefined) return err(written.error.text);
+
     aligned.push({ kind: name.kind, id: name.id, error: written.ok ? null : written.error.text });
   }
+
   return ok(aligned);
 }

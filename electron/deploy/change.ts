@@ -17,9 +17,9 @@ export interface Step {
   readonly member: string;
   readonly had: Definition | null;
   readonly wanted: Definition | null;
-  /** See `probeReplacement`. */
+  /** True if the member can replace the task whole, so that it need not be deleted and created again. */
   readonly canReplace?: boolean;
-  /** See `resaved`. */
+  /** True if the definition is only saved again as it is, so that it becomes shared. */
   readonly isResave?: true;
 }
 
@@ -33,9 +33,10 @@ export interface SharedWrite {
   readonly wasEqual: boolean;
 }
 
+/** What happens to one definition in the whole cluster, with the results of its checks. */
 export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint' | 'risk' | 'loadFile'> {
-  /** The source's version. */
-  readonly own: Definition | null;
+  /** The version in the source, which is a project, a lab or another member. Null if it is to be deleted. */
+  readonly authored: Definition | null;
   /** One for each member that will change. If there is a conflict, `wanted` is the source's version, for display only. */
   readonly steps: readonly Step[];
   readonly shared?: SharedWrite;
@@ -49,33 +50,46 @@ export const errorCheck = (text: string): RolloutCheck => ({ of: 'merge', result
 export const noteCheck = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
 export const warningCheck = (text: string): RolloutCheck => ({ ...noteCheck(text), isWarning: true });
 
-export function withChecks(change: Change, more: readonly RolloutCheck[]): Change {
-  return { ...change, checks: [...new Map([...change.checks, ...more].map((one) => [one.text, one])).values()] };
+/** Adds results to a change. Each text appears only once. */
+export function withChecks(change: Change, added: readonly RolloutCheck[]): Change {
+  const byText = new Map([...change.checks, ...added].map((check) => [check.text, check]));
+  return { ...change, checks: [...byText.values()] };
 }
 
 /** Blocks the changes that depend on a blocked one. Call this after all other checks. */
 export function withDependentsBlocked(changes: readonly Change[]): readonly Change[] {
   const blocked = changes.filter((change) => !canRollOut(change));
   if (blocked.length === 0) return changes;
-  const keys = new Set(blocked.map(keyOfName));
+
+  const blockedKeys = new Set(blocked.map(keyOfName));
   const next = changes.map((change) => {
-    if (!canRollOut(change)) return change;
-    const partner = change.needs.find((name) => keys.has(keyOfName(name)));
-    if (partner !== undefined)
-      return withChecks(change, [
-        errorCheck(`It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`),
-      ]);
-    // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
-    // Otherwise the old definition and its secrets would be deleted without a replacement.
-    const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
-    if (change.state !== 'removed' || heir === undefined) return change;
-    return withChecks(change, [
-      errorCheck(`It may have been renamed to ${heir.id}, which is blocked. Fix ${heir.id} first.`),
-    ]);
+    const reason = canRollOut(change) ? dependencyProblem(change, blocked, blockedKeys) : null;
+    return reason === null ? change : withChecks(change, [errorCheck(reason)]);
   });
-  return next.every((change, index) => change === changes[index]) ? changes : withDependentsBlocked(next);
+
+  const isSettled = next.every((change, index) => change === changes[index]);
+  return isSettled ? changes : withDependentsBlocked(next);
 }
 
+/** Why a change can't go out without the blocked ones. Null if it can. */
+function dependencyProblem(
+  change: Change,
+  blocked: readonly Change[],
+  blockedKeys: ReadonlySet<string>,
+): string | null {
+  const partner = change.needs.find((name) => blockedKeys.has(keyOfName(name)));
+  if (partner !== undefined)
+    return `It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`;
+
+  // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
+  // Otherwise the old definition and its secrets would be deleted without a replacement.
+  const successor = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
+  if (change.state !== 'removed' || successor === undefined) return null;
+
+  return `It may have been renamed to ${successor.id}, which is blocked. Fix ${successor.id} first.`;
+}
+
+/** The name of the definition that a step changes. */
 export function nameOfStep({ had, wanted }: Step): DefinitionName {
   const definition = had ?? wanted;
   if (definition === null) throw new Error('a step must have a definition before or after it');

@@ -8,9 +8,20 @@ import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition
 
 export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
 
-export const isTask = (one: Definition | null): one is TaskDefinition => one !== null && 'dbrps' in one;
-export const isHandler = (one: Definition): one is HandlerDefinition => 'topic' in one;
+export function isTask(definition: Definition | null): definition is TaskDefinition {
+  return definition !== null && 'dbrps' in definition;
+}
 
+export const isHandler = (definition: Definition): definition is HandlerDefinition => 'topic' in definition;
+
+const isTemplate = (definition: Definition): definition is TemplateDefinition =>
+  !isTask(definition) && !isHandler(definition);
+
+export function enabledTasks(definitions: readonly (Definition | null)[]): TaskDefinition[] {
+  return definitions.filter(isTask).filter(({ status }) => status === 'enabled');
+}
+
+/** Puts the definitions of all kinds into one list. */
 export function flattenDefinitions({
   templates,
   tasks,
@@ -19,39 +30,43 @@ export function flattenDefinitions({
   return [...templates, ...tasks, ...handlers];
 }
 
+/** Sorts a list of definitions by their kinds. */
 export function groupDefinitions(list: readonly Definition[]): Definitions {
   return {
-    templates: list.filter((one): one is TemplateDefinition => !isTask(one) && !isHandler(one)),
+    templates: list.filter(isTemplate),
     tasks: list.filter(isTask),
     handlers: list.filter(isHandler),
     unreadable: [],
   };
 }
 
-export function nameOfDefinition(one: Definition): DefinitionName {
-  if (isHandler(one)) return { kind: 'handler', id: one.id, topic: one.topic };
-  return { kind: isTask(one) ? 'task' : 'template', id: one.id, topic: null };
+export function nameOfDefinition(definition: Definition): DefinitionName {
+  if (isHandler(definition)) return { kind: 'handler', id: definition.id, topic: definition.topic };
+  return { kind: isTask(definition) ? 'task' : 'template', id: definition.id, topic: null };
 }
 
 export function findDefinition(list: readonly Definition[], name: DefinitionName): Definition | null {
-  return list.find((one) => one.id === name.id && isSameName(nameOfDefinition(one), name)) ?? null;
+  return list.find((candidate) => candidate.id === name.id && isSameName(nameOfDefinition(candidate), name)) ?? null;
 }
 
 /** A text that is the same for equal names, for maps and sets. */
 export const keyOfName = ({ kind, topic, id }: DefinitionName): string => JSON.stringify([kind, topic, id]);
 
-/** The tasks that these steps restart: the changed ones, and those whose template changes. */
+export const definitionKey = (definition: Definition): string => keyOfName(nameOfDefinition(definition));
+
+/** The definitions by their keys. */
+export function indexDefinitions(definitions: Definitions): ReadonlyMap<string, Definition> {
+  return new Map(flattenDefinitions(definitions).map((definition) => [definitionKey(definition), definition]));
+}
+
+/** The IDs of the tasks that these steps restart: the changed ones, and those whose template changes. */
 export function affectedTasks(
   steps: readonly { readonly wanted: Definition | null }[],
   { tasks }: Definitions,
 ): ReadonlySet<string> {
   const wanted = groupDefinitions(steps.flatMap((step) => step.wanted ?? []));
-  const users = tasks.filter((task) => wanted.templates.some(({ id }) => id === task['template-id']));
-  return new Set([...wanted.tasks, ...users].map(({ id }) => id));
-}
-
-export function enabledTasks(definitions: readonly (Definition | null)[]): TaskDefinition[] {
-  return definitions.filter(isTask).filter(({ status }) => status === 'enabled');
+  const templateUsers = tasks.filter((task) => wanted.templates.some(({ id }) => id === task['template-id']));
+  return new Set([...wanted.tasks, ...templateUsers].map(({ id }) => id));
 }
 
 export type Body = Readonly<Record<string, unknown>>;
@@ -60,58 +75,66 @@ export type Body = Readonly<Record<string, unknown>>;
  * The definition as the API takes it. A task with a template gets its script from that template, so the script is left
  * out. The databases are left out if the script names them in `dbrp` lines.
  */
-export function requestBody(one: Definition): Body {
-  if (isHandler(one)) {
-    const { topic: _topic, secretOptions: _secretOptions, ...body } = one;
+export function requestBody(definition: Definition): Body {
+  if (isHandler(definition)) {
+    const { topic: _topic, secretOptions: _secretOptions, ...body } = definition;
     return body;
   }
-  if (!isTask(one)) return one;
-  const { script, dbrps, type, ...rest } = one;
+  if (!isTask(definition)) return definition;
+
+  const { script, dbrps, type, ...rest } = definition;
   return {
     ...rest,
-    ...(one['template-id'] === '' ? { script, type } : {}),
-    ...(declaresDatabases(script) ? {} : { dbrps }),
+    ...(definition['template-id'] === '' && { script, type }),
+    ...(!declaresDatabases(script) && { dbrps }),
   };
 }
 
-/** Ignores the parts of a task that come from its template, because they change whenever the template does. */
+/** Whether two versions are equal. The parts of a task that come from its template don't count. */
 export function isSameDefinition(a: Definition | null, b: Definition | null): boolean {
   return isDeepStrictEqual(a && requestBody(a), b && requestBody(b));
 }
 
-/** Removes the secrets. */
-export function redactDefinition<D extends Definition>(one: D): D {
-  return { ...one, ...flattenDefinitions(withoutSecrets(groupDefinitions([one])).definitions)[0] };
+/** Replaces a definition's secrets with placeholders. */
+export function redactDefinition<D extends Definition>(definition: D): D {
+  const { definitions } = withoutSecrets(groupDefinitions([definition]));
+  const [redacted] = flattenDefinitions(definitions);
+  return { ...definition, ...redacted };
 }
 
+/** The lines that are shown above a task's script. The last one is empty. */
 export function taskFacts(task: TaskDefinition): readonly string[] {
-  const reads = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
-  return [
-    `status: ${task.status}`,
-    `reads: ${reads.join(', ')}`,
-    ...(task['template-id'] === '' ? [] : [`template: ${task['template-id']}`]),
-    ...(task.members === undefined ? [] : [`members: ${task.members.join(', ')}`]),
-    ...Object.entries(task.vars)
-      .toSorted(([a], [b]) => (a < b ? -1 : 1))
-      .map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),
-    '',
-  ];
+  const databases = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
+  const lines = [`status: ${task.status}`, `reads: ${databases.join(', ')}`];
+
+  if (task['template-id'] !== '') lines.push(`template: ${task['template-id']}`);
+  if (task.members !== undefined) lines.push(`members: ${task.members.join(', ')}`);
+  for (const [name, { value }] of sortedEntries(task.vars)) lines.push(`var ${name}: ${JSON.stringify(value)}`);
+
+  return [...lines, ''];
 }
 
-/** A member and a file may have the same options in different orders. */
+function sortedEntries<T>(object: Readonly<Record<string, T>>): [string, T][] {
+  return Object.entries(object).toSorted(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/** A replacer for `JSON.stringify`. A member and a file may have the same options in different orders. */
 function withSortedKeys(_key: string, value: unknown): unknown {
-  return isObject(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value;
+  return isObject(value) ? Object.fromEntries(sortedEntries(value)) : value;
 }
 
 /** The text that the user reviews. It has no secrets. */
 export function reviewText(definition: Definition | null): string {
   if (definition === null) return '';
-  const one = redactDefinition(definition);
-  if (isHandler(one)) {
-    const match = one.match === '' ? [] : [`match: ${one.match}`];
-    return [`kind: ${one.kind}`, ...match, JSON.stringify(one.options ?? {}, withSortedKeys, 2)].join('\n');
-  }
-  return [...(isTask(one) ? taskFacts(one) : []), one.script].join('\n');
+
+  const redacted = redactDefinition(definition);
+  if (isTask(redacted)) return [...taskFacts(redacted), redacted.script].join('\n');
+  if (!isHandler(redacted)) return redacted.script;
+
+  const lines = [`kind: ${redacted.kind}`];
+  if (redacted.match !== '') lines.push(`match: ${redacted.match}`);
+  lines.push(JSON.stringify(redacted.options ?? {}, withSortedKeys, 2));
+  return lines.join('\n');
 }
 
 /**
@@ -119,27 +142,39 @@ export function reviewText(definition: Definition | null): string {
  * format is TICKscript for a template, and JSON for a handler or a task (see `kapacitor define ID -file FILE`).
  */
 export function definitionFileText(definition: Definition): string {
-  const one = redactDefinition(definition);
-  if (isHandler(one)) {
-    const { id, topic, kind, match, options } = one;
-    return JSON.stringify({ id, topic, kind, match, options }, null, 2);
-  }
-  return isTask(one) ? JSON.stringify(requestBody(one), null, 2) : one.script;
+  const redacted = redactDefinition(definition);
+  if (isTask(redacted)) return JSON.stringify(requestBody(redacted), null, 2);
+  if (!isHandler(redacted)) return redacted.script;
+
+  const { id, topic, kind, match, options } = redacted;
+  return JSON.stringify({ id, topic, kind, match, options }, null, 2);
 }
 
 /** The file from which a `[load]` folder would create the definition, without secrets. */
 export function loadFolderFile(definition: Definition): { readonly name: string; readonly text: string } {
-  const one = redactDefinition(definition);
-  if (!isTask(one)) return { name: `${one.id}.${isHandler(one) ? 'json' : 'tick'}`, text: definitionFileText(one) };
-  const { id, script, dbrps, vars, 'template-id': template } = one;
+  const redacted = redactDefinition(definition);
+  if (!isTask(redacted)) {
+    const ending = isHandler(redacted) ? 'json' : 'tick';
+    return { name: `${redacted.id}.${ending}`, text: definitionFileText(redacted) };
+  }
+
+  const { id, script, dbrps, vars, 'template-id': template } = redacted;
   if (template === '') return { name: `${id}.tick`, text: script };
-  const own = 'dbrps' in requestBody(one) ? { dbrps } : {};
-  return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...own, vars }, null, 2) };
+
+  const databases = declaresDatabases(script) ? {} : { dbrps };
+  return { name: `${id}.json`, text: JSON.stringify({ 'template-id': template, ...databases, vars }, null, 2) };
 }
 
-/** A task that uses a template is sent without its script. */
-export function asSent(one: Definition | null): Definition | null {
-  return isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one;
+/** Empties the script of a task that uses a template, because such a task is sent without one. */
+export function asSent(definition: Definition | null): Definition | null {
+  return isTask(definition) && definition['template-id'] !== '' ? { ...definition, script: '' } : definition;
+}
+
+/** Replaces every text in a definition, at any depth. */
+export function mapTexts(definition: Definition, replace: (text: string) => string): Definition {
+  return JSON.parse(JSON.stringify(definition), (_key, value: unknown) =>
+    typeof value === 'string' ? replace(value) : value,
+  );
 }
 
 /** Every text in a value, at any depth. */

@@ -2,12 +2,14 @@
 import { belongsAt } from '../../member/base/placement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { itemName } from '../contract/alignment.ts';
+import type { DefinitionName } from '../contract/connections.ts';
 import type { Change, Member } from './change.ts';
 import { compare, isUnreadable } from './compare.ts';
-import { isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from './definition.ts';
+import { indexDefinitions, isTask, keyOfName, nameOfDefinition, type Definition } from './definition.ts';
 import { isUnshared, resaveStep } from './shared-writes.ts';
 
 export interface LikeOrder {
+  /** The member whose versions win. */
   readonly like: string;
   /** Names such as `task/cpu_high`. Empty means all. */
   readonly only: readonly string[];
@@ -21,33 +23,66 @@ export interface LikePlan {
   readonly extras: readonly Change[];
 }
 
-/** Each member is named by the `host:port` of its API. */
+/** Plans the changes that make all members like one. Each member is named by the `host:port` of its API. */
 export function planLike(members: readonly Member[], { like, only, prunes }: LikeOrder): Result<LikePlan, string> {
   const [model, second] = members.filter(({ name }) => name === like || belongsAt([like.replace(/\/$/, '')], name));
   if (model === undefined || second !== undefined)
     return err(`--like must name one of these members: ${members.map(({ name }) => name).join(', ')}`);
-  const all = members.flatMap(({ before }) => [...before.templates, ...before.tasks]).map(nameOfDefinition);
-  const names = new Map(all.map((name) => [itemName(name), name]));
-  const unknown = only.find((item) => !names.has(item));
-  if (unknown !== undefined) return err(`no member has ${unknown}; --only takes task/ID or template/ID`);
-  const held = new Map(flattenDefinitions(model.before).map((one) => [keyOfName(nameOfDefinition(one)), one]));
-  const wanted = [...names.values()]
-    .filter((name) => (only.length === 0 || only.includes(itemName(name))) && !isUnreadable(model.before, name))
-    .map((name) => ({ name, own: held.get(keyOfName(name)) ?? null }));
-  const isFor = (one: Definition | null, { name }: Member): boolean =>
-    !isTask(one) || belongsAt(one.members ?? [], name);
-  const changes = compare(wanted, members, {
+
+  const names = chooseNames(members, only);
+  if (!names.ok) return names;
+
+  const modelVersions = indexDefinitions(model.before);
+  const wishes = names.value
+    .filter((name) => !isUnreadable(model.before, name))
+    .map((name) => ({ name, authored: modelVersions.get(keyOfName(name)) ?? null }));
+
+  const differences = compare(wishes, members, {
     repairs: false,
-    // A version that is not meant for the model is the member's own.
-    resolve: ({ own }, { member, had }) => ok(isFor(own, member) && isFor(had, model) ? own : had),
+    resolve({ authored }, { member, had }) {
+      // A version that is not meant for the model is the member's own.
+      const isReplaced = isMeantFor(authored, member) && isMeantFor(had, model);
+      return ok(isReplaced ? authored : had);
+    },
   });
-  const extras = changes.filter(({ state }) => state === 'removed' && !prunes);
-  const changed = new Set(changes.map(keyOfName));
-  const resaves = wanted.flatMap(({ name, own }): readonly Change[] => {
-    if (own === null || changed.has(keyOfName(name)) || !isUnshared(own, model)) return [];
-    const shared = { step: resaveStep(model.name, own), members: [model.name], joining: [], wasEqual: true };
-    return [{ ...name, state: 'changed', own, steps: [], shared, needs: [], checks: [], isAlsoChangedThere: false }];
-  });
-  const given = changes.filter(({ state }) => state !== 'removed' || prunes);
-  return ok({ model: model.name, changes: [...given, ...resaves], extras });
+
+  const differing = new Set(differences.map(keyOfName));
+  const equal = wishes.filter(({ name }) => !differing.has(keyOfName(name))).flatMap(({ authored }) => authored ?? []);
+  const resaves = equal
+    .filter((definition) => isUnshared(definition, model))
+    .map((definition) => resaveChange(definition, model));
+
+  const isSpared = ({ state }: Change): boolean => state === 'removed' && !prunes;
+  const changes = differences.filter((change) => !isSpared(change));
+  return ok({ model: model.name, changes: [...changes, ...resaves], extras: differences.filter(isSpared) });
+}
+
+/** The names of all members' tasks and templates, or of those in `only`. */
+function chooseNames(members: readonly Member[], only: readonly string[]): Result<DefinitionName[], string> {
+  const names = members.flatMap(({ before }) => [...before.templates, ...before.tasks]).map(nameOfDefinition);
+  const byItem = new Map(names.map((name) => [itemName(name), name]));
+
+  const missing = only.find((item) => !byItem.has(item));
+  if (missing !== undefined) return err(`no member has ${missing}; --only takes task/ID or template/ID`);
+
+  return ok([...byItem.values()].filter((name) => only.length === 0 || only.includes(itemName(name))));
+}
+
+function isMeantFor(definition: Definition | null, { name }: Member): boolean {
+  return !isTask(definition) || belongsAt(definition.members ?? [], name);
+}
+
+/** The change that makes a definition shared which all members already have. */
+function resaveChange(authored: Definition, model: Member): Change {
+  const shared = { step: resaveStep(model.name, authored), members: [model.name], joining: [], wasEqual: true };
+  return {
+    ...nameOfDefinition(authored),
+    state: 'changed',
+    authored,
+    steps: [],
+    shared,
+    needs: [],
+    checks: [],
+    isAlsoChangedThere: false,
+  };
 }

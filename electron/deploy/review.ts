@@ -1,13 +1,13 @@
 /** Prepares changes for the user to review, and checks that a rollout applies exactly what was reviewed. */
 import { createHmac, randomBytes } from 'node:crypto';
+import { placeholder } from '../../member/base/find-secrets.ts';
 import { hideSecrets } from '../../member/base/hide-secrets.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
-import type { TaskDefinition } from './server/definitions.ts';
-import { redactDefinition, isTask, loadFolderFile, reviewText } from './definition.ts';
 import { hiddenIn, type Change } from './change.ts';
-import { placeholder } from '../../member/base/find-secrets.ts';
+import { redactDefinition, isTask, loadFolderFile, reviewText } from './definition.ts';
+import type { TaskDefinition } from './server/definitions.ts';
 import { stepRequests, stepRisk } from './write/requests.ts';
 
 /**
@@ -24,31 +24,50 @@ function fingerprintOf({ steps, checks }: Change): string {
     .digest('hex');
 }
 
+/** Turns a change into what the user reviews. The result has no secrets. */
 export function shownChange(change: Change): RolloutChange {
-  const { steps, own: _own, shared: _shared, ...shown } = change;
-  const diffs: RolloutChange['diffs'] = [];
-  const stopsFirst = change.needs.some(({ kind }) => kind === 'template');
-  for (const step of steps) {
-    const { member, had, wanted } = step;
-    const [before, after] = [reviewText(had), reviewText(wanted)];
-    const same = diffs.find((diff) => diff.before === before && diff.after === after);
-    const commands = stepRequests(step, stopsFirst).map(({ command }) => [...command]);
-    if (same === undefined) diffs.push({ members: [member], before, after, commands });
-    else same.members.push(member);
-  }
+  const { steps, authored: _authored, shared: _shared, ...shown } = change;
   const { had = null, wanted = null } = steps[0] ?? {};
-  const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
-  const versions =
-    isTask(had) && isTask(wanted)
-      ? { before: version(redactDefinition(had)), after: version(redactDefinition(wanted)) }
-      : null;
-  const risk = steps.map(stepRisk).find((one) => one !== null) ?? null;
-  const loadFile = wanted !== null && change.checks.some(({ of }) => of === 'load') ? loadFolderFile(wanted) : null;
+
+  const versions = isTask(had) && isTask(wanted) ? { before: shownVersion(had), after: shownVersion(wanted) } : null;
+  const risk = steps.map(stepRisk).find((candidate) => candidate !== null) ?? null;
+
+  const mayBeLoaded = change.checks.some(({ of }) => of === 'load');
+  const loadFile = wanted !== null && mayBeLoaded ? loadFolderFile(wanted) : null;
+
   const secrets = steps.flatMap((step) => hiddenIn(step).texts);
   const checks = change.checks.map((check) =>
     check.of === 'merge' ? check : { ...check, text: hideSecrets(check.text, secrets, placeholder) },
   );
-  return { ...shown, checks, diffs, versions, risk, loadFile, fingerprint: fingerprintOf(change) };
+
+  return { ...shown, checks, diffs: groupDiffs(change), versions, risk, loadFile, fingerprint: fingerprintOf(change) };
+}
+
+function shownVersion(task: TaskDefinition) {
+  const { script, dbrps, vars } = redactDefinition(task);
+  return { script, dbrps, vars };
+}
+
+/** One diff for each group of members whose old and new texts are the same. */
+function groupDiffs({ steps, needs }: Change): RolloutChange['diffs'] {
+  const stopsFirst = needs.some(({ kind }) => kind === 'template');
+  const diffs: RolloutChange['diffs'] = [];
+
+  for (const step of steps) {
+    const before = reviewText(step.had);
+    const after = reviewText(step.wanted);
+
+    const same = diffs.find((diff) => diff.before === before && diff.after === after);
+    if (same !== undefined) {
+      same.members.push(step.member);
+      continue;
+    }
+
+    const commands = stepRequests(step, stopsFirst).map(({ command }) => [...command]);
+    diffs.push({ members: [step.member], before, after, commands });
+  }
+
+  return diffs;
 }
 
 /**
@@ -63,8 +82,10 @@ export function reviewedChanges(
     const change = changes.find((one) => isSameName(one, item));
     if (change === undefined || fingerprintOf(change) !== item.fingerprint)
       return err(`${item.id} has changed in the lab or the cluster since you compared them; compare again`);
+
     const problem = change.checks.find(({ result }) => result === 'error');
     if (problem !== undefined) return err(`${item.id}: ${problem.text}`);
+
     const missing = change.needs.find((name) => !items.some((one) => isSameName(one, name)));
     if (missing !== undefined)
       return err(`${item.id} can only be rolled out with the ${missing.kind} ${missing.id}; choose both`);

@@ -8,7 +8,7 @@ import {
   withPlaceholder,
   type Replace,
 } from '../../member/base/find-secrets.ts';
-import type { Definitions } from './server/definitions.ts';
+import type { Definitions, HandlerDefinition, TaskDefinition } from './server/definitions.ts';
 
 export interface CleanDefinitions {
   readonly definitions: Definitions;
@@ -18,41 +18,52 @@ export interface CleanDefinitions {
   readonly secrets: readonly string[];
 }
 
+/** Gives the function that replaces the secrets of one definition, such as `task cpu`. */
+type ReplacerFor = (owner: string) => Replace;
+
+/** Replaces every secret in the definitions, by default with a placeholder, and reports what it has replaced. */
 export function withoutSecrets(definitions: Definitions, replace = withPlaceholder): CleanDefinitions {
-  const removed: string[] = [];
+  const removed = new Set<string>();
   const secrets: string[] = [];
-  const noted =
-    (what: string): Replace =>
-    (found) => {
-      const instead = replace(found);
-      if (found.by === 'name') secrets.push(found.text);
-      if (found.by === 'name' || instead !== found.text) removed.push(`${what}: ${found.name}`);
-      return instead;
-    };
+
+  const replacerFor: ReplacerFor = (owner) => (secret) => {
+    const replacement = replace(secret);
+    if (secret.by === 'name') secrets.push(secret.text);
+    if (secret.by === 'name' || replacement !== secret.text) removed.add(`${owner}: ${secret.name}`);
+    return replacement;
+  };
+
   const templates = definitions.templates.map((template) => ({
     ...template,
-    script: scriptWithoutSecrets(template.script, noted(`template ${template.id}`)),
+    script: scriptWithoutSecrets(template.script, replacerFor(`template ${template.id}`)),
   }));
-  const tasks = definitions.tasks.map((task) => {
-    const own = noted(`task ${task.id}`);
-    // A templated task's script is a copy of the template's, so its secrets are reported under the template's name.
-    const script = scriptWithoutSecrets(
-      task.script,
-      task['template-id'] === '' ? own : noted(`template ${task['template-id']}`),
-    );
-    const vars = Object.entries(task.vars).map(([name, one]) => [
-      name,
-      { ...one, value: valueWithoutSecrets(name, one['value'], own) },
-    ]);
-    return { ...task, script, vars: Object.fromEntries(vars) };
+  const tasks = definitions.tasks.map((task) => redactTask(task, replacerFor));
+  const handlers = definitions.handlers.map((handler) => redactHandler(handler, replacerFor));
+
+  return { definitions: { ...definitions, templates, tasks, handlers }, removed: [...removed], secrets };
+}
+
+function redactTask(task: TaskDefinition, replacerFor: ReplacerFor): TaskDefinition {
+  // A templated task's script is a copy of the template's, so its secrets are reported under the template's name.
+  const taskName = `task ${task.id}`;
+  const scriptOwner = task['template-id'] === '' ? taskName : `template ${task['template-id']}`;
+  const script = scriptWithoutSecrets(task.script, replacerFor(scriptOwner));
+
+  const vars = Object.entries(task.vars).map(([name, variable]) => {
+    const value = valueWithoutSecrets(name, variable['value'], replacerFor(taskName));
+    return [name, { ...variable, value }];
   });
-  const handlers = definitions.handlers.map((handler) => {
-    if (handler.options === null) return handler;
-    const options = objectWithoutSecrets(handler.options, noted(`handler ${handler.id} of topic ${handler.topic}`));
-    for (const name of handler.secretOptions ?? []) if (Object.hasOwn(options, name)) options[name] = placeholder;
-    return { ...handler, options };
-  });
-  return { definitions: { ...definitions, templates, tasks, handlers }, removed: [...new Set(removed)], secrets };
+  return { ...task, script, vars: Object.fromEntries(vars) };
+}
+
+function redactHandler(handler: HandlerDefinition, replacerFor: ReplacerFor): HandlerDefinition {
+  if (handler.options === null) return handler;
+
+  const options = objectWithoutSecrets(handler.options, replacerFor(`handler ${handler.id} of topic ${handler.topic}`));
+  for (const name of handler.secretOptions ?? []) {
+    if (Object.hasOwn(options, name)) options[name] = placeholder;
+  }
+  return { ...handler, options };
 }
 
 /** Returns a placeholder for an alert service's secret option, in a form that members accept as valid. */

@@ -2,6 +2,7 @@
 import { isSameName, type DefinitionName, type RolloutCheck } from '../contract/connections.ts';
 import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
 import { isTask, keyOfName, findDefinition, nameOfDefinition, type Definition } from './definition.ts';
+import type { Definitions, TaskDefinition } from './server/definitions.ts';
 
 /**
  * Checks the changes against the members' templates, and ties each changed template to its changed tasks. With
@@ -13,37 +14,47 @@ export function withTemplates(
   overwrites: boolean,
 ): readonly Change[] {
   const byName = new Map(changes.map((change) => [keyOfName(change), change]));
-  const groups = groupsOf(byName);
-  return changes.map((change) => ({
-    ...withChecks(
-      change,
-      members.flatMap((member) => templateChecks(change, member, byName, overwrites)),
-    ),
-    steps: change.steps.map(({ member, had, wanted }) => {
-      const template = templateAfter(
-        templateOf(wanted),
-        members.find(({ name }) => name === member),
-        byName,
-      );
-      const hasTemplate = isTask(wanted) && template !== null && 'script' in template;
-      return { member, had, wanted: hasTemplate ? { ...wanted, script: template.script } : wanted };
-    }),
-    needs: groups.get(change)?.filter((name) => !isSameName(name, change)) ?? [],
-  }));
+  const groups = groupByTemplate(byName);
+
+  return changes.map((change) => {
+    const checks = members.flatMap((member) => templateChecks(change, member, byName, overwrites));
+    const steps = change.steps.map((step) => withTemplateScript(step, members, byName));
+    const needs = groups.get(change)?.filter((name) => !isSameName(name, change)) ?? [];
+    return { ...withChecks(change, checks), steps, needs };
+  });
 }
 
-const templateOf = (one: Definition | null): string => (isTask(one) ? one['template-id'] : '');
+/** Whether a task's own copy of its template's script is out of date, as after a failed update of the template. */
+export function differsFromTemplate(task: TaskDefinition, { templates }: Definitions): boolean {
+  if (task['template-id'] === '') return false;
+
+  const template = templates.find(({ id }) => id === task['template-id']);
+  return template?.script !== task.script;
+}
 
 type ChangesByName = ReadonlyMap<string, Change>;
 
-function stepOf(changes: ChangesByName, name: DefinitionName, member: Member | undefined): Step | undefined {
+/** The ID of a task's template. Empty if it has none, or is no task. */
+const templateId = (definition: Definition | null): string => (isTask(definition) ? definition['template-id'] : '');
+
+function findStep(changes: ChangesByName, name: DefinitionName, member: Member | undefined): Step | undefined {
   return changes.get(keyOfName(name))?.steps.find((step) => step.member === member?.name);
 }
 
+/** The member's version of a template after the changes. */
 function templateAfter(id: string, member: Member | undefined, changes: ChangesByName): Definition | null {
   const name = { kind: 'template', id, topic: null } as const;
-  const step = stepOf(changes, name, member);
+  const step = findStep(changes, name, member);
   return step === undefined ? findDefinition(member?.before.templates ?? [], name) : step.wanted;
+}
+
+/** Gives a step's task the script that its template will have on that member. */
+function withTemplateScript({ member, had, wanted }: Step, members: readonly Member[], changes: ChangesByName): Step {
+  const target = members.find(({ name }) => name === member);
+  const template = templateAfter(templateId(wanted), target, changes);
+
+  const hasTemplate = isTask(wanted) && template !== null && 'script' in template;
+  return { member, had, wanted: hasTemplate ? { ...wanted, script: template.script } : wanted };
 }
 
 function templateChecks(
@@ -52,51 +63,61 @@ function templateChecks(
   changes: ChangesByName,
   overwrites: boolean,
 ): readonly RolloutCheck[] {
-  const step = stepOf(changes, change, member);
+  const step = findStep(changes, change, member);
   if (step === undefined) return [];
-  const { tasks, templates } = member.before;
-  const needed = templateOf(step.wanted);
+
+  const needed = templateId(step.wanted);
   if (needed !== '' && templateAfter(needed, member, changes) === null)
     return [errorCheck(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
-  const isTemplate = change.kind === 'template' && step.had !== null;
-  const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A task keeps its own copy of its template's script, and the two can drift apart. If they have, the task can't be
-  // rolled back, because redefining it would give it the template's script instead of its own.
-  const stray = [step.had, ...users]
-    .filter(isTask)
-    .find(
-      (task) => templateOf(task) !== '' && templates.find(({ id }) => id === templateOf(task))?.script !== task.script,
-    );
-  const mismatch = `On ${member.name}, ${stray?.id} no longer matches its template, so it could not be restored.`;
-  if (stray !== undefined && !overwrites) return [errorCheck(`${mismatch} Define it again there.`)];
-  const notes = stray === undefined ? [] : [noteCheck(mismatch)];
-  const others = users
-    .filter((task) => stepOf(changes, nameOfDefinition(task), member) === undefined)
-    .map(({ id }) => id)
-    .join(', ');
-  if (others === '') return notes;
-  return step.wanted === null
-    ? [errorCheck(`These tasks still use it: ${others}. Delete or change them first.`)]
-    : [...notes, noteCheck(`This also changes the tasks that use it: ${others}.`)];
+
+  const isExistingTemplate = change.kind === 'template' && step.had !== null;
+  const users = isExistingTemplate ? member.before.tasks.filter((task) => templateId(task) === change.id) : [];
+  const notes: RolloutCheck[] = [];
+
+  // Such a task can't be rolled back, because redefining it would give it the template's script instead of its own.
+  const drifted = [step.had, ...users].filter(isTask).find((task) => differsFromTemplate(task, member.before));
+  if (drifted !== undefined) {
+    const text = `On ${member.name}, ${drifted.id} no longer matches its template, so it could not be restored.`;
+    if (!overwrites) return [errorCheck(`${text} Define it again there.`)];
+    notes.push(noteCheck(text));
+  }
+
+  const unchangedUsers = users.filter((task) => findStep(changes, nameOfDefinition(task), member) === undefined);
+  if (unchangedUsers.length === 0) return notes;
+
+  const ids = unchangedUsers.map(({ id }) => id).join(', ');
+  if (step.wanted === null) return [errorCheck(`These tasks still use it: ${ids}. Delete or change them first.`)];
+  return [...notes, noteCheck(`This also changes the tasks that use it: ${ids}.`)];
 }
 
-/** A changed template and its changed tasks have only been tested together, so they must be rolled out together. */
-function groupsOf(changes: ChangesByName): ReadonlyMap<Change, readonly DefinitionName[]> {
-  const partners = new Map([...changes.values()].map((change) => [change, new Set<Change>()]));
-  for (const change of changes.values())
-    for (const id of change.steps.flatMap(({ had, wanted }) => [templateOf(had), templateOf(wanted)])) {
+/** Groups each changed template with its changed tasks. They have only been tested together, so they go out together. */
+function groupByTemplate(changes: ChangesByName): ReadonlyMap<Change, readonly DefinitionName[]> {
+  const partners = new Map(Array.from(changes.values(), (change) => [change, new Set<Change>()]));
+  for (const change of changes.values()) {
+    const templateIds = change.steps.flatMap(({ had, wanted }) => [templateId(had), templateId(wanted)]);
+
+    for (const id of templateIds) {
       const template = changes.get(keyOfName({ kind: 'template', id, topic: null }));
       if (template === undefined) continue;
+
       partners.get(change)?.add(template);
       partners.get(template)?.add(change);
     }
-  const groups = new Map<Change, readonly DefinitionName[]>();
-  for (const change of changes.values()) {
-    if (groups.has(change)) continue;
-    const group = new Set([change]);
-    for (const one of group) for (const other of partners.get(one) ?? []) group.add(other);
-    const names = [...group].map(({ kind, id, topic }) => ({ kind, id, topic }));
-    for (const one of group) groups.set(one, names);
   }
+
+  const groups = new Map<Change, readonly DefinitionName[]>();
+  for (const start of changes.values()) {
+    if (groups.has(start)) continue;
+
+    // The loop also visits what it adds, so it finds the partners of partners.
+    const group = new Set([start]);
+    for (const change of group) {
+      for (const partner of partners.get(change) ?? []) group.add(partner);
+    }
+
+    const names = Array.from(group, ({ kind, id, topic }) => ({ kind, id, topic }));
+    for (const change of group) groups.set(change, names);
+  }
+
   return groups;
 }

@@ -33,7 +33,7 @@ async function endsGoneSeries({ steps }: Change, outlines: Outlines): Promise<bo
   for (const { wanted } of steps) {
     if (wanted === null || !('script' in wanted)) continue;
 
-    const outline = await outlines.of(wanted);
+    const outline = await outlines.compile(wanted);
     if (outline.known !== 'nothing' && outline.varNames.includes('alertsEndWhenGone')) return true;
   }
 

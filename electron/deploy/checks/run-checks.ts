@@ -115,7 +115,7 @@ async function readBaseline(
   const affected = affectedTasks(steps, before);
   const memberSteps = steps.filter((step) => step.member === name);
   const newVersions = tasksAfter(before, memberSteps).filter(({ id }) => affected.has(id));
-  const outlined = await outlines.ofAll(newVersions);
+  const outlined = await outlines.compileAll(newVersions);
 
   const probe = createHealthProbe(name, api, Date.now, new Map(outlined.map(({ id, outline }) => [id, outline])));
   const health = skipsFigures ? { ...probe, counts: async () => null } : probe;

@@ -1,17 +1,17 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
-import { alertsIn } from '../../../member/health/routes/outline.ts';
-import { isDeepStrictEqual } from 'node:util';
 import type { FiringAlert } from '../../../member/api/firing.ts';
-import type { IdPart } from '../../../member/health/routes/outline.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { alertsIn, type IdPart } from '../../../member/health/routes/outline.ts';
 import type { Step } from '../change.ts';
 import { groupDefinitions, isTask } from '../definition.ts';
 import type { Outlined } from '../routes/outlines.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
+import { isDeepStrictEqual } from 'node:util';
 
-type Id = readonly IdPart[];
+/** How an alert node makes its IDs: from fixed texts, tags and other parts. */
+type IdTemplate = readonly IdPart[];
 
-/** An original doesn't say which task has raised an alert. */
+/** An alert that is not OK. An original doesn't say which task has raised it. */
 export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
 
 /** A member's tasks after its steps. A changed template changes the tasks that use it. */
@@ -35,38 +35,60 @@ export function strandedBy(
   gone: readonly Outlined[],
   running: readonly Outlined[],
 ): string | undefined {
-  const scripted = taskOfTopic(alert.topic);
-  // A script without handlers has such a topic for those that the configuration adds to every alert node.
-  const isGlobal = gone.some(
-    (task) => task.id === scripted && alertsIn(task.outline).every(({ handlers }) => handlers.length === 0),
-  );
-  const here = (task: Outlined): readonly Id[] =>
-    alertsIn(task.outline)
-      .filter(({ topic, handlers }) =>
-        scripted === undefined ? topic === alert.topic : task.id === scripted && (isGlobal || handlers.length > 0),
-      )
-      .map(({ id }) => id);
-  const fits = (id: Id): boolean => patternOf(id, alert).test(alert.id);
-  const named = gone.filter(({ id }) => id === alert.task);
+  const idsInTopic = idTemplateFinder(alert.topic, gone);
+  const fits = (id: IdTemplate): boolean => idPattern(id, alert).test(alert.id);
+
   // After a rename, an alert keeps the old task's name until its next event.
-  const owners = named.length > 0 ? named : gone.filter((task) => here(task).some(fits));
-  const [owner] = owners;
-  if (owner === undefined) return undefined;
-  const all = owners.flatMap(here);
-  const makers = all.some(fits) ? all.filter(fits) : all;
-  const isExact = (id: Id): boolean =>
-    id.every(({ kind, text }) => kind === 'text' || (kind === 'tag' && alert.tags?.[text] !== undefined));
-  const canEnd = (task: Outlined): boolean =>
-    (task.id === owner.id && task.outline.known === 'nothing') ||
-    here(task).some(
-      (id) =>
-        makers.some((maker) => isDeepStrictEqual(maker, id)) ||
-        (fits(id) && (isExact(id) || (task.id === owner.id && owner.outline.known === 'nothing'))),
-    );
-  return running.some(canEnd) ? undefined : owner.id;
+  const named = gone.filter(({ id }) => id === alert.task);
+  const raisers = named.length > 0 ? named : gone.filter((task) => idsInTopic(task).some(fits));
+  const [raiser] = raisers;
+  if (raiser === undefined) return undefined;
+
+  const oldIds = raisers.flatMap(idsInTopic);
+  const raisingIds = oldIds.some(fits) ? oldIds.filter(fits) : oldIds;
+
+  const canEnd = (task: Outlined): boolean => {
+    const isSameTask = task.id === raiser.id;
+    if (isSameTask && task.outline.known === 'nothing') return true;
+
+    const isOldVersionUnread = isSameTask && raiser.outline.known === 'nothing';
+    return idsInTopic(task).some((id) => {
+      if (raisingIds.some((old) => isDeepStrictEqual(old, id))) return true;
+
+      const isExact = id.every((part) => partValue(part, alert) !== undefined);
+      return fits(id) && (isExact || isOldVersionUnread);
+    });
+  };
+
+  return running.some(canEnd) ? undefined : raiser.id;
 }
 
-function patternOf(id: Id, { tags }: OpenAlert): RegExp {
-  const known = id.map(({ kind, text }) => (kind === 'text' ? text : kind === 'tag' ? tags?.[text] : undefined));
-  return new RegExp(`^${known.map((text) => text?.replace(/[^\w\s]/g, String.raw`\$&`) ?? '.*').join('')}$`, 's');
+/** Returns a function that lists the ID templates with which a task raises alerts in this topic. */
+function idTemplateFinder(topic: string, gone: readonly Outlined[]): (task: Outlined) => readonly IdTemplate[] {
+  const topicTask = taskOfTopic(topic);
+
+  // A script without handlers has a topic of its own for those that the configuration adds to every alert node.
+  const isGlobal = gone.some(
+    ({ id, outline }) => id === topicTask && alertsIn(outline).every(({ handlers }) => handlers.length === 0),
+  );
+
+  return (task) => {
+    const nodes = alertsIn(task.outline).filter((node) => {
+      if (topicTask === undefined) return node.topic === topic;
+      return task.id === topicTask && (isGlobal || node.handlers.length > 0);
+    });
+    return nodes.map(({ id }) => id);
+  };
+}
+
+/** What one part of an ID template gives for this alert. Undefined if that is unknown. */
+function partValue({ kind, text }: IdPart, { tags }: OpenAlert): string | undefined {
+  if (kind === 'text') return text;
+  return kind === 'tag' ? tags?.[text] : undefined;
+}
+
+/** Matches the IDs that a template may give for this alert's tags. */
+function idPattern(id: IdTemplate, alert: OpenAlert): RegExp {
+  const parts = id.map((part) => partValue(part, alert)?.replace(/[^\w\s]/g, String.raw`\$&`) ?? '.*');
+  return new RegExp(`^${parts.join('')}$`, 's');
 }

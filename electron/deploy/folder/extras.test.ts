@@ -13,7 +13,7 @@ it('prunes only what fits a pattern, has no file, is not loaded and is not neede
   const tasks = ['my_kept', 'my_gone', 'my_off', 'my_loaded', 'my_local'].map((id) => task(id));
   const all = [template('my_used'), template('my_idle'), ...tasks, task('theirs', 'my_used'), handler('my_hook')];
   const extras = findExtras(
-    [{ own: task('my_kept') }, { own: task('my_local'), members: ['a'] }],
+    [{ authored: task('my_kept') }, { authored: task('my_local'), members: ['a'] }],
     { prune: ['my_*'], ignored: [file('disabled/my_off.tick', false, 'my_off')] },
     [member('a', all), member('b', [task('my_local'), task('my_gone')])],
     [{ kind: 'task', id: 'my_loaded', topic: null }],

@@ -1,13 +1,22 @@
 /** Finds the definitions that only the cluster has, and decides which of them may be deleted. Has no side effects. */
-import { matchesAny } from '../../../member/base/placement.ts';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
+import { matchesAny } from '../../../member/base/placement.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
-import { isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from '../definition.ts';
+import {
+  definitionKey,
+  flattenDefinitions,
+  isTask,
+  keyOfName,
+  nameOfDefinition,
+  type Definition,
+} from '../definition.ts';
 import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
+/** A definition that some members have, although no file gives it to them. */
 export interface Extra extends DefinitionName {
+  /** Those members, with their versions. */
   readonly held: readonly { readonly member: string; readonly had: Definition }[];
   /** Why `--prune` leaves it alone. Null if it doesn't. */
   readonly spared: string | null;
@@ -17,40 +26,47 @@ export interface Extra extends DefinitionName {
 
 export const readInPart = 'was not read whole';
 
-/** `loaded` has what the `[load]` folder of any member owns. */
+/** Lists the extras of all members. `loaded` has what the `[load]` folder of any member owns. */
 export function findExtras(
   entries: readonly ProjectEntry[],
   { ignored, prune, findings }: Pick<Project, 'ignored' | 'prune' | 'findings'>,
   members: readonly ComparedMember[],
   loaded: readonly LoadedDefinition[],
 ): readonly Extra[] {
-  const own = new Map(entries.map((entry) => [keyOfName(nameOfDefinition(entry.own)), entry]));
+  const entriesByKey = new Map(entries.map((entry) => [definitionKey(entry.authored), entry]));
   const loadedKeys = new Set(loaded.map(keyOfName));
   const unread = ignored.find(({ isUnread }) => isUnread) ?? findings?.find(({ isPartial }) => isPartial);
-  const reasonFor = (name: DefinitionName): string | null => {
-    if (own.has(keyOfName(name))) return 'its file names other members';
-    if (loadedKeys.has(keyOfName(name))) return 'it comes from [load]';
-    const file = ignored.find((one) => mayDefine(one, name));
-    if (file !== undefined) return `it ${file.defines?.id === null ? 'may have' : 'has'} the file ${file.path}`;
+
+  const decideSparing = (name: DefinitionName): Pick<Extra, 'spared' | 'isInDoubt'> => {
+    if (entriesByKey.has(keyOfName(name))) return { spared: 'its file names other members' };
+    if (loadedKeys.has(keyOfName(name))) return { spared: 'it comes from [load]' };
+
+    const file = ignored.find((candidate) => mayDefine(candidate, name));
+    if (file !== undefined) {
+      const verb = file.defines?.id === null ? 'may have' : 'has';
+      return { spared: `it ${verb} the file ${file.path}` };
+    }
+
     const ids = name.topic === null ? [name.id] : [name.id, `${name.topic}/${name.id}`];
-    return matchesAny(prune, ids) ? null : `no pattern under prune in ${settingsFile} fits it`;
+    if (!matchesAny(prune, ids)) return { spared: `no pattern under prune in ${settingsFile} fits it` };
+    if (unread !== undefined) return { spared: `${unread.path} ${readInPart}`, isInDoubt: true };
+
+    return { spared: null };
   };
-  const sparing = (name: DefinitionName): Pick<Extra, 'spared' | 'isInDoubt'> => {
-    const spared = reasonFor(name);
-    return spared !== null || unread === undefined
-      ? { spared }
-      : { spared: `${unread.path} ${readInPart}`, isInDoubt: true };
-  };
+
   const extras = new Map<string, Extra>();
-  for (const member of members)
+  for (const member of members) {
     for (const had of flattenDefinitions(member.before)) {
       const name = nameOfDefinition(had);
       const key = keyOfName(name);
-      const entry = own.get(key);
+      const entry = entriesByKey.get(key);
       if (entry !== undefined && belongsOn(entry, member)) continue;
-      const known = extras.get(key) ?? { ...name, held: [], ...sparing(name) };
-      extras.set(key, { ...known, held: [...known.held, { member: member.name, had }] });
+
+      const extra = extras.get(key) ?? { ...name, held: [], ...decideSparing(name) };
+      extras.set(key, { ...extra, held: [...extra.held, { member: member.name, had }] });
     }
+  }
+
   return withUsedTemplatesSpared([...extras.values()]);
 }
 
@@ -59,11 +75,12 @@ function mayDefine({ defines }: IgnoredFile, { kind, id }: DefinitionName): bool
 }
 
 function withUsedTemplatesSpared(extras: readonly Extra[]): readonly Extra[] {
-  const staying = extras.flatMap(({ spared, held }) => (spared === null ? [] : held.map(({ had }) => had)));
-  const users = new Map(staying.filter(isTask).map((task) => [task['template-id'], task.id]));
-  return extras.map((extra) =>
-    extra.kind === 'template' && extra.spared === null && users.has(extra.id)
-      ? { ...extra, spared: `the task ${users.get(extra.id)} uses it` }
-      : extra,
-  );
+  const staying = extras.filter(({ spared }) => spared !== null).flatMap(({ held }) => held.map(({ had }) => had));
+  const userByTemplate = new Map(staying.filter(isTask).map((task) => [task['template-id'], task.id]));
+
+  return extras.map((extra) => {
+    const user = userByTemplate.get(extra.id);
+    const isNeeded = extra.kind === 'template' && extra.spared === null && user !== undefined;
+    return isNeeded ? { ...extra, spared: `the task ${user} uses it` } : extra;
+  });
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withGuessedDatabases } from './guessed-databases.ts';
 
-const own = { id: 'cpu', dbrps: [{ db: 'telegraf', rp: 'autogen' }] };
+const authored = { id: 'cpu', dbrps: [{ db: 'telegraf', rp: 'autogen' }] };
 const [read, unused] = ['good', 'unknown'].map((result) => ({ of: 'database', result, text: result }));
 const skipped = (cause, more = {}) => ({ of: 'data', result: 'unknown', text: cause, skipped: { cause, ...more } });
 const missing = skipped('it failed (database not found: telegraf)');
@@ -20,8 +20,8 @@ test.each([
   ],
   ['the task is deployed', 'changed', [unused, missing], 5, /^undefined unknown/],
 ])('judges a guessed database if %s', (_name, state, checks, version, expected) => {
-  const source = { entries: [{ own, guessesDatabase: true }], project: { version } };
-  const [change] = withGuessedDatabases([{ id: 'cpu', state, own, checks }], source);
+  const source = { entries: [{ authored, guessesDatabase: true }], project: { version } };
+  const [change] = withGuessedDatabases([{ id: 'cpu', state, authored, checks }], source);
   const { isWarning, text } = change.checks.find(({ of }) => of === 'database');
   expect(`${isWarning} ${text}`).toMatch(expected);
 });

@@ -5,28 +5,40 @@ import type { Change } from '../change.ts';
 import { isTask } from '../definition.ts';
 import type { PlanSource } from './project-plan.ts';
 
-/** Call this after the checks of databases and the trial, whose findings it reads. */
+/** Adds that remark to the changes. Call this after the checks of databases and the trial, whose findings it reads. */
 export function withGuessedDatabases(
   changes: readonly Change[],
   { entries, project: { version } }: Pick<PlanSource, 'entries' | 'project'>,
 ): readonly Change[] {
-  const guessing = new Set(entries.filter(({ guessesDatabase }) => guessesDatabase).map(({ own }) => own.id));
+  const guessing = new Set(entries.filter(({ guessesDatabase }) => guessesDatabase).map(({ authored }) => authored.id));
   const isLatest = version >= everyWayVersion;
+
   return changes.map((change) => {
-    const { id, state, own, checks } = change;
-    if (!isTask(own) || state !== 'new' || !guessing.has(id)) return change;
-    const isMissing = checks.some(({ skipped }) => isErrorOf('no-database', skipped?.cause ?? ''));
-    // A trial that has run has found the database.
-    const isTried = checks.some(
-      ({ of, skipped }) => of === 'data' && (skipped === undefined || skipped.lacksData === true),
-    );
-    const isUnused = checks.some(({ of, result }) => of === 'database' && result !== 'good');
-    if (!isMissing && (isTried || !isUnused)) return change;
-    const place = own.dbrps.map(({ db, rp }) => `${db}.${rp}`).join();
-    const lack = isMissing ? 'InfluxDB has no such database' : 'Nothing shows that the cluster gets points for it';
-    const remedy = `Add a dbrp statement to the script${isLatest ? ", or set dbrp in the environment's file" : ''}.`;
-    const text = `No file of this task names its database, so it will read ${place}. ${lack}. ${remedy}`;
+    const { id, state, authored, checks } = change;
+    if (!isTask(authored) || state !== 'new' || !guessing.has(id)) return change;
+
+    const doubt = databaseDoubt(change);
+    if (doubt === null) return change;
+
+    const place = authored.dbrps.map(({ db, rp }) => `${db}.${rp}`).join();
+    const alternative = isLatest ? ", or set dbrp in the environment's file" : '';
+    const remedy = `Add a dbrp statement to the script${alternative}.`;
+    const text = `No file of this task names its database, so it will read ${place}. ${doubt}. ${remedy}`;
+
     const guess = { of: 'database', result: 'note', text, ...(isLatest && { isWarning: true }) } as const;
     return { ...change, checks: [...checks.filter(({ of }) => of !== 'database'), guess] };
   });
+}
+
+/** What the checks have found against the task's database. Null if it seems to exist. */
+function databaseDoubt({ checks }: Change): string | null {
+  const isMissing = checks.some(({ skipped }) => isErrorOf('no-database', skipped?.cause ?? ''));
+  if (isMissing) return 'InfluxDB has no such database';
+
+  // A trial that has run has found the database.
+  const isTried = checks.some(
+    ({ of, skipped }) => of === 'data' && (skipped === undefined || skipped.lacksData === true),
+  );
+  const isUnused = checks.some(({ of, result }) => of === 'database' && result !== 'good');
+  return isUnused && !isTried ? 'Nothing shows that the cluster gets points for it' : null;
 }

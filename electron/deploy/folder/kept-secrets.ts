@@ -13,85 +13,127 @@ import {
   type Replace,
 } from '../../../member/base/find-secrets.ts';
 import { isObject } from '../../../member/base/shape.ts';
-import { asSent, groupDefinitions, isHandler, isTask, textsIn, type Definition } from '../definition.ts';
+import { asSent, groupDefinitions, isHandler, isTask, mapTexts, textsIn, type Definition } from '../definition.ts';
 import { withoutSecrets } from '../secrets.ts';
+import type { HandlerDefinition } from '../server/definitions.ts';
 
 export const secretMark = '__kept_secret__';
+
+/** Replaces a secret with the mark. */
 export const withMark: Replace = ({ by }) => (by === 'login' ? `${secretMark}@` : secretMark);
 
 /** Exports up to release 0.3.0 wrote this word instead, and dropped a URL's login without a trace. */
 const oldMark = new RegExp(String.raw`(?<![\w-])${placeholder}(?![\w-])`, 'g');
 
-/** `keepsLogins`: whether a URL without a login, and without any mark, stands for the member's URL with its login. */
-export function withKeptSecrets(own: Definition, had: Definition, keepsLogins: boolean): Definition {
-  const formsOf = <T>(exported: (replace: Replace) => T): readonly T[] => {
-    const old = exported(withPlaceholder);
-    const isOld = keepsLogins || textsIn(old).some((text) => text.search(oldMark) >= 0);
-    return [exported(withMark), ...(isOld ? [old] : [])];
-  };
-  const kept = (name: string, value: unknown, theirs: unknown): unknown => {
-    if (isObject(value) && isObject(theirs)) return mapped(value, (one, key) => kept(key, one, theirs[key]));
-    const forms = formsOf((replace) => valueWithoutSecrets(name, theirs, replace));
-    return forms.some((form) => isDeepStrictEqual(form, value)) ? theirs : value;
-  };
-  if (isHandler(own) || isHandler(had)) {
-    if (!isHandler(own) || !isHandler(had) || own.options === null || own.kind !== had.kind) return own;
-    const filled = new Set(own.secretOptions);
-    const keptOption = (value: unknown, name: string): unknown =>
-      filled.has(name) && !isObject(value) ? value : kept(name, value, had.options?.[name]);
-    return { ...own, options: mapped(own.options, keptOption) };
-  }
-  const script = keptScript(own.script, had.script, formsOf);
-  if (!isTask(own) || !isTask(had)) return { ...own, script };
-  const vars = mapped(own.vars, (one, name) => ({
-    ...one,
-    value: kept(name, one['value'], had.vars[name]?.['value']),
-  }));
-  return { ...own, script, vars };
+/**
+ * Fills the marks in a file's definition with the secrets from the member's version. With `keepsLogins`, a URL without a
+ * login, and without any mark, stands for the member's URL with its login.
+ */
+export function withKeptSecrets(file: Definition, had: Definition, keepsLogins: boolean): Definition {
+  if (isHandler(file) && isHandler(had)) return restoreHandler(file, had, keepsLogins);
+  if (isHandler(file) || isHandler(had)) return file;
+
+  const script = restoreScript(file.script, had.script, keepsLogins);
+  if (!isTask(file) || !isTask(had)) return { ...file, script };
+
+  const vars = mapEntries(file.vars, (variable, name) => {
+    const value = restoreValue(name, variable['value'], had.vars[name]?.['value'], keepsLogins);
+    return { ...variable, value };
+  });
+  return { ...file, script, vars };
 }
 
-export function mapped<A, B>(
-  object: Readonly<Record<string, A>>,
-  map: (value: A, key: string) => B,
-): Record<string, B> {
+function mapEntries<A, B>(object: Readonly<Record<string, A>>, map: (value: A, key: string) => B): Record<string, B> {
   return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, map(value, key)]));
 }
 
-function keptScript(own: string, had: string, formsOf: (exported: (replace: Replace) => string) => readonly string[]) {
-  // A secret may span lines, so each is first replaced by its number.
-  const found: FoundSecret[] = [];
-  const numbered = scriptWithoutSecrets(had, (secret) => `\u{E000}${found.push(secret) - 1}\u{E001}`);
-  if (found.length === 0) return own;
-  const written = (line: string, replace: Replace): string =>
-    line.replace(/\u{E000}(\d+)\u{E001}/gu, (number, at: string) => {
-      const secret = found[Number(at)];
-      return secret === undefined ? number : written(replace(secret), replace);
-    });
-  const theirs = new Map<string, string[]>();
-  for (const line of numbered.split(/\r?\n/))
-    for (const form of new Set(formsOf((replace) => written(line, replace))))
-      theirs.set(form, [...(theirs.get(form) ?? []), written(line, ({ text }) => text)]);
-  const lines = own.split(/\r?\n/);
-  const seen = new Map<string, number>();
-  const filled = lines.map((line) => {
-    const real = theirs.get(line) ?? [];
-    const at = seen.get(line) ?? 0;
-    seen.set(line, at + 1);
-    // Lines that look alike but hold different secrets can only be told apart by their order.
-    const areTwins = new Set(real).size > 1;
-    const isUnsure = areTwins && (lines.filter((one) => one === line).length !== real.length || hasMoved(had, own));
-    return isUnsure ? line : (real[at] ?? line);
+/** The forms in which an export may have written something: with today's marks, and perhaps with the old ones. */
+function exportedForms<T>(write: (replace: Replace) => T, keepsLogins: boolean): readonly T[] {
+  const current = write(withMark);
+  const old = write(withPlaceholder);
+
+  const hasOldMark = textsIn(old).some((text) => text.search(oldMark) >= 0);
+  return keepsLogins || hasOldMark ? [current, old] : [current];
+}
+
+function restoreHandler(file: HandlerDefinition, had: HandlerDefinition, keepsLogins: boolean): HandlerDefinition {
+  if (file.options === null || file.kind !== had.kind) return file;
+
+  const options = mapEntries(file.options, (value, name) => {
+    const isFromVariable = file.secretOptions?.includes(name) === true && !isObject(value);
+    return isFromVariable ? value : restoreValue(name, value, had.options?.[name], keepsLogins);
   });
-  return filled.join(own.includes('\r\n') ? '\r\n' : '\n');
+  return { ...file, options };
 }
 
-function hasMoved(before: string, after: string): boolean {
-  const linesOf = (script: string): string[] => script.split('\n').map((line) => line.trim());
-  const parts = diffArrays(linesOf(scriptWithoutSecrets(before)), linesOf(withOldMarks(after)));
-  const gone = new Set(parts.flatMap(({ removed, value }) => (removed ? value : [])));
-  return parts.some(({ added, value }) => added && value.some((line) => line !== '' && gone.has(line)));
+function restoreValue(name: string, value: unknown, deployed: unknown, keepsLogins: boolean): unknown {
+  if (isObject(value) && isObject(deployed))
+    return mapEntries(value, (inner, key) => restoreValue(key, inner, deployed[key], keepsLogins));
+
+  const forms = exportedForms((replace) => valueWithoutSecrets(name, deployed, replace), keepsLogins);
+  return forms.some((form) => isDeepStrictEqual(form, value)) ? deployed : value;
 }
 
+function restoreScript(script: string, deployed: string, keepsLogins: boolean): string {
+  const originals = linesByExportedForm(deployed, keepsLogins);
+  if (originals === null) return script;
+
+  const lines = script.split(/\r?\n/);
+  const timesSeen = new Map<string, number>();
+
+  const restored = lines.map((line) => {
+    const candidates = originals.get(line) ?? [];
+    const position = timesSeen.get(line) ?? 0;
+    timesSeen.set(line, position + 1);
+
+    // Lines that look alike but hold different secrets can only be told apart by their order.
+    if (new Set(candidates).size > 1) {
+      const count = lines.filter((other) => other === line).length;
+      if (count !== candidates.length || hasMovedLines(deployed, script)) return line;
+    }
+
+    return candidates[position] ?? line;
+  });
+
+  return restored.join(script.includes('\r\n') ? '\r\n' : '\n');
+}
+
+/** For each line that an export may have written, the script's real lines in order. Null if the script has no secret. */
+function linesByExportedForm(script: string, keepsLogins: boolean): ReadonlyMap<string, readonly string[]> | null {
+  // A secret may span lines, so each is first replaced by its number, between two private-use characters.
+  const secrets: FoundSecret[] = [];
+  const numbered = scriptWithoutSecrets(script, (secret) => {
+    secrets.push(secret);
+    return `\u{E000}${secrets.length - 1}\u{E001}`;
+  });
+  if (secrets.length === 0) return null;
+
+  const fillIn = (line: string, replace: Replace): string =>
+    line.replace(/\u{E000}(\d+)\u{E001}/gu, (whole, index: string) => {
+      const secret = secrets[Number(index)];
+      return secret === undefined ? whole : fillIn(replace(secret), replace);
+    });
+
+  const byForm = new Map<string, string[]>();
+  for (const line of numbered.split(/\r?\n/)) {
+    const real = fillIn(line, ({ text }) => text);
+    const forms = exportedForms((replace) => fillIn(line, replace), keepsLogins);
+    for (const form of new Set(forms)) byForm.set(form, [...(byForm.get(form) ?? []), real]);
+  }
+
+  return byForm;
+}
+
+function hasMovedLines(before: string, after: string): boolean {
+  const trimmedLines = (script: string): string[] => script.split('\n').map((line) => line.trim());
+  const parts = diffArrays(trimmedLines(scriptWithoutSecrets(before)), trimmedLines(withOldMarks(after)));
+
+  const removedLines = new Set(parts.filter(({ removed }) => removed).flatMap(({ value }) => value));
+  const addedLines = parts.filter(({ added }) => added).flatMap(({ value }) => value);
+  return addedLines.some((line) => line !== '' && removedLines.has(line));
+}
+
+/** Turns today's marks into what an old export would have written. */
 export const withOldMarks = (text: string): string =>
   text.replaceAll(`${secretMark}@`, '').replaceAll(secretMark, placeholder);
 
@@ -102,33 +144,46 @@ export const withOldMarks = (text: string): string =>
 export function marksIn(definition: Definition | null): { readonly certain: number; readonly doubtful: number } {
   const sent = asSent(definition);
   if (sent === null) return { certain: 0, doubtful: 0 };
-  const key = 'K'.repeat(20);
-  const probe: Definition = JSON.parse(JSON.stringify(sent), (_, value: unknown) =>
-    typeof value === 'string' ? value.replace(oldMark, key) : value,
-  );
+
+  // Each old mark becomes something that looks like a key. The search for secrets then shows in what place it stands.
+  const fakeKey = 'K'.repeat(20);
+  const probe = mapTexts(sent, (text) => text.replace(oldMark, fakeKey));
   const places: FoundSecret['by'][] = [];
-  withoutSecrets(groupDefinitions([probe]), ({ text, by }) => (text === key && places.push(by), text));
-  const count = (wanted: FoundSecret['by']): number => places.filter((by) => by === wanted).length;
-  const marks = textsIn(sent).join().split(secretMark).length - 1;
-  return { certain: marks + count('name') + count('assignment'), doubtful: count('path') };
+  withoutSecrets(groupDefinitions([probe]), ({ text, by }) => {
+    if (text === fakeKey) places.push(by);
+    return text;
+  });
+
+  const countOld = (place: FoundSecret['by']): number => places.filter((by) => by === place).length;
+  const currentMarks = textsIn(sent).join().split(secretMark).length - 1;
+  return { certain: currentMarks + countOld('name') + countOld('assignment'), doubtful: countOld('path') };
 }
 
 /**
- * Where `${NAME}` has no value, the member keeps its own text, provided that the rest of the text fits. Undefined if it
+ * Fills each `${NAME}` that has no value with the member's text, provided that the rest of the text fits. Undefined if it
  * doesn't. With `isBlind`, the member's text is unknown, so it always fits.
  */
-export function withUnsetKept(value: unknown, theirs: unknown, isBlind: boolean): unknown {
-  if (typeof value === 'string') {
-    const parts = value.split(/(?<!\$)\$\{[A-Za-z_]\w*\}/).map((part) => part.replaceAll('$${', '${'));
-    if (parts.length === 1) return parts[0];
-    const pattern = new RegExp(`^${parts.map((part) => part.replace(/[^\w\s]/g, String.raw`\$&`)).join('.+')}$`, 's');
-    return typeof theirs === 'string' && (isBlind || pattern.test(theirs)) ? theirs : isBlind ? value : undefined;
-  }
+export function withUnsetKept(value: unknown, deployed: unknown, isBlind: boolean): unknown {
+  if (typeof value === 'string') return fillUnsetText(value, deployed, isBlind);
   if (typeof value !== 'object' || value === null) return value;
-  const inTheirs = new Map(Object.entries(typeof theirs === 'object' ? (theirs ?? {}) : {}));
-  const kept = Object.entries(value).map(
-    ([key, one]) => [key, withUnsetKept(one, inTheirs.get(key), isBlind)] as const,
-  );
-  if (kept.some(([, one]) => one === undefined)) return undefined;
-  return Array.isArray(value) ? kept.map(([, one]) => one) : Object.fromEntries(kept);
+
+  const deployedParts = new Map(typeof deployed === 'object' ? Object.entries(deployed ?? {}) : []);
+  const parts = new Map<string, unknown>();
+  for (const [key, part] of Object.entries(value)) {
+    const filled = withUnsetKept(part, deployedParts.get(key), isBlind);
+    if (filled === undefined) return undefined;
+    parts.set(key, filled);
+  }
+
+  return Array.isArray(value) ? [...parts.values()] : Object.fromEntries(parts);
+}
+
+function fillUnsetText(text: string, deployed: unknown, isBlind: boolean): string | undefined {
+  const literals = text.split(/(?<!\$)\$\{[A-Za-z_]\w*\}/).map((part) => part.replaceAll('$${', '${'));
+  if (literals.length === 1) return literals[0];
+  if (typeof deployed !== 'string') return isBlind ? text : undefined;
+
+  const escaped = literals.map((part) => part.replace(/[^\w\s]/g, String.raw`\$&`));
+  const pattern = new RegExp(`^${escaped.join('.+')}$`, 's');
+  return isBlind || pattern.test(deployed) ? deployed : undefined;
 }

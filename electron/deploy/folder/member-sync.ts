@@ -7,7 +7,7 @@ import { deleteDefinition } from '../write/requests.ts';
 
 export const projectDefinitionKey = ({ name }: ProjectDefinition): string => keyOfName(name);
 
-/** The program that reads a project gives each body in the form of its kind. */
+/** A file's definition. The cast is safe, because the program that reads a project has checked its form. */
 export const toDefinition = ({ body }: ProjectDefinition): Definition => body as Definition;
 
 const limitMs = 30_000;
@@ -18,24 +18,28 @@ export class MemberSync {
   /** Definitions that the member is known not to have. */
   private readonly removed = new Set<string>();
 
-  /** Null if the member has this version. Undefined if it has not been sent. */
+  /** Why the member has refused this version. Null if it has taken it, and undefined if it has not been sent. */
   errorOf(definition: ProjectDefinition): string | null | undefined {
     const last = this.sent.get(projectDefinitionKey(definition));
     return last?.text === JSON.stringify(definition) ? last.error : undefined;
   }
 
+  /** Whether the definition has been removed from the member. */
   lacks(definition: ProjectDefinition): boolean {
     return this.removed.has(projectDefinitionKey(definition));
   }
 
   /** Makes the next `define` send everything again that has failed, or with `isAll` everything. */
   forget(isAll: boolean): void {
-    for (const [key, { error }] of this.sent) if (isAll || error !== null) this.sent.delete(key);
+    for (const [key, { error }] of this.sent) {
+      if (isAll || error !== null) this.sent.delete(key);
+    }
   }
 
-  /** `earlier` is the last version that worked. It is put back if the member can't run the new one. */
+  /** Sends a new version. If the member can't run it, `earlier` is put back, which is the last one that worked. */
   async define(api: ApiClient, definition: ProjectDefinition, earlier: ProjectDefinition | undefined): Promise<void> {
     if (this.errorOf(definition) !== undefined) return;
+
     const text = JSON.stringify(definition);
     this.removed.delete(projectDefinitionKey(definition));
     let error = await send(api, definition);
@@ -43,6 +47,7 @@ export class MemberSync {
       const lost = await send(api, earlier);
       if (lost !== null && lost !== error) error += `; the earlier version does not run either: ${lost}`;
     }
+
     this.sent.set(projectDefinitionKey(definition), {
       text,
       error: error?.replace(/^copied, but it does not run/, 'it does not start') ?? null,
@@ -51,6 +56,7 @@ export class MemberSync {
 
   async remove(api: ApiClient, definition: ProjectDefinition): Promise<void> {
     if (this.lacks(definition)) return;
+
     this.sent.delete(projectDefinitionKey(definition));
 
     const deleted = await api.send(deleteDefinition(definition.name));
@@ -58,7 +64,7 @@ export class MemberSync {
   }
 }
 
-/** Returns why the member does not have the definition, or null. */
+/** Sends a definition. Returns why the member does not have it afterwards, or null. */
 async function send(api: ApiClient, definition: ProjectDefinition): Promise<string | null> {
   let refusal: string | null = null;
   const copied = await copyDefinitions(groupDefinitions([toDefinition(definition)]), {

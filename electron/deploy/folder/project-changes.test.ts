@@ -34,7 +34,7 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
   });
   const members = cluster([deployed, task({ id: 'other' })]);
   const exported = (limit) => ({
-    own: task({
+    authored: task({
       script: `dbrp "d"."r"\n\n${script('removed', limit)}`,
       vars: { wait: { type: 'duration', value: '1m' } },
     }),
@@ -42,17 +42,17 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
 
   it("tells a member a task's members, and removes them again", () => {
     const placed = task({ members: ['m1'] });
-    expect(stepsOf(projectChanges([{ own: task(), members: ['m1'] }], cluster([task()], []), mode))).toEqual([
+    expect(stepsOf(projectChanges([{ authored: task(), members: ['m1'] }], cluster([task()], []), mode))).toEqual([
       ['m1', placed],
     ]);
-    expect(projectChanges([{ own: task(), members: ['m1'] }], cluster([placed], []), mode)).toEqual([]);
-    const [{ steps }] = projectChanges([{ own: task() }], cluster([placed]), mode);
+    expect(projectChanges([{ authored: task(), members: ['m1'] }], cluster([placed], []), mode)).toEqual([]);
+    const [{ steps }] = projectChanges([{ authored: task() }], cluster([placed]), mode);
     expect(orderedRequests(steps)[0].json.members).toEqual([]);
   });
 
   it("finds no change on a member that can't store a task's members", () => {
     const old = cluster([task()]).map((one) => ({ ...one, before: { ...one.before, ignoresMembers: true } }));
-    expect(projectChanges([{ own: task(), members: ['m1'] }], old, mode)).toEqual([]);
+    expect(projectChanges([{ authored: task(), members: ['m1'] }], old, mode)).toEqual([]);
   });
 
   it('finds no change in an unchanged export, and deletes nothing', () => {
@@ -60,7 +60,7 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
   });
 
   it("sends an edit with the member's secret, and a new task", () => {
-    const changes = projectChanges([exported(2), { own: task({ id: 'b' }) }], members, mode);
+    const changes = projectChanges([exported(2), { authored: task({ id: 'b' }) }], members, mode);
     expect(changes.map(({ id, state, checks }) => [id, state, checks])).toEqual([
       ['a', 'changed', []],
       ['b', 'new', []],
@@ -70,7 +70,7 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
 
   it('overwrites drift on the second member, and adds the task to the third', () => {
     const drifted = task({ script: '// by hand\nstream|from()\n', vars: { x: { type: 'int', value: 1 } } });
-    const changes = projectChanges([{ own: task() }], cluster([task()], [drifted], []), mode);
+    const changes = projectChanges([{ authored: task() }], cluster([task()], [drifted], []), mode);
     expect([stepsOf(changes), textsOf(changes)]).toEqual([
       [
         ['m2', task()],
@@ -87,37 +87,45 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
   });
 
   it('sends a task only to the members that it names, and blocks it if there are none', () => {
-    const changesFor = (...patterns) => projectChanges([{ own: task(), members: patterns }], cluster([], [], []), mode);
+    const changesFor = (...patterns) =>
+      projectChanges([{ authored: task(), members: patterns }], cluster([], [], []), mode);
     expect(stepsOf(changesFor('m1', 'm3.*:9092')).map(([member]) => member)).toEqual(['m1', 'm3']);
     expect(textsOf(changesFor('m4'))).toEqual(['error: No member fits its members: m4.']);
   });
 
   it('ignores line endings, empty options and a database that no file names', () => {
-    const own = task({ script: 'stream|from()\r\n', dbrps: [{ db: 'telegraf', rp: 'autogen' }] });
+    const authored = task({ script: 'stream|from()\r\n', dbrps: [{ db: 'telegraf', rp: 'autogen' }] });
     const there = cluster([task(), handler(null)]);
-    expect(projectChanges([{ own, guessesDatabase: true }, { own: handler({}) }], there, mode)).toEqual([]);
-    expect(stepsOf(projectChanges([{ own }], there, mode))).toEqual([['m1', task({ dbrps: own.dbrps })]]);
+    expect(projectChanges([{ authored, guessesDatabase: true }, { authored: handler({}) }], there, mode)).toEqual([]);
+    expect(stepsOf(projectChanges([{ authored }], there, mode))).toEqual([['m1', task({ dbrps: authored.dbrps })]]);
   });
 });
 
 it('enables a disabled task in a plan, but not in a rollout', () => {
   const members = cluster([task({ status: 'disabled' })]);
-  expect(stepsOf(projectChanges([{ own: task() }], members, plan))).toEqual([['m1', task()]]);
-  expect(projectChanges([{ own: task() }], members, old)).toEqual([]);
+  expect(stepsOf(projectChanges([{ authored: task() }], members, plan))).toEqual([['m1', task()]]);
+  expect(projectChanges([{ authored: task() }], members, old)).toEqual([]);
 });
 
 it('plans to repair a task that no longer matches its template', () => {
   const template = { id: 'tpl', type: 'stream', script: 'stream|from()\n' };
-  const own = task({ 'template-id': 'tpl' });
-  const changes = projectChanges([{ own: template }, { own }], cluster([template, { ...own, script: 'old' }]), plan);
-  expect([stepsOf(changes), textsOf(changes)]).toEqual([[['m1', own]], [expect.stringMatching(/^note: On m1, a no/)]]);
+  const authored = task({ 'template-id': 'tpl' });
+  const changes = projectChanges(
+    [{ authored: template }, { authored }],
+    cluster([template, { ...authored, script: 'old' }]),
+    plan,
+  );
+  expect([stepsOf(changes), textsOf(changes)]).toEqual([
+    [['m1', authored]],
+    [expect.stringMatching(/^note: On m1, a no/)],
+  ]);
 });
 
 it('masks both sides of an option from the environment, and an option that the file no longer has', () => {
-  const own = handler({ url: 'http://pager/new-one', token: 'new-two', timeout: '5s' });
+  const authored = handler({ url: 'http://pager/new-one', token: 'new-two', timeout: '5s' });
   const members = cluster([handler({ url: 'http://pager/old-one', token: 'old-two', endpoint: 'old-three' })]);
-  const [change] = projectChanges([{ own, variableOptions: ['url', 'token'] }], members, plan);
-  expect(change.steps[0].wanted.options).toEqual(own.options);
+  const [change] = projectChanges([{ authored, variableOptions: ['url', 'token'] }], members, plan);
+  expect(change.steps[0].wanted.options).toEqual(authored.options);
   const shown = JSON.stringify([shownChange(change), definitionFileText(change.steps[0].had)]);
   expect(shown).not.toMatch(/new-|old-/);
   expect(shown).toContain('5s');
@@ -125,7 +133,7 @@ it('masks both sides of an option from the environment, and an option that the f
 });
 
 it('warns that a rollout does not fill in a variable, and hides the secret that it would replace', () => {
-  const entry = { own: handler({ url: '${URL}' }), variableOptions: ['url'] };
+  const entry = { authored: handler({ url: '${URL}' }), variableOptions: ['url'] };
   const [change] = projectChanges([entry], cluster([handler({ url: 'http://pager/old-one' })]), old);
   expect(change.checks).toMatchObject([{ isWarning: true, text: expect.stringContaining('sends as it is') }]);
   expect(JSON.stringify(shownChange(change))).not.toContain('old-one');
@@ -139,17 +147,19 @@ it('refuses a project with broken files, and names each', () => {
 });
 
 describe('secrets in files', () => {
-  const url = (text) => ({ own: handler({ url: text }) });
+  const url = (text) => ({ authored: handler({ url: text }) });
   const withLogin = cluster([handler({ url: 'http://joe:pw@pager/x' })]);
   const link = (path) => task({ script: `stream|from()|alert().details('https://wiki/${path}')\n` });
 
   it.each([plan, current])('takes a link to /disk-removed and the word itself for text: %j', (policy) => {
-    for (const own of [link('disk-removed'), task({ script: "stream|from()|default().tag('state', 'removed')" })])
-      expect(projectChanges([{ own }], cluster([]), policy)).toMatchObject([{ steps: [{ wanted: own }], checks: [] }]);
+    for (const authored of [link('disk-removed'), task({ script: "stream|from()|default().tag('state', 'removed')" })])
+      expect(projectChanges([{ authored }], cluster([]), policy)).toMatchObject([
+        { steps: [{ wanted: authored }], checks: [] },
+      ]);
   });
 
   it('blocks a path that may be an old mark in version 1, and warns of it in version 2', () => {
-    const checksFor = (policy) => projectChanges([{ own: link('removed') }], cluster([]), policy)[0].checks;
+    const checksFor = (policy) => projectChanges([{ authored: link('removed') }], cluster([]), policy)[0].checks;
     expect([checksFor(plan), checksFor(current)]).toMatchObject([[{ result: 'error' }], [{ isWarning: true }]]);
   });
 
@@ -172,7 +182,7 @@ describe('secrets in files', () => {
       });
     const changesFor = (...events) =>
       projectChanges(
-        [{ own: two('__kept_secret__', '__kept_secret__', ...events) }],
+        [{ authored: two('__kept_secret__', '__kept_secret__', ...events) }],
         cluster([two('A', 'B')]),
         current,
       );
@@ -182,7 +192,11 @@ describe('secrets in files', () => {
 
   it("never shows the member's value of an option that differs from the file", () => {
     const members = cluster([handler({ url: 'http://pager/old-one', headers: { X: 'old-two' }, timeout: '1s' })]);
-    const [change] = projectChanges([{ own: handler({ url: '$URL', headers: {}, timeout: '2s' }) }], members, current);
+    const [change] = projectChanges(
+      [{ authored: handler({ url: '$URL', headers: {}, timeout: '2s' }) }],
+      members,
+      current,
+    );
     const shown = JSON.stringify([shownChange(change), definitionFileText(change.steps[0].had)]);
     expect(shown).not.toContain('old-');
     expect(shown).toMatch(/1s.*\$URL/);

@@ -20,11 +20,12 @@ import { marksIn, secretMark, withKeptSecrets, withUnsetKept } from './kept-secr
 import { toDefinition } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
 
+/** One definition of a project, with what its files say about it. */
 export interface ProjectEntry extends Pick<
   ProjectFile,
   'members' | 'guessesDatabase' | 'variableOptions' | 'variableNames' | 'isUnfilled'
 > {
-  readonly own: Definition;
+  readonly authored: Definition;
   /** The files that define it. */
   readonly paths: readonly string[];
 }
@@ -46,31 +47,35 @@ export interface ProjectPolicy extends Pick<Project, 'version'> {
   readonly switchedOff?: readonly Definition[];
 }
 
-/** Fails if a file has an error, because the comparison would silently leave it out. */
+/** Collects the files' definitions. Fails if a file has an error, because the comparison would silently leave it out. */
 export function projectEntries(files: readonly ProjectFile[]): Result<readonly ProjectEntry[], string> {
   const broken = files.filter(({ kind, error: problem }) => kind !== 'test' && problem !== null);
   if (broken.length > 0) return err(broken.map((file) => `correct ${file.path} first: ${file.error}`).join('\n'));
+
   const entries = new Map<string, ProjectEntry>();
   for (const { definition, ...file } of files) {
     if (definition === null) continue;
+
     // A script and the document beside it define the same task.
     const paths = [...(entries.get(keyOfName(definition.name))?.paths ?? []), file.path];
-    entries.set(keyOfName(definition.name), { ...file, own: toDefinition(definition), paths });
+    entries.set(keyOfName(definition.name), { ...file, authored: toDefinition(definition), paths });
   }
   return ok([...entries.values()]);
 }
 
+/** Whether a definition is meant for this member. */
 export function belongsOn({ members = [] }: ProjectEntry, { api }: Pick<ComparedMember, 'api'>): boolean {
   return belongsAt(members, new URL(api.shown).host) || matchesAny(members, [api.shown]);
 }
 
-/** Without an entry, the definition is deleted or switched off. */
+/** What the project wants of one definition. Without an entry, it is deleted or switched off. */
 interface Wish {
   readonly name: DefinitionName;
-  readonly own: Definition | null;
+  readonly authored: Definition | null;
   readonly entry?: ProjectEntry;
 }
 
+/** The changes that give the members what the files define. */
 export function projectChanges(
   project: readonly ProjectEntry[],
   members: readonly ComparedMember[],
@@ -80,23 +85,29 @@ export function projectChanges(
   const logins = hostsWithLogin(members.flatMap(({ before }) => flattenDefinitions(before)));
   const everybody = [...members, ...(policy.away ?? []).map((shown) => ({ api: { shown } }))];
   const wishes: readonly Wish[] = [
-    ...project.map((entry) => ({ name: nameOfDefinition(entry.own), own: entry.own, entry })),
-    ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, own: null })),
-    ...(policy.switchedOff ?? []).map((own) => ({ name: nameOfDefinition(own), own })),
+    ...project.map((entry) => ({ name: nameOfDefinition(entry.authored), authored: entry.authored, entry })),
+    ...removals.map(({ kind, id, topic }) => ({ name: { kind, id, topic }, authored: null })),
+    ...(policy.switchedOff ?? []).map((authored) => ({ name: nameOfDefinition(authored), authored })),
   ];
+
   return compare(wishes, members, {
     repairs: !isOldRollout,
-    resolve: ({ entry, own }, place, all) =>
-      entry === undefined ? ok(own && switchedOff(place.had)) : wantedOf(entry, place, all, { ...policy, logins }),
+
+    resolve({ entry, authored }, version, versions) {
+      if (entry !== undefined) return resolveEntry(entry, version, versions, { ...policy, logins });
+      return ok(authored === null ? null : switchedOff(version.had));
+    },
+
     explain(change, { entry }) {
-      const steps = change.steps.map((step) => masked(step, entry, isOldRollout));
+      const steps = change.steps.map((step) => markSecretOptions(step, entry, isOldRollout));
       if (entry === undefined) return { ...change, steps };
-      if (!everybody.some((member) => belongsOn(entry, member)))
+
+      const hasMember = everybody.some((member) => belongsOn(entry, member));
+      if (!hasMember)
         return withChecks(change, [errorCheck(`No member fits its members: ${entry.members?.join(', ')}.`)]);
-      return withChecks(
-        { ...change, steps },
-        steps.flatMap((step) => secretNotes(step, entry, policy)),
-      );
+
+      const notes = steps.flatMap((step) => secretNotes(step, entry, policy));
+      return withChecks({ ...change, steps }, notes);
     },
   });
 }
@@ -111,132 +122,165 @@ const lacksLogin: Conflict = (where) =>
 const lacksValue: Conflict = (where) =>
   `On ${where}, it needs the value of a \${NAME} that is not known here. Use kapacitor-lab apply, with that variable set.`;
 
-function wantedOf(
+/** The version that one member should have: that of the file, with the member's secrets where the file has none. */
+function resolveEntry(
   entry: ProjectEntry,
   { member, had }: MemberVersion<ComparedMember>,
-  all: readonly MemberVersion[],
+  versions: readonly MemberVersion[],
   { version, isOldRollout = false, isBlind = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
 ): Result<Definition | null, Conflict> {
-  const isOff = isTask(entry.own) && entry.own.status === 'disabled';
-  if (!belongsOn(entry, member)) return ok(isOff ? switchedOff(had) : had);
-  const model = had ?? all.find((place) => place.had !== null)?.had ?? null;
-  const like = likeDeployed(entry, model, isOldRollout && !isOff);
-  const options = entry.isUnfilled === true ? withUnsetKept(optionsOf(like), optionsOf(had), isBlind) : null;
+  const isDisabled = isTask(entry.authored) && entry.authored.status === 'disabled';
+  if (!belongsOn(entry, member)) return ok(isDisabled ? switchedOff(had) : had);
+
+  const deployed = had ?? versions.find((other) => other.had !== null)?.had ?? null;
+  const normalized = likeDeployed(entry, deployed, isOldRollout && !isDisabled);
+
+  const options =
+    entry.isUnfilled === true ? withUnsetKept(handlerOptions(normalized), handlerOptions(had), isBlind) : null;
   if (options === undefined) return err(lacksValue);
-  const own = isObject(options) ? { ...like, options } : like;
-  if (isBlind) return ok(placed(own, entry, member.before));
-  const secretOptions = isHandler(own) ? { secretOptions: entry.variableOptions ?? [] } : {};
-  const wanted = had === null ? own : withKeptSecrets({ ...own, ...secretOptions }, had, version === 1);
-  const [before, after] = [marksIn(had), marksIn(wanted)];
-  if (after.certain > before.certain || (version === 1 && after.doubtful > before.doubtful)) return err(lacksSecret);
+
+  const filled = isObject(options) ? { ...normalized, options } : normalized;
+  if (isBlind) return ok(withPlacement(filled, entry, member.before));
+
+  const marked = isHandler(filled) ? { ...filled, secretOptions: entry.variableOptions ?? [] } : filled;
+  const wanted = had === null ? filled : withKeptSecrets(marked, had, version === 1);
+
+  const oldMarks = marksIn(had);
+  const newMarks = marksIn(wanted);
+  if (newMarks.certain > oldMarks.certain) return err(lacksSecret);
+  if (version === 1 && newMarks.doubtful > oldMarks.doubtful) return err(lacksSecret);
   if (version === 1 && hostLackingLogin(had, wanted, logins) !== undefined) return err(lacksLogin);
-  return ok(placed(wanted, entry, member.before));
+
+  return ok(withPlacement(wanted, entry, member.before));
 }
 
 function switchedOff(had: Definition | null): Definition | null {
   return isTask(had) && had.status === 'enabled' ? { ...had, status: 'disabled' } : had;
 }
 
-/** A member that knows where a task belongs doesn't warn that it is missing elsewhere. */
-function placed(one: Definition, { members }: ProjectEntry, { ignoresMembers }: Definitions): Definition {
-  if (!isTask(one)) return one;
-  const { members: _deployed, ...task } = one;
+/** Gives a task its list of members. A member that knows where a task belongs doesn't warn that it is missing elsewhere. */
+function withPlacement(definition: Definition, { members }: ProjectEntry, { ignoresMembers }: Definitions): Definition {
+  if (!isTask(definition)) return definition;
+
+  const { members: _deployed, ...task } = definition;
   return members === undefined || ignoresMembers === true ? task : { ...task, members };
 }
 
 /** Takes from the deployed version what files can't say or say differently, so that none of it counts as a change. */
 function likeDeployed(entry: ProjectEntry, deployed: Definition | null, keepsStatus: boolean): Definition {
-  const { own } = entry;
-  if (deployed === null) return own;
-  if (isHandler(own) || isHandler(deployed)) {
-    const isEmpty = (one: Definition): boolean => Object.keys(optionsOf(one)).length === 0;
-    return isHandler(deployed) && isEmpty(own) && isEmpty(deployed) ? { ...own, options: deployed.options } : own;
+  const { authored } = entry;
+  if (deployed === null) return authored;
+
+  if (isHandler(authored) || isHandler(deployed)) {
+    const haveNoOptions = [authored, deployed].every((handler) => Object.keys(handlerOptions(handler)).length === 0);
+    return isHandler(deployed) && haveNoOptions ? { ...authored, options: deployed.options } : authored;
   }
-  const like = isTask(own) && isTask(deployed) ? likeDeployedTask(entry, own, deployed, keepsStatus) : own;
+
+  const normalized =
+    isTask(authored) && isTask(deployed) ? likeDeployedTask(entry, authored, deployed, keepsStatus) : authored;
+
   // On Windows, git changes the line endings.
-  const isEqual = withPlainEndings(like.script) === withPlainEndings(deployed.script);
-  return isEqual ? { ...like, script: deployed.script } : like;
+  const isSameScript = withPlainEndings(normalized.script) === withPlainEndings(deployed.script);
+  return isSameScript ? { ...normalized, script: deployed.script } : normalized;
 }
 
-function likeDeployedTask(entry: ProjectEntry, own: TaskDefinition, deployed: TaskDefinition, keepsStatus: boolean) {
-  const added = scriptWithDatabases({ script: '', dbrps: deployed.dbrps });
-  const wasExported = own['template-id'] === '' && !declaresDatabases(deployed.script) && own.script.startsWith(added);
-  const vars = Object.entries(own.vars).map(([name, variable]) => {
-    const { type, value } = variable;
-    const nanoseconds = type === 'duration' && typeof value === 'string' ? parseGoDuration(value) : undefined;
-    return [
-      name,
-      { ...deployed.vars[name], ...variable, value: nanoseconds === undefined ? value : Number(nanoseconds) },
-    ] as const;
+function likeDeployedTask(entry: ProjectEntry, task: TaskDefinition, deployed: TaskDefinition, keepsStatus: boolean) {
+  // An export puts the databases in front of a script that names none.
+  const exportPrefix = scriptWithDatabases({ script: '', dbrps: deployed.dbrps });
+  const wasExported =
+    task['template-id'] === '' && !declaresDatabases(deployed.script) && task.script.startsWith(exportPrefix);
+
+  const vars = Object.entries(task.vars).map(([name, variable]) => {
+    const normalized = { ...deployed.vars[name], ...variable, value: storedValue(variable) };
+    return [name, normalized] as const;
   });
+
   return {
-    ...own,
-    script: wasExported ? own.script.slice(added.length) : own.script,
-    dbrps: entry.guessesDatabase === true ? deployed.dbrps : own.dbrps,
-    status: keepsStatus ? deployed.status : own.status,
+    ...task,
+    script: wasExported ? task.script.slice(exportPrefix.length) : task.script,
+    dbrps: entry.guessesDatabase === true ? deployed.dbrps : task.dbrps,
+    status: keepsStatus ? deployed.status : task.status,
     vars: Object.fromEntries(vars),
   };
 }
 
-const optionsOf = (one: Definition | null): NonNullable<HandlerDefinition['options']> =>
-  (one !== null && isHandler(one) ? one.options : null) ?? {};
+/** A var's value as a member shows it, which is in nanoseconds for a duration. */
+function storedValue({ type, value }: TaskDefinition['vars'][string]): unknown {
+  if (type !== 'duration' || typeof value !== 'string') return value;
 
-/** Any other text may have come from `${NAME}` in an earlier version of the file. */
+  const nanoseconds = parseGoDuration(value);
+  return nanoseconds === undefined ? value : Number(nanoseconds);
+}
+
+function handlerOptions(definition: Definition | null): NonNullable<HandlerDefinition['options']> {
+  if (definition === null || !isHandler(definition)) return {};
+  return definition.options ?? {};
+}
+
+/** The options whose texts are no secrets. Any other may have come from `${NAME}` in an earlier version of the file. */
 const neverSecret = /^(topics?|by|interval|timeout|channel)$/;
 
-/** The member's value of an option is shown only if the file has the same, or if it can't be a secret. */
-function masked(step: Step, entry: ProjectEntry | undefined, isOldRollout: boolean): Step {
-  const { had, wanted } = step;
-  const { variableOptions = [] } = entry ?? {};
-  const own = optionsOf(wanted);
-  const hidden = Object.entries(optionsOf(had)).filter(([name, value]) => {
-    const isHarmless = name in own && (neverSecret.test(name) || /^(number|boolean)$/.test(typeof value));
-    return !isHarmless && !isDeepStrictEqual(value, own[name]);
-  });
-  const hiding = (one: Definition | null, secretOptions: readonly string[]): Definition | null => {
-    if (one === null || !isHandler(one)) return one;
-    const { secretOptions: _earlier, ...handler } = one;
-    return secretOptions.length === 0 ? handler : { ...handler, secretOptions };
-  };
+/** Marks the options that a diff must hide. A member's value is shown only if the file has the same, or if it is harmless. */
+function markSecretOptions(step: Step, entry: ProjectEntry | undefined, isOldRollout: boolean): Step {
+  const variableOptions = entry?.variableOptions ?? [];
+  const newOptions = handlerOptions(step.wanted);
+
+  const oldSecrets = new Set(variableOptions);
+  for (const [name, value] of Object.entries(handlerOptions(step.had))) {
+    const isPlain = neverSecret.test(name) || typeof value === 'number' || typeof value === 'boolean';
+    const isHarmless = name in newOptions && isPlain;
+    if (!isHarmless && !isDeepStrictEqual(value, newOptions[name])) oldSecrets.add(name);
+  }
+
   return {
     ...step,
-    had: hiding(had, [...new Set([...variableOptions, ...hidden.map(([name]) => name)])]),
-    wanted: hiding(wanted, isOldRollout ? [] : variableOptions),
+    had: setSecretOptions(step.had, [...oldSecrets]),
+    wanted: setSecretOptions(step.wanted, isOldRollout ? [] : variableOptions),
   };
 }
 
-/** A diff shows no secrets, so these say what happens to them. */
+function setSecretOptions(definition: Definition | null, secretOptions: readonly string[]): Definition | null {
+  if (definition === null || !isHandler(definition)) return definition;
+
+  const { secretOptions: _earlier, ...handler } = definition;
+  return secretOptions.length === 0 ? handler : { ...handler, secretOptions };
+}
+
+/** Says what happens to a step's secrets, which its diff doesn't show. */
 function secretNotes(
   { had, wanted }: Step,
   { variableOptions = [] }: ProjectEntry,
-  policy: ProjectPolicy,
+  { version, isOldRollout = false, isBlind = false }: ProjectPolicy,
 ): RolloutCheck[] {
-  if (policy.isOldRollout === true && variableOptions.length > 0)
+  if (isOldRollout && variableOptions.length > 0) {
+    const remedy = `With version: 2 in ${settingsFile}, it is filled in.`;
     return variableOptions.map((name) =>
-      warningCheck(
-        `The option ${name} has \${…}, which a rollout sends as it is. With version: 2 in ${settingsFile}, it is filled in.`,
-      ),
+      warningCheck(`The option ${name} has \${…}, which a rollout sends as it is. ${remedy}`),
     );
-  const [before, after] = [optionsOf(had), optionsOf(wanted)];
-  const hidden = had !== null && isHandler(had) ? (had.secretOptions ?? []) : [];
-  const changed = hidden.filter((name) => name in after && !isDeepStrictEqual(before[name], after[name]));
+  }
+
+  const checks: RolloutCheck[] = [];
+  const oldOptions = handlerOptions(had);
+  const newOptions = handlerOptions(wanted);
+  const hidden = had !== null && isHandler(had) ? had.secretOptions : [];
+
+  for (const name of hidden ?? []) {
+    if (!(name in newOptions) || isDeepStrictEqual(oldOptions[name], newOptions[name])) continue;
+
+    const text = variableOptions.includes(name)
+      ? `The secret option ${name} changes.`
+      : `The option ${name} changes. Its old value is not shown, because it may be a secret.`;
+    checks.push(noteCheck(text));
+  }
+  if (version === 1) return checks;
+
   const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
-  const isDoubtful = policy.version > 1 && policy.isBlind !== true && marksIn(wanted).doubtful > marksIn(had).doubtful;
-  return [
-    ...changed.map((name) =>
-      noteCheck(
-        variableOptions.includes(name)
-          ? `The secret option ${name} changes.`
-          : `The option ${name} changes. Its old value is not shown, because it may be a secret.`,
-      ),
-    ),
-    ...(host === undefined || policy.version === 1 ? [] : [noteCheck(`Its URL for ${host} loses its login.`)]),
-    ...(isDoubtful
-      ? [
-          warningCheck(
-            'A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.',
-          ),
-        ]
-      : []),
-  ];
+  if (host !== undefined) checks.push(noteCheck(`Its URL for ${host} loses its login.`));
+
+  if (!isBlind && marksIn(wanted).doubtful > marksIn(had).doubtful) {
+    const text = 'A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.';
+    checks.push(warningCheck(text));
+  }
+
+  return checks;
 }

@@ -16,7 +16,7 @@ import type { FolderListing } from '../../contract/project.ts';
 import { savedText } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 
-/** `~` stands for the user's home folder, as in a shell. */
+/** Makes a path absolute. `~` stands for the user's home folder, as in a shell. */
 export function fullPath(dir: string): string {
   return resolve(dir.replace(/^~(?=$|[\\/])/, () => homedir()));
 }
@@ -29,17 +29,17 @@ export function folderStamp(dir: string): Result<string, string> {
   try {
     const paths = pathsBelow(fs, dir).filter((path) => /\.(tick|ya?ml|json|lp|series|csv|txt|[sb]rpl)$/i.test(path));
     const stamps = paths.map((path) => {
-      const found = fs.statSync(join(dir, path), { throwIfNoEntry: false });
-      return `${path} ${found?.ino} ${found?.size} ${found?.mtimeMs} ${found?.ctimeMs}`;
+      const stats = fs.statSync(join(dir, path), { throwIfNoEntry: false });
+      return `${path} ${stats?.ino} ${stats?.size} ${stats?.mtimeMs} ${stats?.ctimeMs}`;
     });
     return ok(stamps.join('\n'));
   } catch (error) {
-    return err(
-      fs.existsSync(dir) ? `${dir} can't be read as a folder: ${errorText(error)}` : `there is no folder ${dir}`,
-    );
+    if (!fs.existsSync(dir)) return err(`there is no folder ${dir}`);
+    return err(`${dir} can't be read as a folder: ${errorText(error)}`);
   }
 }
 
+/** Turns the line endings of Windows into plain newlines. */
 export const withPlainEndings = (text: string): string => text.replaceAll('\r\n', '\n');
 
 /**
@@ -54,12 +54,16 @@ export async function writeProjectFile(
   base: string | null,
 ): Promise<string | null> {
   if (!isProjectPath(path)) throw new Error(`${path} is not a script, definition, handler or test of a project`);
+
   const file = await placeIn(dir, path);
   const onDisk = savedText(file);
-  if ((onDisk === null ? null : withPlainEndings(onDisk)) !== base)
-    return onDisk === null ? null : withPlainEndings(onDisk);
+  const current = onDisk === null ? null : withPlainEndings(onDisk);
+  if (current !== base) return current;
+
+  // The file keeps its permissions and its line endings.
   const mode = onDisk === null ? 0o644 : fs.statSync(file).mode & 0o777;
-  await writeWhole(file, onDisk?.includes('\r\n') === true ? text.replaceAll('\n', '\r\n') : text, mode);
+  const content = onDisk?.includes('\r\n') === true ? text.replaceAll('\n', '\r\n') : text;
+  await writeWhole(file, content, mode);
   return text;
 }
 
@@ -71,15 +75,17 @@ export async function placeIn(dir: string, path: string): Promise<string> {
   const root = await realpath(dir);
   const file = join(root, path);
   if (!file.startsWith(join(root, '/'))) throw new Error(`${path} is outside the project`);
-  await mkdir(dirname(file), { recursive: true });
-  const real = fs.existsSync(file)
-    ? await realpath(file)
-    : join(await realpath(dirname(file)), file.slice(dirname(file).length));
+
+  const folder = dirname(file);
+  await mkdir(folder, { recursive: true });
+
+  const inRealFolder = join(await realpath(folder), file.slice(folder.length));
+  const real = fs.existsSync(file) ? await realpath(file) : inRealFolder;
   if (!real.startsWith(join(root, '/'))) throw new Error(`${path} is a link to something outside the project`);
   return real;
 }
 
-/** The user passes through large folders on the way to a project. */
+/** How many subfolders a listing searches for files. The user passes through large folders on the way to a project. */
 const browsedFolders = 200;
 
 function isDefinitionOrTest(path: string): boolean {
@@ -87,7 +93,7 @@ function isDefinitionOrTest(path: string): boolean {
   return isProjectPath(path) && (isLoaded || testEnding.test(path));
 }
 
-/** For choosing a folder in the window. */
+/** Lists a folder's subfolders, and counts its definitions and tests. It is for choosing a folder in the window. */
 export async function listFolder(wanted: string | null): Promise<FolderListing> {
   const dir = wanted === null ? homedir() : fullPath(wanted);
   const entries = await readdir(dir, { withFileTypes: true });

@@ -5,12 +5,20 @@ import type { Project, ProjectFinding } from '../../../member/api/project.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { changeName, namesOf, type DefinitionName, type RolloutCheck } from '../../contract/connections.ts';
 import { warningCheck, withChecks, type Change } from '../change.ts';
-import { isSameDefinition, isTask, keyOfName, flattenDefinitions, nameOfDefinition } from '../definition.ts';
+import {
+  definitionKey,
+  flattenDefinitions,
+  isSameDefinition,
+  isTask,
+  keyOfName,
+  nameOfDefinition,
+} from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import { resolveDigests } from './digests.ts';
 import { findExtras, type Extra } from './extras.ts';
 import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
+/** A project that has been read, and how it is to be deployed. */
 export interface PlanSource {
   readonly dir: string;
   readonly project: Project;
@@ -41,7 +49,7 @@ export interface ProjectPlan {
   readonly left: readonly string[];
 }
 
-/** `loaded` has what the `[load]` folder of any member owns. */
+/** Works out the changes, and all that a plan says about them. `loaded` has what the `[load]` folder of any member owns. */
 export function projectPlan(
   source: PlanSource,
   read: readonly ComparedMember[],
@@ -52,79 +60,112 @@ export function projectPlan(
     ? resolveDigests(source.entries, read)
     : { entries: source.entries, members: read, uncompared: [] };
   const { version, findings = [] } = project;
-  const all = findExtras(entries, project, members, loaded);
-  const removals = all.filter(({ spared }) => prunes && spared === null);
-  const disabled = all.filter(({ kind, id }) =>
-    project.ignored.some(
-      ({ isDisabled, defines }) =>
-        isDisabled === true && defines?.id === id && kind === (defines.isHandler ? 'handler' : 'task'),
-    ),
-  );
-  const off = version === 1 ? [] : disabled.filter(({ kind }) => kind === 'task');
-  const switchedOff = off.flatMap(({ held }) => held.slice(0, 1).map(({ had }) => had));
-  const extras = all.filter((extra) => !removals.includes(extra) && !off.includes(extra));
-  const pathsOf = new Map(entries.map(({ own, paths }) => [keyOfName(nameOfDefinition(own)), paths]));
-  const told = new Set<ProjectFinding>();
-  const changes = projectChanges(entries, members, { version, isOldRollout, isBlind, away, removals, switchedOff }).map(
-    (change) => {
-      const own = findings.filter(({ path }) => pathsOf.get(keyOfName(change))?.includes(path));
-      for (const finding of own) told.add(finding);
-      return withChecks(change, [...own.map(checkOf), ...movedFrom(change, extras)]);
-    },
-  );
-  const others = findings.filter((finding) => !told.has(finding));
-  const isOverlay = (path: string): boolean =>
-    changes.length > 0 && path.includes(`environments/${source.environment}.`);
-  const unread = project.ignored.filter(({ isUnread }) => isUnread === true);
-  const withheld = extras.filter(({ isInDoubt }) => prunes && isInDoubt === true);
+
+  const inClusterOnly = findExtras(entries, project, members, loaded);
+  const removals = inClusterOnly.filter(({ spared }) => prunes && spared === null);
+  const disabled = inClusterOnly.filter((extra) => hasDisabledFile(extra, project));
+  const stopping = version === 1 ? [] : disabled.filter(({ kind }) => kind === 'task');
+  const extras = inClusterOnly.filter((extra) => !removals.includes(extra) && !stopping.includes(extra));
+
+  const switchedOff = stopping.flatMap(({ held }) => held[0]?.had ?? []);
+  const compared = projectChanges(entries, members, { version, isOldRollout, isBlind, away, removals, switchedOff });
+  const { annotated, unattached } = attachFindings(compared, entries, findings);
+  const changes = annotated.map((change) => withChecks(change, movedHandlerWarnings(change, extras)));
+
+  const notes = unattached.filter(({ isWarning }) => !isWarning).map(({ text }) => `Note: ${text}`);
   const warnings = [
-    ...others.flatMap(({ isWarning, text }) => (isWarning ? `Warning: ${text}` : [])),
-    ...disabled.filter(({ kind }) => kind === 'handler').map((one) => goesOnSending(changeName(one))),
-    ...keptLogins(entries, members, changes, version),
+    ...unattached.filter(({ isWarning }) => isWarning).map(({ text }) => `Warning: ${text}`),
+    ...disabled.filter(({ kind }) => kind === 'handler').map((handler) => goesOnSending(changeName(handler))),
+    ...keptLoginWarnings(entries, members, changes, version),
   ];
-  const notes = others.flatMap(({ isWarning, text }) => (isWarning ? [] : `Note: ${text}`));
+
+  const left = version === 1 && !isOldRollout ? stillRunningLines(disabled) : [];
+  const withheld = extras.filter(({ isInDoubt }) => prunes && isInDoubt === true);
+  if (withheld.length > 0) left.push(`--prune does not delete ${namesOf(withheld)}, because ${withheld[0]?.spared}.`);
+
   return {
     changes,
     extras,
-    uncompared: uncomparedIn(entries, uncompared),
+    uncompared: uncomparedLines(entries, uncompared),
     remarks: [...folderRemarks(source), ...notes, ...warnings],
     warnings,
-    doubts: [
-      ...others
-        .filter(({ isPartial, isWarning, path }) => isPartial || (isWarning && isOverlay(path)))
-        .map(({ text }) => text),
-      ...ignoredLines(unread),
-    ],
-    left: [
-      ...(version === 1 && !isOldRollout ? stillRunning(disabled) : []),
-      ...(withheld.length === 0
-        ? []
-        : [`--prune does not delete ${namesOf(withheld)}, because ${withheld[0]?.spared}.`]),
-    ],
+    doubts: findDoubts(source, unattached, changes.length > 0),
+    left,
   };
 }
 
-function uncomparedIn(entries: readonly ProjectEntry[], withSecrets: readonly DefinitionName[]): readonly string[] {
-  const keys = new Set(withSecrets.map(keyOfName));
-  return entries.flatMap(({ own, isUnfilled, variableNames = [] }) => {
-    const name = nameOfDefinition(own);
-    const variables = isUnfilled === true ? [...new Set(variableNames)].map((one) => `\${${one}}`) : [];
-    const parts = [...variables, ...(keys.has(keyOfName(name)) ? ['secrets'] : [])];
-    return parts.length === 0 ? [] : [`${changeName(name)}: ${parts.join(', ')} not compared`];
+function hasDisabledFile({ kind, id }: Extra, { ignored }: Project): boolean {
+  return ignored.some(({ isDisabled, defines }) => {
+    if (isDisabled !== true || defines?.id !== id) return false;
+    return kind === (defines.isHandler ? 'handler' : 'task');
   });
 }
 
-function checkOf({ text, isWarning }: ProjectFinding): RolloutCheck {
-  return { of: 'file', result: 'note', text, ...(isWarning ? { isWarning } : {}) };
+/** Gives each change the findings about its files. `unattached` has those that belong to no change. */
+function attachFindings(
+  changes: readonly Change[],
+  entries: readonly ProjectEntry[],
+  findings: readonly ProjectFinding[],
+) {
+  const pathsByKey = new Map(entries.map(({ authored, paths }) => [definitionKey(authored), paths]));
+  const unattached = new Set(findings);
+  const annotated: Change[] = [];
+
+  for (const change of changes) {
+    const paths = pathsByKey.get(keyOfName(change)) ?? [];
+    const attached = findings.filter(({ path }) => paths.includes(path));
+
+    annotated.push(withChecks(change, attached.map(findingCheck)));
+    for (const finding of attached) unattached.delete(finding);
+  }
+
+  return { annotated, unattached: [...unattached] };
 }
 
-/** A handler's name is its topic and ID, so a file in which one of them has changed adds a handler, and moves none. */
-function movedFrom({ kind, state, id, steps }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
+function findingCheck({ text, isWarning }: ProjectFinding): RolloutCheck {
+  return { of: 'file', result: 'note', text, ...(isWarning && { isWarning }) };
+}
+
+/** The findings about what was not read, and the warnings about the environment that the changes use. */
+function findDoubts(
+  { project, environment }: PlanSource,
+  findings: readonly ProjectFinding[],
+  hasChanges: boolean,
+): readonly string[] {
+  const isUsedEnvironment = (path: string): boolean => hasChanges && path.includes(`environments/${environment}.`);
+  const doubtful = findings.filter(
+    ({ isPartial, isWarning, path }) => isPartial || (isWarning && isUsedEnvironment(path)),
+  );
+
+  const unread = project.ignored.filter(({ isUnread }) => isUnread === true);
+  return [...doubtful.map(({ text }) => text), ...ignoredLines(unread)];
+}
+
+function uncomparedLines(entries: readonly ProjectEntry[], withSecrets: readonly DefinitionName[]): readonly string[] {
+  const secretKeys = new Set(withSecrets.map(keyOfName));
+  const lines: string[] = [];
+
+  for (const { authored, isUnfilled, variableNames } of entries) {
+    const unset = new Set(isUnfilled === true ? variableNames : []);
+    const parts = Array.from(unset, (variable) => `\${${variable}}`);
+    if (secretKeys.has(definitionKey(authored))) parts.push('secrets');
+
+    if (parts.length > 0) lines.push(`${changeName(nameOfDefinition(authored))}: ${parts.join(', ')} not compared`);
+  }
+
+  return lines;
+}
+
+/** Warns if a new handler seems to be an old one under another topic or ID. Such an edit adds a handler, and moves none. */
+function movedHandlerWarnings({ kind, state, id, steps }: Change, extras: readonly Extra[]): readonly RolloutCheck[] {
+  if (kind !== 'handler' || state !== 'new') return [];
+
   const wanted = steps[0]?.wanted ?? null;
   const isOldSelf = (extra: Extra): boolean =>
     extra.id === id || extra.held.some(({ had }) => isSameDefinition({ ...had, id }, wanted));
+
   return extras
-    .filter((extra) => kind === 'handler' && state === 'new' && extra.kind === kind && isOldSelf(extra))
+    .filter((extra) => extra.kind === 'handler' && isOldSelf(extra))
     .map((extra) =>
       warningCheck(`The ${changeName(extra)} stays, and goes on sending. If you meant to move it, prune it.`),
     );
@@ -132,54 +173,59 @@ function movedFrom({ kind, state, id, steps }: Change, extras: readonly Extra[])
 
 function folderRemarks({ project, entries, environment, isOldRollout }: PlanSource): readonly string[] {
   const { top, environments, ignored, version } = project;
-  const off = ignored.filter(
+  const remarks: string[] = [];
+
+  if (entries.length === 0) remarks.push('The folder has no tasks, templates or handlers.');
+  if (top !== undefined) remarks.push(`This is only a part of the project in ${top}.`);
+  if (environment === null && environments.length > 0 && !isOldRollout)
+    remarks.push('Without --env, no file in environments/ is used.');
+
+  const switchedOff = ignored.filter(
     ({ isDisabled, defines }) => version > 1 && isDisabled === true && defines?.isHandler === false,
   );
-  const skipsEnvironments = environment === null && environments.length > 0 && !isOldRollout;
-  return [
-    ...(entries.length === 0 ? ['The folder has no tasks, templates or handlers.'] : []),
-    ...(top === undefined ? [] : [`This is only a part of the project in ${top}.`]),
-    ...(skipsEnvironments ? ['Without --env, no file in environments/ is used.'] : []),
-    ...(off.length === 0 ? [] : [`Switched off, and otherwise not read: ${off.map(({ path }) => path).join(', ')}`]),
-    ...ignoredLines(ignored.filter((one) => !off.includes(one))),
-  ];
+  if (switchedOff.length > 0)
+    remarks.push(`Switched off, and otherwise not read: ${switchedOff.map(({ path }) => path).join(', ')}`);
+
+  return [...remarks, ...ignoredLines(ignored.filter((file) => !switchedOff.includes(file)))];
 }
 
-function stillRunning(disabled: readonly Extra[]): readonly string[] {
-  return disabled
-    .filter(({ held }) => held.some(({ had }) => isTask(had) && had.status === 'enabled'))
-    .map(
-      ({ id }) =>
-        `The task ${id} still runs, although its only file is in disabled/. To switch it off, set version: 2 in ${settingsFile}.`,
-    );
+function stillRunningLines(disabled: readonly Extra[]): string[] {
+  const running = disabled.filter(({ held }) => held.some(({ had }) => isTask(had) && had.status === 'enabled'));
+  const remedy = `To switch it off, set version: 2 in ${settingsFile}.`;
+  return running.map(({ id }) => `The task ${id} still runs, although its only file is in disabled/. ${remedy}`);
 }
 
-/** In version 2, this happens only to a line that also has the mark of an older export. */
-function keptLogins(
+/** Warns of each URL that keeps a login which its file lacks. From version 2 on, that takes the mark of an older export. */
+function keptLoginWarnings(
   entries: readonly ProjectEntry[],
   members: readonly ComparedMember[],
   changes: readonly Change[],
   version: Project['version'],
 ): readonly string[] {
-  const owns = new Map(entries.map(({ own }) => [keyOfName(nameOfDefinition(own)), own]));
+  const fileVersions = new Map(entries.map(({ authored }) => [definitionKey(authored), authored]));
   const byName = new Map(changes.map((change) => [keyOfName(change), change]));
   const advice =
     version === 1
       ? `With version: 2 in ${settingsFile}, the login is removed.`
       : `To remove it, write the secret in place of "removed".`;
-  const lines = members.flatMap(({ name, before }) =>
-    flattenDefinitions(before).flatMap((had) => {
-      const key = keyOfName(nameOfDefinition(had));
-      const after = byName.get(key)?.steps.find(({ member }) => member === name)?.wanted ?? had;
-      const host = hostLackingLogin(after, owns.get(key) ?? null, hostsWithLogin([after]));
-      return host === undefined
-        ? []
-        : [
-            `Warning: the ${changeName(nameOfDefinition(had))} keeps a login for ${host} that its file lacks. ${advice}`,
-          ];
-    }),
-  );
-  return [...new Set(lines)];
+
+  const lines = new Set<string>();
+  for (const { name, before } of members) {
+    for (const had of flattenDefinitions(before)) {
+      const key = definitionKey(had);
+      const step = byName.get(key)?.steps.find(({ member }) => member === name);
+      const after = step?.wanted ?? had;
+
+      const host = hostLackingLogin(after, fileVersions.get(key) ?? null, hostsWithLogin([after]));
+      if (host === undefined) continue;
+
+      lines.add(
+        `Warning: the ${changeName(nameOfDefinition(had))} keeps a login for ${host} that its file lacks. ${advice}`,
+      );
+    }
+  }
+
+  return [...lines];
 }
 
 function goesOnSending(handler: string): string {

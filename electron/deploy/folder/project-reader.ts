@@ -4,7 +4,7 @@
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import type { Project, ProjectOrder } from '../../../member/api/project.ts';
-import { err, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { withPlainEndings } from './project-folder.ts';
 
@@ -19,38 +19,38 @@ export class ProjectReader {
     this.program = program;
   }
 
-  /** Only one read may run at a time. */
+  /** Reads a project, and starts the program if needed. Only one read may run at a time. */
   read(order: ProjectOrder): Promise<Read> {
     if (this.child?.connected !== true)
       this.child = fork(this.program, ['project'], { env: childEnvironment(), execArgv: [], stdio: 'ignore' });
+
     const { child } = this;
     return new Promise<Read>((resolve) => {
       const end = (read: Read): void => {
         child.off('message', end).off('exit', fail).off('error', fail);
-        resolve(
-          read.ok
-            ? {
-                ok: true,
-                value: {
-                  ...read.value,
-                  files: read.value.files.map((file) => ({ ...file, text: withPlainEndings(file.text) })),
-                },
-              }
-            : read,
-        );
+        resolve(read.ok ? ok(normalizeEndings(read.value)) : read);
       };
+
       const fail = (cause: unknown): void => end(err(`the program that reads the folder has ended: ${String(cause)}`));
-      child.on('message', end).on('exit', fail).on('error', fail).send(order);
+
+      child.on('message', end).on('exit', fail).on('error', fail);
+      child.send(order);
     });
   }
 
-  /** The program also ends by itself when this process does. */
+  /** Ends the program. It also ends by itself when this process does. */
   close(): void {
     this.child?.kill();
     this.child = null;
   }
 }
 
+function normalizeEndings(project: Project): Project {
+  const files = project.files.map((file) => ({ ...file, text: withPlainEndings(file.text) }));
+  return { ...project, files };
+}
+
+/** Starts the program, reads one project, and ends the program again. */
 export function readProjectOnce(program: string, order: ProjectOrder): Promise<Read> {
   const reader = new ProjectReader(program);
   return reader.read(order).finally(() => reader.close());

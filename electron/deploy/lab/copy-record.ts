@@ -47,14 +47,14 @@ export interface CopyRecord {
   readonly logins: readonly string[];
 }
 
-const fileOf = (dir: string): string => join(dir, 'copied-from.json');
+const recordPath = (dir: string): string => join(dir, 'copied-from.json');
 /** The record holds every script of a cluster, so it has no size limit. */
-const savedRecord = (dir: string) => savedJson(fileOf(dir), 'copyRecord', Infinity);
+const readRecordFile = (dir: string) => savedJson(recordPath(dir), 'copyRecord', Infinity);
 
-async function write(dir: string, connection: string, { copied, unrelated, logins }: CopyRecord): Promise<void> {
+async function writeRecord(dir: string, connection: string, { copied, unrelated, logins }: CopyRecord): Promise<void> {
   const { templates, tasks, handlers } = groupDefinitions(copied.map(redactDefinition));
   const record = { connection, templates, tasks, handlers, unrelated: unrelated.map(redactDefinition), logins };
-  await writeWhole(fileOf(dir), `${JSON.stringify({ version: formatVersions.copyRecord, ...record })}\n`);
+  await writeWhole(recordPath(dir), `${JSON.stringify({ version: formatVersions.copyRecord, ...record })}\n`);
 }
 
 /**
@@ -68,59 +68,86 @@ export async function recordCopy(
 ): Promise<Result<void, string>> {
   const read = await readDefinitions(lab);
   if (!read.ok) return read;
-  const saved = savedRecord(dir);
+
+  const saved = readRecordFile(dir);
   if (!saved.ok && saved.error.kind === 'newer') return err(saved.error.message);
+
   const earlier = await readCopy(dir, connection);
   const old: CopyRecord = earlier.ok ? earlier.value : { copied: [], unrelated: [], logins: [] };
-  const [offered, inLab] = [flattenDefinitions(sent), flattenDefinitions(read.value)];
-  const isOther = (one: Definition): boolean => findDefinition(offered, nameOfDefinition(one)) === null;
-  const [copied, unrelated] = [old.copied.filter(isOther), old.unrelated.filter(isOther)];
-  for (const one of offered) {
-    const has = findDefinition(inLab, nameOfDefinition(one));
-    if (has === null) continue;
-    // Copying doesn't enable or disable a task that is already in the lab, so the two statuses can differ. If the
-    // cluster's status has changed since the last copy, record the lab's status. That keeps the difference from looking
-    // like a user edit. Otherwise record the cluster's status, so that a real edit still shows.
-    const isCopy = isSameDefinition(has, redactDefinition(isTask(has) ? { ...one, status: has.status } : one));
-    const before = findDefinition(old.copied, nameOfDefinition(one));
-    if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);
-    else if (before !== null) copied.push(before);
-    else unrelated.push(has);
+
+  await writeRecord(dir, connection, withCopy(old, flattenDefinitions(sent), flattenDefinitions(read.value)));
+  return ok(undefined);
+}
+
+/** The record after a copy. `offered` is what was sent to the lab, and `inLab` what the lab has now. */
+function withCopy(old: CopyRecord, offered: readonly Definition[], inLab: readonly Definition[]): CopyRecord {
+  const wasNotOffered = (definition: Definition): boolean =>
+    findDefinition(offered, nameOfDefinition(definition)) === null;
+  const copied = old.copied.filter(wasNotOffered);
+  const unrelated = old.unrelated.filter(wasNotOffered);
+
+  for (const original of offered) {
+    const name = nameOfDefinition(original);
+    const labVersion = findDefinition(inLab, name);
+    if (labVersion === null) continue;
+
+    // Copying doesn't enable or disable a task that is already in the lab, so the two statuses can differ.
+    const expected = isTask(labVersion) ? { ...original, status: labVersion.status } : original;
+    const hasArrived = isSameDefinition(labVersion, redactDefinition(expected));
+    const recorded = findDefinition(old.copied, name);
+
+    if (hasArrived) {
+      // If the cluster's status has changed since the last copy, record the lab's status. That keeps the difference from
+      // looking like a user edit. Otherwise record the cluster's status, so that a real edit still shows.
+      const hasSameStatus = isTask(recorded) && isTask(original) && original.status === recorded.status;
+      copied.push(hasSameStatus ? original : labVersion);
+    } else if (recorded !== null) {
+      copied.push(recorded);
+    } else {
+      unrelated.push(labVersion);
+    }
   }
-  const logins = [...new Set([...old.logins, ...hostsWithLogin(offered)])];
-  return ok(await write(dir, connection, { copied, unrelated, logins }));
+
+  const logins = new Set([...old.logins, ...hostsWithLogin(offered)]);
+  return { copied, unrelated, logins: [...logins] };
 }
 
 /** Records the definitions that were just rolled out, so that they no longer count as changes made in the lab. */
 export async function recordRollout(
   dir: string,
   connection: string,
-  changes: readonly Pick<Change, 'kind' | 'id' | 'topic' | 'own'>[],
+  changes: readonly Pick<Change, 'kind' | 'id' | 'topic' | 'authored'>[],
 ): Promise<Result<void, string>> {
   const record = await readCopy(dir, connection);
   if (!record.ok) return record;
-  const rolledOut = changes.flatMap(({ own }) => own ?? []);
+
+  const rolledOut = changes.flatMap(({ authored }) => authored ?? []);
   const scripts = new Map(groupDefinitions(rolledOut).templates.map(({ id, script }) => [id, script]));
   const kept = record.value.copied
     .filter((one) => !changes.some((change) => isSameName(change, nameOfDefinition(one))))
     .map((one) => (isTask(one) ? { ...one, script: scripts.get(one['template-id']) ?? one.script } : one));
-  return ok(await write(dir, connection, { ...record.value, copied: [...kept, ...rolledOut] }));
+
+  await writeRecord(dir, connection, { ...record.value, copied: [...kept, ...rolledOut] });
+  return ok(undefined);
 }
 
 /** The name of the connection that this lab was copied from. Null if that is not known. */
 export function readCopySource(dir: string): string | null {
-  const json = savedRecord(dir);
+  const json = readRecordFile(dir);
   return json.ok ? (recordSchema.safeParse(json.value).data?.connection ?? null) : null;
 }
 
+/** Reads a lab's record. Fails unless the lab was copied from this connection. */
 export async function readCopy(dir: string, connection: string): Promise<Result<CopyRecord, string>> {
-  const json = savedRecord(dir);
+  const json = readRecordFile(dir);
   if (!json.ok) return err(json.error.message);
   if (json.value === undefined) return err('this lab was not copied from a cluster');
+
   const read = recordSchema.safeParse(json.value);
-  if (!read.success) return err(`${fileOf(dir)} can't be read`);
+  if (!read.success) return err(`${recordPath(dir)} can't be read`);
+
   const { connection: from, unrelated, logins } = read.data;
-  return from === connection
-    ? ok({ copied: flattenDefinitions(read.data), unrelated, logins })
-    : err(`this lab was copied from ${from}`);
+  if (from !== connection) return err(`this lab was copied from ${from}`);
+
+  return ok({ copied: flattenDefinitions(read.data), unrelated, logins });
 }

@@ -33,7 +33,7 @@ it('restores each member with its own secrets, although it has stored none', () 
   expect(JSON.stringify(last)).not.toMatch(/s3cret|other/);
   const [change] = undoChanges(last, [member('a', task(5)), member('b', task(5, 'other'))]);
   expect(change.steps.map(({ wanted }) => wanted)).toEqual([task(10), task(10, 'other')]);
-  expect(change.own).toEqual(copied[0]);
+  expect(change.authored).toEqual(copied[0]);
   expect(undoChanges(last, before)).toEqual([]);
 });
 

@@ -9,10 +9,9 @@ import { z } from 'zod';
 import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { definitionName, isSameName } from '../../contract/connections.ts';
-import { writeWhole } from '../../system/write-whole.ts';
-import type { Definitions } from '../server/definitions.ts';
 import { savedJson } from '../../system/saved-file.ts';
-import { definitionSchema } from './copy-record.ts';
+import { writeWhole } from '../../system/write-whole.ts';
+import { withChecks, type Change, type Step } from '../change.ts';
 import {
   redactDefinition,
   groupDefinitions,
@@ -21,7 +20,8 @@ import {
   textsIn,
   type Definition,
 } from '../definition.ts';
-import { withChecks, type Change, type Step } from '../change.ts';
+import type { Definitions } from '../server/definitions.ts';
+import { definitionSchema } from './copy-record.ts';
 import { mergeLabChanges } from './merge.ts';
 import { hostsWithLogin } from './placeholders.ts';
 
@@ -42,7 +42,7 @@ const lastRollout = z.object({
 
 export type LastRollout = z.infer<typeof lastRollout>;
 
-/** A member's name can depend on the order in which members were found, so the file uses its address. */
+/** A member of the cluster. The file uses its address, because its name can depend on the order of discovery. */
 interface Member {
   readonly name: string;
   readonly api: { readonly shown: string };
@@ -52,16 +52,19 @@ interface Member {
 export const lastRolloutFile = (home: string, connection: string): string =>
   join(home, '.rollouts', `${encodeURIComponent(connection)}.json`);
 
+/** Turns a finished rollout into what the file keeps. */
 export function describeRollout(
   source: { readonly lab: string; readonly at: number; readonly copied: readonly Definition[] },
   changes: readonly Change[],
   members: readonly Member[],
 ): LastRollout {
   const urls = new Map(members.map(({ name, api }) => [name, api.shown]));
+  const oldVersions = changes.flatMap(({ steps }) => steps).flatMap(({ had }) => had ?? []);
+
   return {
     lab: source.lab,
     at: source.at,
-    logins: [...hostsWithLogin(changes.flatMap(({ steps }) => steps.flatMap(({ had }) => had ?? [])))],
+    logins: [...hostsWithLogin(oldVersions)],
     changes: changes.map(({ kind, id, topic, steps }) => ({
       kind,
       id,
@@ -72,18 +75,21 @@ export function describeRollout(
   };
 }
 
-/** A plan hides more than this, but an undo needs the old values. */
+/** Removes a step's secrets, and the options that variables have filled. A plan hides more than this, but an undo needs the old values. */
 function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted'> {
   if (had === null || wanted === null || !isHandler(had) || !isHandler(wanted))
     return { had: had && redactDefinition(had), wanted: wanted && redactDefinition(wanted) };
-  const secretOptions = (had.secretOptions ?? []).filter(
-    (name) => wanted.secretOptions?.includes(name) === true || textsIn(wanted.options?.[name]).join().includes('${'),
-  );
+
+  const isFilled = (name: string): boolean => wanted.secretOptions?.includes(name) === true;
+  const hasVariable = (name: string): boolean => textsIn(wanted.options?.[name]).join().includes('${');
+  const secretOptions = (had.secretOptions ?? []).filter((name) => isFilled(name) || hasVariable(name));
+
   // Two placeholders would look like no change. Without the new one, the undo is blocked.
-  const isLost = (name: string): boolean =>
-    wanted.secretOptions?.includes(name) === true && !isDeepStrictEqual(had.options?.[name], wanted.options?.[name]);
-  const options =
-    wanted.options && Object.fromEntries(Object.entries(wanted.options).filter(([name]) => !isLost(name)));
+  const isChangedSecret = (name: string): boolean =>
+    isFilled(name) && !isDeepStrictEqual(had.options?.[name], wanted.options?.[name]);
+  const keptOptions = Object.entries(wanted.options ?? {}).filter(([name]) => !isChangedSecret(name));
+  const options = wanted.options && Object.fromEntries(keptOptions);
+
   return { had: redactDefinition({ ...had, secretOptions }), wanted: redactDefinition({ ...wanted, options }) };
 }
 
@@ -92,33 +98,36 @@ export async function saveLastRollout(file: string, last: LastRollout): Promise<
   await writeWhole(file, `${JSON.stringify({ version: formatVersions.lastRollout, ...last })}\n`);
 }
 
-/** Null if nothing has been rolled out yet. */
+/** Reads the file. Null if nothing has been rolled out yet. */
 export function readLastRollout(file: string): Result<LastRollout | null, string> {
   const json = savedJson(file, 'lastRollout', Infinity);
   if (!json.ok) return err(json.error.message);
   if (json.value === undefined) return ok(null);
+
   const read = lastRollout.safeParse(json.value);
   return read.success ? ok(read.data) : err(`${file} can't be read`);
 }
 
-/** The changes that take the rollout back. `own` is what the lab's record of the copy gets back. */
+/** The changes that take the rollout back. `authored` is what the lab's record of the copy gets back. */
 export function undoChanges({ changes, logins }: LastRollout, members: readonly Member[]): readonly Change[] {
-  const each = members.flatMap((member) => {
-    const steps = changes.flatMap((change) => change.steps.filter(({ url }) => url === member.api.shown));
-    const all = (side: 'had' | 'wanted') => groupDefinitions(steps.flatMap((step) => step[side] ?? []));
-    return mergeLabChanges({ copied: all('wanted'), lab: all('had'), members: [member], logins });
+  const recordedSteps = changes.flatMap(({ steps }) => steps);
+
+  // For each member, the undo is like a lab that was copied after the rollout, and then edited back.
+  const reversals = members.flatMap((member) => {
+    const steps = recordedSteps.filter(({ url }) => url === member.api.shown);
+    const copied = groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? []));
+    const lab = groupDefinitions(steps.flatMap(({ had }) => had ?? []));
+    return mergeLabChanges({ copied, lab, members: [member], logins });
   });
+
   return changes.flatMap((change) => {
-    const own = each.filter((one) => isSameName(one, change));
-    const [first] = own;
+    const parts = reversals.filter((reversal) => isSameName(reversal, change));
+    const [first] = parts;
     if (first === undefined) return [];
-    const steps = own.flatMap((one) => one.steps);
-    const isAlsoChangedThere = own.some((one) => one.isAlsoChangedThere);
-    return [
-      withChecks(
-        { ...first, own: change.copied, steps, isAlsoChangedThere },
-        own.flatMap(({ checks }) => checks),
-      ),
-    ];
+
+    const steps = parts.flatMap((part) => part.steps);
+    const checks = parts.flatMap((part) => part.checks);
+    const isAlsoChangedThere = parts.some((part) => part.isAlsoChangedThere);
+    return withChecks({ ...first, authored: change.copied, steps, isAlsoChangedThere }, checks);
   });
 }

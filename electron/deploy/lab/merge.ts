@@ -33,48 +33,61 @@ interface Versions {
   readonly logins: readonly string[];
 }
 
+/** A definition that the user has added, changed or deleted in the lab. */
 interface Edit extends Wanted {
   readonly copied: Definition | null;
 }
 
+/** The changes that carry the lab's edits over to the members. */
 export function mergeLabChanges(versions: Versions): readonly Change[] {
   const { members } = versions;
-  const [copied, lab] = [flattenDefinitions(versions.copied), flattenDefinitions(versions.lab)];
-  const logins = [...versions.logins, ...hostsWithLogin(members.flatMap(({ before }) => flattenDefinitions(before)))];
-  const edits = [
-    ...lab.map(nameOfDefinition),
-    ...copied.map(nameOfDefinition).filter((name) => findDefinition(lab, name) === null),
-  ]
-    .map((name): Edit => ({ name, own: findDefinition(lab, name), copied: findDefinition(copied, name) }))
-    .filter((edit) => !isSameDefinition(edit.copied, edit.own));
-  return compare(edits, members, {
+  const deployed = members.flatMap(({ before }) => flattenDefinitions(before));
+  const logins = [...versions.logins, ...hostsWithLogin(deployed)];
+  const sources = [{ name: 'the lab', before: versions.lab }, ...members];
+
+  return compare(findEdits(versions), members, {
     repairs: false,
-    resolve: (edit, place, all) => (isLeftOut(edit, place, all) ? ok(null) : wantedOf(edit, place.had)),
-    explain(change, edit, all, conflicts) {
-      const unread = [{ name: 'the lab', before: versions.lab }, ...members].find(({ before }) =>
-        isUnreadable(before, edit.name),
-      );
+
+    resolve: (edit, place, places) => (isLeftOut(edit, place, places) ? ok(null) : applyEdit(edit, place.had)),
+
+    explain(change, edit, places, conflicts) {
+      const unread = sources.find(({ before }) => isUnreadable(before, edit.name));
       if (unread !== undefined)
         return { ...change, state: 'changed', steps: [], checks: [errorCheck(unreadableConflict(unread.name))] };
       if (change.steps.length === 0) return change;
+
       const sent = conflicts.length === 0 ? change.steps : [];
-      const missing = new Set(sent.flatMap(({ had, wanted }) => missingSecret(had, wanted, logins) ?? []));
-      const lacking = all.filter((place) => isLeftOut(edit, place, all)).map(({ member }) => member.name);
-      const notes =
-        lacking.length === 0 ? [] : [`It does not exist on ${lacking.join(', ')}, and will not be added there.`];
-      return {
-        ...change,
-        state: edit.copied === null ? 'new' : edit.own === null ? 'removed' : 'changed',
-        checks: [...[...missing].map(errorCheck), ...change.checks, ...notes.map(noteCheck)],
-        isAlsoChangedThere: conflicts.some((conflict) => conflict !== problems.secret),
-      };
+      const missingSecrets = new Set(sent.flatMap(({ had, wanted }) => missingSecret(had, wanted, logins) ?? []));
+      const checks = [...Array.from(missingSecrets, errorCheck), ...change.checks];
+
+      const lacking = places.filter((place) => isLeftOut(edit, place, places)).map(({ member }) => member.name);
+      if (lacking.length > 0)
+        checks.push(noteCheck(`It does not exist on ${lacking.join(', ')}, and will not be added there.`));
+
+      const isAlsoChangedThere = conflicts.some((conflict) => conflict !== problems.secret);
+      return { ...change, state: editState(edit), checks, isAlsoChangedThere };
     },
   });
 }
 
-/** An edited definition goes only to the members that already have it. If none has it, it goes to all of them. */
-function isLeftOut({ copied, own }: Edit, { had }: MemberVersion, all: readonly MemberVersion[]): boolean {
-  return copied !== null && own !== null && had === null && all.some((place) => place.had !== null);
+function findEdits(versions: Versions): readonly Edit[] {
+  const copied = flattenDefinitions(versions.copied);
+  const lab = flattenDefinitions(versions.lab);
+  const deletedNames = copied.map(nameOfDefinition).filter((name) => findDefinition(lab, name) === null);
+
+  return [...lab.map(nameOfDefinition), ...deletedNames]
+    .map((name) => ({ name, authored: findDefinition(lab, name), copied: findDefinition(copied, name) }))
+    .filter((edit) => !isSameDefinition(edit.copied, edit.authored));
+}
+
+function editState({ copied, authored }: Edit): Change['state'] {
+  if (copied === null) return 'new';
+  return authored === null ? 'removed' : 'changed';
+}
+
+/** Whether a member is skipped. An edited definition goes only to the members that have it, or to all if none has. */
+function isLeftOut(edit: Edit, { had }: MemberVersion, places: readonly MemberVersion[]): boolean {
+  return editState(edit) === 'changed' && had === null && places.some((place) => place.had !== null);
 }
 
 const problems = {
@@ -87,11 +100,13 @@ const problems = {
     `It was changed in the lab, but deleted on ${where}. Define it there if you still need it.`,
 };
 
-function wantedOf({ copied, own }: Edit, had: Definition | null): Result<Definition | null, Conflict> {
-  if (isSameDefinition(had, own)) return ok(had);
-  if (had === null) return copied === null ? ok(own) : err(problems.deleted);
-  if (copied === null) return isSameDefinition(redactDefinition(had), own) ? ok(had) : err(problems.taken);
-  if (own === null) return isSameDefinition(redactDefinition(had), copied) ? ok(null) : err(problems.edited);
-  const result = mergeDefinition(copied, own, had);
+/** The version that a member gets from an edit, or the conflict that prevents it. */
+function applyEdit({ copied, authored }: Edit, had: Definition | null): Result<Definition | null, Conflict> {
+  if (isSameDefinition(had, authored)) return ok(had);
+  if (had === null) return copied === null ? ok(authored) : err(problems.deleted);
+  if (copied === null) return isSameDefinition(redactDefinition(had), authored) ? ok(had) : err(problems.taken);
+  if (authored === null) return isSameDefinition(redactDefinition(had), copied) ? ok(null) : err(problems.edited);
+
+  const result = mergeDefinition(copied, authored, had);
   return result.ok ? result : err(problems[result.error]);
 }

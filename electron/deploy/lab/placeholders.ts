@@ -24,24 +24,29 @@ function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] 
  * removes these credentials without leaving a placeholder.
  */
 export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {
-  return [
-    ...new Set(matchesIn(definitions, urls).flatMap(([, login, host = '']) => (login === undefined ? [] : [host]))),
-  ];
+  const hosts = new Set<string>();
+  for (const [, login, host = ''] of matchesIn(definitions, urls)) {
+    if (login !== undefined) hosts.add(host);
+  }
+
+  return [...hosts];
 }
 
 /**
- * Returns a message if `wanted` is missing a secret, otherwise null. Ignores secrets that are also missing from the
- * member's current version (`had`).
+ * Returns a message if `after` is missing a secret, otherwise null. Ignores secrets that are also missing from the
+ * member's current version (`before`).
  */
 export function missingSecret(
   before: Definition | null,
   after: Definition | null,
   hosts: readonly string[],
 ): string | null {
-  const [had, wanted] = [asSent(before), asSent(after)];
+  const had = asSent(before);
+  const wanted = asSent(after);
   const advice = 'Enter it in the lab, or make this change in the cluster.';
   if (matchesIn(wanted, placeholders).length > matchesIn(had, placeholders).length)
     return `It has the placeholder "${placeholder}" instead of a secret that was not copied. ${advice}`;
+
   const host = hostLackingLogin(had, wanted, hosts);
   return host === undefined ? null : `Its URL for ${host} lacks the login, which was not copied. ${advice}`;
 }
@@ -52,7 +57,10 @@ export function hostLackingLogin(
   wanted: Definition | null,
   hosts: readonly string[],
 ): string | undefined {
-  const withoutLogin = (one: Definition | null, host: string): number =>
-    matchesIn(asSent(one), urls).filter(([, login, name]) => login === undefined && name === host).length;
-  return hosts.find((name) => withoutLogin(wanted, name) > withoutLogin(had, name));
+  return hosts.find((host) => countUrlsWithoutLogin(wanted, host) > countUrlsWithoutLogin(had, host));
+}
+
+function countUrlsWithoutLogin(definition: Definition | null, host: string): number {
+  const matches = matchesIn(asSent(definition), urls);
+  return matches.filter(([, login, name]) => login === undefined && name === host).length;
 }

@@ -10,16 +10,16 @@ export type TaskVars = Readonly<Record<string, Readonly<Record<string, unknown>>
 const mark = /^(.*?) ?Shortened by the lab during an incident\. It was (\S+)\.$/s;
 const unset = 'unset';
 
-/** `times` are in seconds. */
+/** Sets some vars to shorter durations. `times` has the seconds, by the var's name. */
 export function withShortTimes(vars: TaskVars, times: Readonly<Record<string, number>>): TaskVars {
-  const own = withOwnTimes(vars);
+  const original = withOwnTimes(vars);
   const shortened = Object.entries(times).map(([name, seconds]) => {
-    const { value, description = '' } = own[name] ?? {};
+    const { value, description = '' } = original[name] ?? {};
     const was = typeof value === 'number' ? formatGoDuration(BigInt(value)) : unset;
     const note = `${String(description)} Shortened by the lab during an incident. It was ${was}.`.trimStart();
     return [name, { type: 'duration', value: seconds * 1e9, description: note }] as const;
   });
-  return { ...own, ...Object.fromEntries(shortened) };
+  return { ...original, ...Object.fromEntries(shortened) };
 }
 
 /** The definitions as they may leave the lab. In production, a shortened time would page for every spike. */
@@ -27,12 +27,18 @@ export function withoutShortTimes(definitions: Definitions): Definitions {
   return { ...definitions, tasks: definitions.tasks.map((task) => ({ ...task, vars: withOwnTimes(task.vars) })) };
 }
 
+/** Gives the shortened vars their old values back, and removes those that had none. */
 export function withOwnTimes<Var extends TaskVars[string]>(vars: Readonly<Record<string, Var>>): Record<string, Var> {
-  const restored = Object.entries(vars).flatMap(([name, one]): (readonly [string, Var])[] => {
-    const [, description, was] = mark.exec(String(one['description'])) ?? [];
-    if (was === undefined) return [[name, one]];
-    const ns = parseGoDuration(was);
-    return ns === undefined ? [] : [[name, { ...one, value: Number(ns), description }]];
-  });
+  const restored = new Map(Object.entries(vars));
+
+  for (const [name, variable] of Object.entries(vars)) {
+    const [, description, oldValue] = mark.exec(String(variable['description'])) ?? [];
+    if (oldValue === undefined) continue;
+
+    const nanoseconds = parseGoDuration(oldValue);
+    if (nanoseconds === undefined) restored.delete(name);
+    else restored.set(name, { ...variable, value: Number(nanoseconds), description });
+  }
+
   return Object.fromEntries(restored);
 }

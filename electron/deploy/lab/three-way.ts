@@ -13,20 +13,24 @@ import { redactDefinition, isTask, type Definition } from '../definition.ts';
  */
 type Conflict = 'edit' | 'secret';
 
+/** Applies what has changed between `copied` and `lab` to the member's version, which is `there`. */
 export function mergeDefinition(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
   const clean = redactDefinition(there);
-  const fields = (one: Definition) => ('script' in one ? { ...one, script: '' } : one);
-  const result = mergedFields(fields(copied), fields(lab), fields(there), fields(clean));
+  const fields = (version: Definition) => ('script' in version ? { ...version, script: '' } : version);
+  const result = mergeFields(fields(copied), fields(lab), fields(there), fields(clean));
   if (!result.ok) return result;
+
   const wanted = { ...there, ...result.value };
   if (!('script' in copied && 'script' in lab && 'script' in there && 'script' in clean)) return ok(wanted);
   if (isTask(wanted) && wanted['template-id'] !== '') {
     // The merged task gets its script from a template. An edit to the task's own script, whether in the lab or on the
     // member, would be lost, so it counts as a conflict.
-    const isEdited = (one: Definition) => isTask(one) && one['template-id'] === '' && one.script !== copied.script;
+    const isEdited = (version: Definition) =>
+      isTask(version) && version['template-id'] === '' && version.script !== copied.script;
     return isEdited(lab) || isEdited(clean) ? err('edit') : ok({ ...wanted, script: there.script });
   }
-  const script = mergedText(copied.script, lab.script, there.script, clean.script);
+
+  const script = mergeText(copied.script, lab.script, there.script, clean.script);
   return script.ok ? ok({ ...wanted, script: script.value }) : script;
 }
 
@@ -34,22 +38,22 @@ type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `there` is the member's version, and `clean` is the same version without secrets. */
-function mergedFields(copied: Fields, lab: Fields, there: Fields, clean: Fields): Result<Fields, Conflict> {
+/** Merges field by field. `there` is the member's version, and `clean` is the same version without secrets. */
+function mergeFields(copied: Fields, lab: Fields, there: Fields, clean: Fields): Result<Fields, Conflict> {
   const fields: Record<string, unknown> = {};
   for (const name of Object.keys({ ...there, ...lab })) {
-    const field = mergedValue(copied[name], lab[name], there[name], clean[name]);
+    const field = mergeValue(copied[name], lab[name], there[name], clean[name]);
     if (!field.ok) return field;
     if (field.value !== undefined) fields[name] = field.value;
   }
   return ok(fields);
 }
 
-function mergedValue(copied: unknown, lab: unknown, there: unknown, clean: unknown): Result<unknown, Conflict> {
+function mergeValue(copied: unknown, lab: unknown, there: unknown, clean: unknown): Result<unknown, Conflict> {
   if (isDeepStrictEqual(copied, lab) || isDeepStrictEqual(lab, there)) return ok(there);
   if (isDeepStrictEqual(copied, there)) return ok(lab);
   if (isFields(copied) && isFields(lab) && isFields(there) && isFields(clean))
-    return mergedFields(copied, lab, there, clean);
+    return mergeFields(copied, lab, there, clean);
   if (!isDeepStrictEqual(copied, clean)) return err('edit');
   return lab === undefined || lab === null ? ok(lab) : err('secret');
 }
@@ -61,40 +65,59 @@ interface Edit {
   readonly lines: readonly string[];
 }
 
-function mergedText(copied: string, lab: string, there: string, clean: string): Result<string, Conflict> {
+function mergeText(copied: string, lab: string, there: string, clean: string): Result<string, Conflict> {
   const lines = copied.split('\n');
-  const [theirs, visible] = [editsOf(lines, there), editsOf(lines, clean)];
-  const ours = editsOf(lines, lab).filter((edit) => !theirs.some((other) => isDeepStrictEqual(edit, other)));
+  const theirs = diffLines(lines, there);
+  const ours = diffLines(lines, lab).filter((edit) => !theirs.some((other) => isDeepStrictEqual(edit, other)));
+
+  // A difference that disappears with the member's secrets is a secret, and no edit.
+  const visible = diffLines(lines, clean);
   const secrets = theirs.filter((edit) => !visible.some((other) => collide(edit, other)));
   if (mayMixUp(lines, secrets, ours)) return err('secret');
+
   const edits = [...ours];
   for (const edit of theirs) {
     const rival = ours.find((other) => collide(edit, other));
-    if (rival === undefined) edits.push(edit);
-    else if (!secrets.includes(edit)) return err('edit');
+    if (rival === undefined) {
+      edits.push(edit);
+      continue;
+    }
+    if (!secrets.includes(edit)) return err('edit');
+
     // An edit made in the lab may delete a line that contains a secret, but may not rewrite it.
-    else if (rival.lines.length > 0 || rival.start > edit.start || rival.end < edit.end) return err('secret');
+    const deletesSecret = rival.lines.length === 0 && rival.start <= edit.start && rival.end >= edit.end;
+    if (!deletesSecret) return err('secret');
   }
-  for (const edit of edits.toSorted((a, b) => b.start - a.start || b.end - a.end))
-    lines.splice(edit.start, edit.end - edit.start, ...edit.lines);
+
+  const lastFirst = edits.toSorted((a, b) => b.start - a.start || b.end - a.end);
+  for (const edit of lastFirst) lines.splice(edit.start, edit.end - edit.start, ...edit.lines);
   return ok(lines.join('\n'));
 }
 
-function editsOf(copied: string[], text: string): readonly Edit[] {
+/** The edits that turn the copied lines into this text. */
+function diffLines(copied: string[], text: string): readonly Edit[] {
   const edits: Edit[] = [];
-  let at = 0;
+  let position = 0;
+
   for (const { added, removed, value } of diffArrays(copied, text.split('\n'))) {
-    const start = at;
-    if (!added) at += value.length;
+    const start = position;
+    if (!added) position += value.length;
     if (!added && !removed) continue;
-    const open = edits.at(-1)?.end === start ? edits.pop() : undefined;
-    edits.push({ start: open?.start ?? start, end: at, lines: [...(open?.lines ?? []), ...(added ? value : [])] });
+
+    const lines = added ? value : [];
+    const previous = edits.at(-1);
+    if (previous?.end === start)
+      edits[edits.length - 1] = { ...previous, end: position, lines: [...previous.lines, ...lines] };
+    else edits.push({ start, end: position, lines });
   }
-  return edits.flatMap((edit) =>
-    isInPlace(edit)
-      ? edit.lines.map((line, i) => ({ start: edit.start + i, end: edit.start + i + 1, lines: [line] }))
-      : [edit],
-  );
+
+  return edits.flatMap(splitByLine);
+}
+
+/** Splits an edit that keeps the number of lines into one edit for each line. */
+function splitByLine(edit: Edit): readonly Edit[] {
+  if (!isInPlace(edit)) return [edit];
+  return edit.lines.map((line, index) => ({ start: edit.start + index, end: edit.start + index + 1, lines: [line] }));
 }
 
 const isInPlace = ({ start, end, lines }: Edit): boolean => lines.length === end - start;
@@ -104,21 +127,22 @@ const isInPlace = ({ start, end, lines }: Edit): boolean => lines.length === end
  * because their order would be ambiguous.
  */
 function collide(a: Edit, b: Edit): boolean {
-  return isInPlace(a) || isInPlace(b) ? a.start < b.end && b.start < a.end : a.start <= b.end && b.start <= a.end;
+  if (isInPlace(a) || isInPlace(b)) return a.start < b.end && b.start < a.end;
+  return a.start <= b.end && b.start <= a.end;
 }
 
 /**
- * The lab's copy has no secrets, so lines that differ only in their secrets look identical there. If the user deletes
- * or moves such a line in the lab, there is no way to tell which secret belongs where.
+ * Whether a merge could put a secret into the wrong line. Lines that differ only in their secrets look identical in the
+ * lab. If the user deletes or moves such a line there, there is no way to tell which secret belongs where.
  */
 function mayMixUp(copied: readonly string[], secrets: readonly Edit[], ours: readonly Edit[]): boolean {
   const twins = secrets.filter((a) =>
     secrets.some((b) => copied[a.start] === copied[b.start] && a.lines[0] !== b.lines[0]),
   );
   if (twins.length === 0) return false;
+
   const deleted = new Set(ours.flatMap(({ start, end }) => copied.slice(start, end)));
-  return ours.some(
-    (edit) =>
-      twins.some((twin) => collide(edit, twin)) || edit.lines.some((line) => line.trim() !== '' && deleted.has(line)),
-  );
+  const movesLines = ours.some(({ lines }) => lines.some((line) => line.trim() !== '' && deleted.has(line)));
+  const touchesTwin = ours.some((edit) => twins.some((twin) => collide(edit, twin)));
+  return movesLines || touchesTwin;
 }

@@ -11,7 +11,7 @@ import { receiverName } from '../../../member/health/routes/route.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { noteCheck, warningCheck, type Change, type ChecksByChange, type Member, type Step } from '../change.ts';
 import { tasksAfter } from '../checks/stranded.ts';
-import { affectedTasks, enabledTasks, groupDefinitions, keyOfName, nameOfDefinition, textsIn } from '../definition.ts';
+import { affectedTasks, definitionKey, enabledTasks, groupDefinitions, keyOfName, textsIn } from '../definition.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { MemberServices } from '../server/member-services.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
@@ -141,11 +141,11 @@ export class RouteChanges {
     for (const task of enabledTasks(tasksAfter(before, steps))) {
       if (!changesHandlers && !affected.has(task.id)) continue;
 
-      const wanted = await this.#outlines.of(task);
+      const wanted = await this.#outlines.compile(task);
       if (wanted.known === 'nothing' || wanted.alerts.length === 0) continue;
 
       const old = running.get(task.id);
-      const had = old === undefined ? null : await this.#outlines.of(old);
+      const had = old === undefined ? null : await this.#outlines.compile(old);
       rules.push({ task, had, wanted });
     }
 
@@ -160,9 +160,9 @@ function withRoutes(outline: Outline | null, wiring: Wiring): RoutedTask | null 
 
 function handlersAfter({ handlers }: Definitions, steps: readonly Step[]): readonly HandlerDefinition[] {
   const oldVersions = steps.flatMap(({ had }) => had ?? []);
-  const replaced = new Set(oldVersions.map((definition) => keyOfName(nameOfDefinition(definition))));
+  const replaced = new Set(oldVersions.map((definition) => definitionKey(definition)));
 
-  const kept = handlers.filter((handler) => !replaced.has(keyOfName(nameOfDefinition(handler))));
+  const kept = handlers.filter((handler) => !replaced.has(definitionKey(handler)));
   const written = groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers;
   return [...kept, ...written];
 }

@@ -28,6 +28,7 @@ export interface RouteDifference {
   readonly lost: readonly SendingRoute[];
   /** The receivers that the same alerts still reach, without logs. */
   readonly remaining: readonly SendingRoute[];
+  /** True if it certainly loses its pager, or its last receiver. */
   readonly losesBest: boolean;
   /** The topics without handlers to which its alerts newly go. */
   readonly deadEnds: readonly string[];
@@ -37,99 +38,158 @@ export interface RouteDifference {
   readonly losses: readonly Loss[];
 }
 
-const isOpen = ({ levels }: Route): boolean => levels.some((level) => level !== 'OK');
-const sendingIn = (routes: readonly Route[]): readonly SendingRoute[] => routes.filter(isOpen).filter(isSending);
-const rankOf = ({ end }: SendingRoute): number => roleRank(end.destination.role);
-
-/** Several alert nodes, and several ways from one node, may lead to one handler of a topic. */
-function usableIn(routes: readonly Route[]): readonly SendingRoute[] {
-  const usable = sendingIn(routes).filter(({ end }) => end.obstacle === null);
-  return [...new Map(usable.map((one) => [`${one.via.at(-1)?.topic}/${one.via.at(-1)?.handler}`, one])).values()];
+/** One alert node before and after the plan, with the receivers that it loses. */
+interface NodeChange {
+  readonly old: NodeReach;
+  readonly now: NodeReach;
+  readonly lost: readonly SendingRoute[];
 }
 
-/** An edit may renumber a script's nodes and handlers, so those go by their kind. */
-const identityOf = (route: SendingRoute): string =>
-  `${receiverName(route)} ${route.end.destination.kind} ${route.end.destination.entry}`;
+/** Says what a plan does to one task's routes. `before` is null for a task that is new or was disabled. */
+export function routeDifference(before: RoutedTask | null, after: RoutedTask): RouteDifference {
+  const { task } = after.outline;
+  const oldRoutes = before?.routes ?? [];
+  const oldReach = before === null ? [] : reachOf(before.outline, oldRoutes);
+  const newReach = reachOf(after.outline, after.routes);
 
-function without(all: readonly SendingRoute[], others: readonly SendingRoute[]): readonly SendingRoute[] {
-  const left = others.map(identityOf);
-  return all.filter((route) => {
-    const at = left.indexOf(identityOf(route));
-    if (at >= 0) left.splice(at, 1);
-    return at < 0;
-  });
+  // Handlers that were not read may make up for any loss.
+  const isUnread = after.routes.some(({ end }) => end.kind === 'unread');
+  const nodes = isUnread ? [] : pairNodes(oldReach, newReach);
+  const shortfalls = isUnread ? [] : shortfallsOf(oldReach, newReach);
+  const lostByTask = isUnread ? [] : lostBetween(usableReceivers(oldRoutes), usableReceivers(after.routes));
+  const lost = distinctBy([...lostByTask, ...nodes.flatMap((node) => node.lost)], receiverKey);
+
+  const firstAffected = shortfalls[0] ?? nodes.find((node) => node.lost.length > 0);
+  const remaining = firstAffected?.now.receivers ?? usableReceivers(after.routes);
+
+  const losesBest =
+    shortfalls.some(({ kind }) => kind === 'cut') ||
+    nodes.some(({ old, now }) => old.role === 'pager' && isDemoted([old], [now])) ||
+    (newReach.length > 0 && isDemoted(oldReach, newReach));
+
+  // A topic that leads nowhere is more often a typo than a wish, so the members still report it.
+  const deadEnds = newDeadEnds(oldRoutes, after.routes);
+  const excused = newReach.filter(({ node }) => deadEnds.every((deadEnd) => deadEnd.node !== node));
+
+  return {
+    task,
+    lost,
+    remaining: remaining.filter((route) => receiverRank(route) > 0),
+    losesBest,
+    deadEnds: [...new Set(deadEnds.map(({ topic }) => topic))],
+    unusable: findUnusable(oldRoutes, after.routes, newReach),
+    losses: lost.length === 0 ? [] : excused.map((reach) => ({ task, left: storedReach(reach) })),
+  };
 }
 
-/** Nothing is lost if as many receivers are added, and one of them is as good. */
+const carriesAlerts = ({ levels }: Route): boolean => levels.some((level) => level !== 'OK');
+const sendingRoutes = (routes: readonly Route[]): SendingRoute[] => routes.filter(carriesAlerts).filter(isSending);
+const receiverRank = ({ end }: SendingRoute): number => roleRank(end.destination.role);
+
+/** Identifies a receiver. An edit may renumber a script's nodes and handlers, so those go by their kind. */
+function receiverKey(route: SendingRoute): string {
+  const { kind, entry } = route.end.destination;
+  return `${receiverName(route)} ${kind} ${entry}`;
+}
+
+function distinctBy(routes: readonly SendingRoute[], toKey: (route: SendingRoute) => string): SendingRoute[] {
+  const byKey = new Map(routes.map((route) => [toKey(route), route]));
+  return [...byKey.values()];
+}
+
+/** One route for each handler that can send. Several alert nodes, and several ways from one node, may lead to it. */
+function usableReceivers(routes: readonly Route[]): readonly SendingRoute[] {
+  const usable = sendingRoutes(routes).filter(({ end }) => end.obstacle === null);
+  return distinctBy(usable, ({ via }) => `${via.at(-1)?.topic}/${via.at(-1)?.handler}`);
+}
+
+/** Removes one route for each of the `others` that has the same receiver. */
+function subtract(routes: readonly SendingRoute[], others: readonly SendingRoute[]): readonly SendingRoute[] {
+  const unmatched = others.map(receiverKey);
+  const rest: SendingRoute[] = [];
+
+  for (const route of routes) {
+    const index = unmatched.indexOf(receiverKey(route));
+    if (index >= 0) unmatched.splice(index, 1);
+    else rest.push(route);
+  }
+
+  return rest;
+}
+
+/** The receivers that are gone. Nothing is lost if as many are added, and one of those is as good. */
 function lostBetween(before: readonly SendingRoute[], after: readonly SendingRoute[]): readonly SendingRoute[] {
-  const [lost, gained] = [without(before, after), without(after, before)];
-  const isReplaced = gained.length >= lost.length && Math.max(...gained.map(rankOf)) >= Math.max(...lost.map(rankOf));
-  return isReplaced ? [] : lost;
+  const lost = subtract(before, after);
+  const gained = subtract(after, before);
+
+  const isAsGood = Math.max(...gained.map(receiverRank)) >= Math.max(...lost.map(receiverRank));
+  return gained.length >= lost.length && isAsGood ? [] : lost;
+}
+
+function pairNodes(before: readonly NodeReach[], after: readonly NodeReach[]): NodeChange[] {
+  return after.flatMap((now) => {
+    const alike = before.filter(({ key }) => key === now.key);
+    const old = alike.find(({ node }) => node === now.node) ?? alike[0];
+    return old === undefined ? [] : [{ old, now, lost: lostBetween(old.receivers, now.receivers) }];
+  });
 }
 
 /** True if only a chat takes a pager's place, or nobody is left. An edit of the script doesn't hide that. */
 function isDemoted(before: readonly NodeReach[], after: readonly NodeReach[]): boolean {
-  const [old, now] = [bestRole(before.map(({ role }) => role)), bestRole(after.map(({ role }) => role))];
-  return (old === 'pager' && now === 'chat') || (old !== 'log' && now === 'log');
+  const oldRole = bestRole(before.map(({ role }) => role));
+  const newRole = bestRole(after.map(({ role }) => role));
+  return (oldRole === 'pager' && newRole === 'chat') || (oldRole !== 'log' && newRole === 'log');
 }
 
-function topicsOf({ via, end }: Route): readonly string[] {
-  return [...via.map(({ topic }) => topic), ...(end.kind === 'destination' ? [] : [end.topic])];
-}
+/** The topics without handlers that no old route has touched, each with the alert node that leads there. */
+function newDeadEnds(before: readonly Route[], after: readonly Route[]): { node: string; topic: string }[] {
+  const oldTopics = new Set<string>();
+  for (const { via, end } of before) {
+    for (const { topic } of via) oldTopics.add(topic);
+    if (end.kind !== 'destination') oldTopics.add(end.topic);
+  }
 
-/** `before` is null for a task that is new or was disabled. */
-export function routeDifference(before: RoutedTask | null, after: RoutedTask): RouteDifference {
-  const { task } = after.outline;
-  const earlier = before?.routes ?? [];
-  const [settled, present] = [
-    before === null ? [] : reachOf(before.outline, earlier),
-    reachOf(after.outline, after.routes),
-  ];
-  const known = new Set(earlier.flatMap(topicsOf));
-  const deadEndsOf = (routes: readonly Route[]): readonly string[] =>
-    routes.filter(isOpen).flatMap(({ end }) => (end.kind === 'no-handler' && !known.has(end.topic) ? end.topic : []));
-  const isUnread = after.routes.some(({ end }) => end.kind === 'unread');
-  const pairs = present.flatMap((now) => {
-    const same = settled.filter(({ key }) => key === now.key);
-    const old = same.find(({ node }) => node === now.node) ?? same[0];
-    return old === undefined || isUnread ? [] : [{ old, now, lost: lostBetween(old.receivers, now.receivers) }];
+  return after.filter(carriesAlerts).flatMap(({ node, end }) => {
+    const isNewDeadEnd = end.kind === 'no-handler' && !oldTopics.has(end.topic);
+    return isNewDeadEnd ? [{ node, topic: end.topic }] : [];
   });
-  const shortfalls = isUnread ? [] : shortfallsOf(settled, present);
-  const ofTask = isUnread ? [] : lostBetween(usableIn(earlier), usableIn(after.routes));
-  const ofNodes = pairs.flatMap((pair) => pair.lost);
-  const lost = [...new Map([...ofTask, ...ofNodes].map((route) => [identityOf(route), route])).values()];
-  const hit = [...shortfalls, ...pairs.filter((pair) => pair.lost.length > 0)].map(({ now }) => now);
-  // A topic that leads nowhere is more often a typo than a wish, so the members still report it.
-  const isExcused = ({ node }: NodeReach): boolean =>
-    deadEndsOf(after.routes.filter((route) => route.node === node)).length === 0;
-  const wasUnusable = sendingIn(earlier).filter(({ end }) => end.obstacle !== null);
-  const unusable = sendingIn(after.routes).filter(({ end }) => end.obstacle !== null);
-  const added = without(unusable, wasUnusable);
-  const isBest = (route: SendingRoute): boolean =>
-    rankOf(route) > roleRank(present.find(({ node }) => node === route.node)?.role ?? 'pager');
-  return {
-    task,
-    lost,
-    remaining: (hit[0]?.receivers ?? usableIn(after.routes)).filter((route) => rankOf(route) > 0),
-    losesBest:
-      shortfalls.some(({ kind }) => kind === 'cut') ||
-      pairs.some(({ old, now }) => old.role === 'pager' && isDemoted([old], [now])) ||
-      (present.length > 0 && isDemoted(settled, present)),
-    deadEnds: [...new Set(deadEndsOf(after.routes))],
-    unusable: unusable.map((route) => ({ route, isNewBest: added.includes(route) && isBest(route) })),
-    losses: (lost.length === 0 ? [] : present).filter(isExcused).map((now) => ({ task, left: storedReach(now) })),
-  };
 }
 
-/** Continues the names of tasks. `knowsAll` is false if the configuration may add receivers to every script. */
+function findUnusable(
+  before: readonly Route[],
+  after: readonly Route[],
+  reach: readonly NodeReach[],
+): RouteDifference['unusable'] {
+  const hasObstacle = ({ end }: SendingRoute): boolean => end.obstacle !== null;
+  const unusable = sendingRoutes(after).filter(hasObstacle);
+  const added = subtract(unusable, sendingRoutes(before).filter(hasObstacle));
+
+  return unusable.map((route) => {
+    const bestUsable = reach.find(({ node }) => node === route.node)?.role ?? 'pager';
+    return { route, isNewBest: added.includes(route) && receiverRank(route) > roleRank(bestUsable) };
+  });
+}
+
+/**
+ * Says which receivers are lost, and which remain. It ends a sentence that begins with the names of tasks. `knowsAll` is
+ * false if the configuration may add receivers to every script.
+ */
 export function lossText({ lost, remaining }: RouteDifference, knowsAll: boolean): string {
   const topics = new Set(lost.map(({ via }) => via.at(-1)?.topic));
   const shortName = (route: SendingRoute): string => {
     const last = route.via.at(-1);
-    return last?.origin === 'topic' && topics.size === 1 && topics.has(last.topic) ? last.handler : receiverName(route);
+    const isInSameTopic = last?.origin === 'topic' && topics.size === 1 && topics.has(last.topic);
+    return isInSameTopic ? last.handler : receiverName(route);
   };
-  const names = [...new Set(remaining.map(shortName))];
-  const nobody = knowsAll ? 'nobody remains' : 'no other receiver is known';
-  const rest = names.length === 0 ? nobody : `${fewNames(names)} ${names.length === 1 ? 'remains' : 'remain'}`;
-  return `will no longer reach ${fewNames([...new Set(lost.map(receiverName))])}; ${rest}.`;
+
+  const lostNames = [...new Set(lost.map(receiverName))];
+  const remainingNames = [...new Set(remaining.map(shortName))];
+  return `will no longer reach ${fewNames(lostNames)}; ${remainderText(remainingNames, knowsAll)}.`;
+}
+
+function remainderText(names: readonly string[], knowsAll: boolean): string {
+  if (names.length === 0) return knowsAll ? 'nobody remains' : 'no other receiver is known';
+
+  const verb = names.length === 1 ? 'remains' : 'remain';
+  return `${fewNames(names)} ${verb}`;
 }

@@ -5,12 +5,18 @@ import type { SilenceView } from '../../../member/api/silences.ts';
 
 type Window = Omit<ProjectSilence, 'name'>;
 
+function shortTime(text: string | null): string | undefined {
+  return text === null ? undefined : new Date(text).toISOString().replace('.000', '');
+}
+
+/** Sorts tags by their names. Undefined if there are none, so that the file leaves them out. */
+function sorted(tags: object = {}): object | undefined {
+  const entries = Object.entries(tags).sort(([a], [b]) => (a < b ? -1 : 1));
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
+/** The YAML of a window's file. */
 export function silenceText({ match, start, end, weekly, reason }: Window): string {
-  const time = (text: string | null) => (text === null ? undefined : new Date(text).toISOString().replace('.000', ''));
-  const sorted = (tags: object = {}) =>
-    Object.keys(tags).length === 0
-      ? undefined
-      : Object.fromEntries(Object.entries(tags).sort(([a], [b]) => (a < b ? -1 : 1)));
   const file = {
     match: {
       topic: match.topic || undefined,
@@ -21,17 +27,20 @@ export function silenceText({ match, start, end, weekly, reason }: Window): stri
       'tags-not-in': sorted(match['tags-not-in']),
     },
     weekly: weekly === null ? undefined : { days: weekly.days, from: weekly.from, to: weekly.to, zone: weekly.zone },
-    start: time(start),
-    end: time(end),
+    start: shortTime(start),
+    end: shortTime(end),
     reason,
   };
+
   // In YAML 1.1, which members read, 22:00 and `on` are no texts unless they are in quotes.
   return stringify(file, { lineWidth: 0, version: '1.1' });
 }
 
-/** A member gives a weekly window without a start the time at which it was made. Its clock may be a little ahead. */
-export function withoutPastStart(view: SilenceView, nowMs: number): Window {
-  return view.weekly !== null && Date.parse(view.start) <= nowMs + clockSlackMs ? { ...view, start: null } : view;
-}
-
+/** How far a member's clock may be ahead. */
 const clockSlackMs = 300_000;
+
+/** Drops the start of a weekly window that has begun. A member fills in the time of creation if the file has none. */
+export function withoutPastStart(view: SilenceView, nowMs: number): Window {
+  const hasBegun = Date.parse(view.start) <= nowMs + clockSlackMs;
+  return view.weekly !== null && hasBegun ? { ...view, start: null } : view;
+}

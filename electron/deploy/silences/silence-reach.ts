@@ -4,15 +4,18 @@ import type { WindowFinding } from '../../../member/api/trial.ts';
 
 type Schedule = Pick<ProjectSilence, 'start' | 'end' | 'weekly'>;
 
-/** Such as `for 2 days`, or `for 23 hours each week`. */
+/** Says how long a window is open, such as `for 2 days`, or `for 23 hours each week`. */
 export function lastingText(schedule: Schedule): string {
-  const { weekly } = schedule;
-  return `for ${inWords(secondsOpen(schedule) * (weekly?.days.length ?? 1))}${weekly === null ? '' : ' each week'}`;
+  const seconds = secondsOpen(schedule);
+  if (schedule.weekly === null) return `for ${inWords(seconds)}`;
+
+  return `for ${inWords(seconds * schedule.weekly.days.length)} each week`;
 }
 
-/** For one occurrence. */
+/** The length of one occurrence. */
 function secondsOpen({ start, end, weekly }: Schedule): number {
   if (weekly === null) return (Date.parse(end ?? '') - Date.parse(start ?? '')) / 1_000;
+
   const seconds = secondOfDay(weekly.to) - secondOfDay(weekly.from);
   return seconds > 0 ? seconds : seconds + daySeconds;
 }
@@ -21,30 +24,36 @@ function secondsOpen({ start, end, weekly }: Schedule): number {
 export function scheduleFindings(schedule: Schedule, nowMs: number): readonly WindowFinding[] {
   const { start, weekly } = schedule;
   const hours = secondsOpen(schedule) / 3_600;
-  const found: WindowFinding[] = [];
+  const findings: WindowFinding[] = [];
+
   const isWholeDay = weekly?.from === '00:00' && hours > 23.9;
-  if (weekly !== null && hours > 15 && !isWholeDay)
-    found.push({
-      rule: 'long-window',
-      text: `It lasts ${inWords(secondsOpen(schedule))} each time. Are from and to swapped?`,
-    });
-  else if (weekly === null ? hours > 7 * 24 : hours * weekly.days.length > 100)
-    found.push({ rule: 'long-window', text: `It is very long: it is open ${lastingText(schedule)}.` });
+  const seemsSwapped = weekly !== null && hours > 15 && !isWholeDay;
+  const isVeryLong = weekly === null ? hours > 7 * 24 : hours * weekly.days.length > 100;
+  if (seemsSwapped) {
+    const text = `It lasts ${inWords(secondsOpen(schedule))} each time. Are from and to swapped?`;
+    findings.push({ rule: 'long-window', text });
+  } else if (isVeryLong) {
+    findings.push({ rule: 'long-window', text: `It is very long: it is open ${lastingText(schedule)}.` });
+  }
+
   const daysAhead = Math.floor((Date.parse(start ?? '') - nowMs) / 1_000 / daySeconds);
-  if (daysAhead > 90) found.push({ rule: 'far-ahead', text: `It begins only in ${daysAhead} days.`, isUnproven: true });
-  return found;
+  if (daysAhead > 90)
+    findings.push({ rule: 'far-ahead', text: `It begins only in ${daysAhead} days.`, isUnproven: true });
+
+  return findings;
 }
 
-/** What a match selects if it has nothing but `*`. Undefined if it is narrower. */
+/** Says in words what a match selects if it has nothing but `*`. Undefined if it is narrower. */
 export function everythingIn({ topic, id, task, tags, ...lists }: ProjectSilence['match']): string | undefined {
   const isAny = (pattern: string): boolean => /^\**$/.test(pattern);
-  const among = {
-    ...lists['tags-in'],
-    ...Object.fromEntries(Object.entries(tags).map(([name, one]) => [name, [one]])),
-  };
-  const isWide = [topic, id, task].every(isAny) && Object.values(among).every((patterns) => patterns.some(isAny));
-  if (!isWide || Object.keys(lists['tags-not-in'] ?? {}).length > 0) return undefined;
-  const names = Object.keys(among);
+  const excludesSome = Object.keys(lists['tags-not-in'] ?? {}).length > 0;
+  if (excludesSome || ![topic, id, task].every(isAny)) return undefined;
+
+  const singlePatterns = Object.entries(tags).map(([name, pattern]) => [name, [pattern]] as const);
+  const patternsByTag = { ...lists['tags-in'], ...Object.fromEntries(singlePatterns) };
+  if (!Object.values(patternsByTag).every((patterns) => patterns.some(isAny))) return undefined;
+
+  const names = Object.keys(patternsByTag);
   return names.length === 0 ? 'every alert' : `the alerts of every ${names.join(' and ')}`;
 }
 
@@ -62,6 +71,7 @@ function inWords(seconds: number): string {
     minute: (seconds / 60) % 60,
     second: seconds % 60,
   };
+
   const parts = Object.entries(counts)
     .filter(([, count]) => count >= 1)
     .map(([unit, count]) => `${Math.floor(count)} ${unit}${count < 2 ? '' : 's'}`);

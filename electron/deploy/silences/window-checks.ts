@@ -75,7 +75,7 @@ export async function checkWindows(
 
 /** The tasks that raise alerts after the plan, and the handlers that pass alerts on. */
 function alertSources({ source, plan }: Planned): Pick<ReachJob, 'rules' | 'routes' | 'foreignTasks'> {
-  const inProject = source.entries.map((entry) => entry.own);
+  const inProject = source.entries.map((entry) => entry.authored);
   const foreign = plan.extras.flatMap(({ held }) => held[0]?.had ?? []);
 
   return {

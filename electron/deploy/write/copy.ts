@@ -93,7 +93,7 @@ const nameTaken = (): string => 'the target has a different one with this name; 
 function copyPolicy({ replaces, isLab }: CopyOptions, busyTopics: ReadonlySet<string | null>): Policy<Wanted> {
   return {
     repairs: false,
-    resolve({ name, own: source }, { had }, versions) {
+    resolve({ name, authored: source }, { had }, versions) {
       if (had === null && busyTopics.has(name.topic)) return err(topicInUse);
       if (replaces && isLab) return ok(source);
       if (had !== null && isSameButForStatus(had, source)) return ok(had);
@@ -185,7 +185,7 @@ async function copyToGroup(
     versions.push({ member: { ...member, before: groupDefinitions([]) }, had: had.value });
   }
 
-  const change = compareDefinition({ name, own: definition }, versions, policy);
+  const change = compareDefinition({ name, authored: definition }, versions, policy);
   if (change === null) return ok({ outcome: 'unchanged', reason: null });
 
   const { steps, shared, checks } = withSharedWrite(change, versions);

@@ -22,6 +22,7 @@ export function figuresBetween(first: MemberCounts | null, last: MemberCounts): 
     const more = last[key] - (first?.[key] ?? 0);
     return ms < shortestMs || more < 0 ? null : (more * perMs) / ms;
   };
+
   return {
     pointsPerSecond: rate('points', 1_000, 1_000),
     alertsPerMinute: rate('alerts', shortestForAlertsMs, 60_000),

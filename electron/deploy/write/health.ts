@@ -17,7 +17,7 @@ import { couldNotCheck, failureCause } from '../server/read-failure.ts';
 import type { MemberCounts } from './figures.ts';
 import {
   isUnproven,
-  judgeTask,
+  findRegression,
   mayBeStarved,
   noPast,
   summarizePast,
@@ -174,7 +174,7 @@ class HealthWatch {
       const past = this.tasks.pasts.get(id) ?? noPast;
       const traffic = first?.ok && last?.ok ? trafficBetween(first.value, last.value, reading.places) : null;
 
-      const problem = judgeTask(id, past, reading, { ms, traffic });
+      const problem = findRegression(id, past, reading, { ms, traffic });
       if (problem !== null) return ok({ kind: 'problem', text: `${name} ${problem}.` });
 
       if (isUnproven(reading)) unproven.push(id);

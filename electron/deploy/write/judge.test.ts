@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { taskCounts } from '../../contract/task-counts.ts';
-import { noPast, summarizePast, judgeTask } from './judge.ts';
+import { noPast, summarizePast, findRegression } from './judge.ts';
 
 const reading = (input: number, errors: number, alerts: number, at = 600_000) => ({
   at,
@@ -17,7 +17,7 @@ it.each([
   ['gets no points any more', reading(600, 0, 0), reading(0, 0, 0), /no points .* about 60/],
   ['raises far more alerts', reading(600, 0, 10), reading(60, 0, 60), /raised 60 alerts .* about 1 a minute/],
 ])('objects to a task that %s', (_, before, now, words) => {
-  expect(judgeTask('cpu', summarizePast(undefined, before), now, minute)).toMatch(words);
+  expect(findRegression('cpu', summarizePast(undefined, before), now, minute)).toMatch(words);
 });
 
 it.each([
@@ -25,19 +25,19 @@ it.each([
   ['has always failed on some points', reading(6_000, 600, 0), reading(600, 70, 0)],
   ['rarely gets a point', reading(2, 0, 0), reading(0, 0, 0)],
 ])('accepts a task that %s', (_, before, now) => {
-  expect(judgeTask('cpu', summarizePast(undefined, before), now, minute)).toBeNull();
+  expect(findRegression('cpu', summarizePast(undefined, before), now, minute)).toBeNull();
 });
 
 it('prefers the recent rate, because a restart of the member resets the counts', () => {
   const past = summarizePast(reading(0, 0, 0, 86_400_000), reading(600, 0, 600, 86_460_000));
-  expect(judgeTask('cpu', past, reading(600, 0, 600), minute)).toBeNull();
-  expect(judgeTask('cpu', noPast, reading(600, 0, 600), minute)).toMatch(/raised 600 alerts/);
+  expect(findRegression('cpu', past, reading(600, 0, 600), minute)).toBeNull();
+  expect(findRegression('cpu', noPast, reading(600, 0, 600), minute)).toMatch(/raised 600 alerts/);
 });
 
 it('objects to a node that fails for every window, although that is few errors per point', () => {
   const nodes = { from1: { emitted: 600 }, window2: { emitted: 2 }, alert3: { collected: 2, errors: 2 } };
   const now = { ...reading(0, 0, 0), counts: taskCounts({ 'node-stats': nodes }) };
-  expect(judgeTask('cpu', summarizePast(undefined, reading(6_000, 0, 0)), now, minute)).toMatch(
+  expect(findRegression('cpu', summarizePast(undefined, reading(6_000, 0, 0)), now, minute)).toMatch(
     /more errors .* in alert3/,
   );
 });

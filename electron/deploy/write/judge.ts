@@ -58,7 +58,7 @@ interface Watch {
 }
 
 /** What has gone wrong with the task, as the end of a sentence that starts with the member's name. Null if nothing. */
-export function judgeTask(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
+export function findRegression(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
   if (now.error !== '') return past.hadError ? null : `reports an error in the task ${id}: ${now.error}`;
   if (now.counts === null) return null;
 

@@ -36,9 +36,9 @@ const writes = () => cluster.map(({ asked }) => asked.filter(({ method }) => met
 const texts = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));
 
 /** `wanted` has the definitions that each member should get. */
-async function planned(wanted, resolve = ({ own }) => ok(own)) {
+async function planned(wanted, resolve = ({ authored }) => ok(authored)) {
   const members = (await readMembers(reached(), undefined)).value;
-  const all = wanted.map((own) => ({ name: nameOfDefinition(own), own }));
+  const all = wanted.map((authored) => ({ name: nameOfDefinition(authored), authored }));
   return { members, changes: withSharedWrites(compare(all, members, { repairs: true, resolve }), members) };
 }
 
@@ -135,8 +135,8 @@ describe('a rollout of a shared task', () => {
   });
 
   it.each([
-    ['another version', ({ own }, { member }) => ok(member.name === 'c' ? task('other') : own)],
-    ['no version', ({ own }, { member, had }) => ok(member.name === 'c' ? had : own)],
+    ['another version', ({ authored }, { member }) => ok(member.name === 'c' ? task('other') : authored)],
+    ['no version', ({ authored }, { member, had }) => ok(member.name === 'c' ? had : authored)],
   ])('is blocked if one member is to have %s', async (_, resolve) => {
     shareTasks(cluster);
     expect(texts((await planned([task('new')], resolve)).changes)).toEqual([
@@ -200,8 +200,8 @@ describe('a shared template', () => {
       return null;
     };
     const next = user({ members: ['c'], vars: { limit: { type: 'int', value: 1 } } });
-    const plan = await planned([template('new'), next], ({ own }, { member, had }) =>
-      ok(own === next && member.name !== 'c' ? had : own),
+    const plan = await planned([template('new'), next], ({ authored }, { member, had }) =>
+      ok(authored === next && member.name !== 'c' ? had : authored),
     );
     expect([(await rolledOut(plan)).status, seen]).toEqual(['done', ['disabled']]);
     expect(cluster[2].definitions.get('/tasks/cpu')).toMatchObject({ status: 'enabled', vars: next.vars });

@@ -15,7 +15,7 @@ import { couldNotCheck, failureCause } from '../server/read-failure.ts';
 import { orderedRequests, type OrderedRequest } from './requests.ts';
 
 /** Why a definition could not be read or written. */
-export interface StepFailure {
+export interface DefinitionFailure {
   readonly text: string;
   /** The ID of the definition for which the member has refused a request. Missing if it has not answered. */
   readonly refused?: string;
@@ -27,11 +27,11 @@ export interface StepFailure {
   readonly isUnconfirmed?: boolean;
 }
 
-export function failureText({ text, refused }: StepFailure): string {
+export function failureText({ text, refused }: DefinitionFailure): string {
   return refused === undefined ? text : `${refused}: ${text}`;
 }
 
-type Fetched = Result<Definition | null, StepFailure>;
+type Fetched = Result<Definition | null, DefinitionFailure>;
 
 /** Fetches the member's version of a definition. Null if it has none. */
 export async function fetchDefinition(api: ApiClient, name: DefinitionName): Promise<Fetched> {
@@ -140,7 +140,7 @@ export class Writer {
   async write(
     steps: readonly Step[],
     { onProgress, confirms = false }: WriteOptions = {},
-  ): Promise<Result<void, StepFailure>> {
+  ): Promise<Result<void, DefinitionFailure>> {
     const requests = orderedRequests(steps);
     const lastRequests = new Map(requests.map((request) => [request.step, request]));
 
@@ -166,7 +166,7 @@ export class Writer {
   }
 
   /** Notes how the member has stored a step, which may be another form than it was sent in. */
-  private async readBack(step: Step): Promise<Result<void, StepFailure>> {
+  private async readBack(step: Step): Promise<Result<void, DefinitionFailure>> {
     const name = nameOfStep(step);
     const stored = await fetchDefinition(this.clientFor(step), name);
     this.written.set(step, stored.ok ? [step.wanted, stored.value] : [step.wanted]);
@@ -271,7 +271,7 @@ async function fetchForUndo(api: ApiClient, step: Step, failedReads: Map<ApiClie
   return isGone ? fetched : err({ text: 'the task is not shown', refused: name.id });
 }
 
-async function sendRequest(api: ApiClient, request: OrderedRequest): Promise<Result<void, StepFailure>> {
+async function sendRequest(api: ApiClient, request: OrderedRequest): Promise<Result<void, DefinitionFailure>> {
   const { method, step, command } = request;
   const answer = await api.send(request, { hidden: hiddenIn(step) });
   if (answer.ok) return ok(undefined);
