@@ -35,7 +35,7 @@ export async function watchCluster(
   await store.until(() => remote.isKnown, reachLimitMs);
 
   // A busy member may need longer than one probe allows to check a login for the first time.
-  if (store.state.members.some(({ process }) => process === 'unreachable')) await remote.probeNow();
+  await remote.retryUnreachable();
   await store.until(() => remote.isKnown, reachLimitMs);
   await remote.readNow();
 

@@ -35,10 +35,8 @@ export async function reachAllMembers(
   await store.until(() => cluster.isKnown, reachLimitMs);
 
   // One failed request must not leave a member out.
-  if (store.state.members.some(({ process }) => process === 'unreachable')) {
-    await cluster.probeNow();
-    await store.until(() => cluster.isKnown, reachLimitMs);
-  }
+  await cluster.retryUnreachable();
+  await store.until(() => cluster.isKnown, reachLimitMs);
 
   const addressOf = (name: string): string => {
     const member = store.state.members.find((candidate) => candidate.name === name);

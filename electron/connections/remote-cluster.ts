@@ -132,6 +132,19 @@ export class RemoteCluster {
     await Promise.all([...this.members.values()].map((member) => this.tryNow(member)));
   }
 
+  /** Probes each unreachable member once more. A command calls this before it gives a member up. */
+  async retryUnreachable(): Promise<void> {
+    const members = [...this.members.values()];
+    const unreachable = members.filter(({ name }) => memberState(this.options, name)?.process === 'unreachable');
+    if (unreachable.length === 0) return;
+
+    // The probe that has just failed may not have ended yet, and `tryNow` would only join it.
+    for (const { probing } of unreachable) await probing;
+
+    this.tunnel?.reopen();
+    await Promise.all(unreachable.map((member) => this.tryNow(member)));
+  }
+
   /**
    * True once every member's state is known: either it is unreachable, or it is running and we know whether its API
    * provides a member list.
