@@ -1,10 +1,5 @@
 /** Sums up the statistics of a task's nodes. Kapacitor 1.5.4 reports the same ones. */
-import { z } from 'zod';
-
-/** Null or empty while the task is not running. */
-export const taskStats = z
-  .object({ 'node-stats': z.record(z.string(), z.record(z.string(), z.number())).optional() })
-  .nullish();
+import type { TaskBody } from '../../member/api/routes/tasks.ts';
 
 /** Each counts from the task's last start. */
 export interface TaskCounts {
@@ -23,7 +18,7 @@ export interface TaskCounts {
 }
 
 /** Null if the task is not running. */
-export function taskCounts(stats: z.infer<typeof taskStats>): TaskCounts | null {
+export function taskCounts(stats: TaskBody['stats']): TaskCounts | null {
   const nodes = Object.entries(stats?.['node-stats'] ?? {});
   if (nodes.length === 0) return null;
   let [input, errors, alerts, most] = [0, 0, 0, 0];

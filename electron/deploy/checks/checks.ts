@@ -110,7 +110,7 @@ export function placesReadBy(cluster: readonly Definitions[]): ReadonlySet<strin
 export function receivedPoints(statistics: Pick<DebugVars, 'kapacitor'>): ReadonlyMap<string, number> {
   const totals = new Map<string, number>();
 
-  for (const { db, rp, points } of countsIn(statistics)?.arrivals ?? []) {
+  for (const { db, rp, points } of countsIn(statistics).arrivals) {
     const place = `${db}.${rp}`;
     totals.set(place, (totals.get(place) ?? 0) + points);
   }

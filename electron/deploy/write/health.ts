@@ -248,9 +248,9 @@ async function fetchCounts(api: ApiClient, now: () => number): Promise<MemberCou
     api.send(getDebugVars(['kapacitor']), polled),
   ]);
 
-  const counts = statistics.ok ? countsIn(statistics.value) : null;
-  if (!list.ok || counts === null) return null;
+  if (!list.ok || !statistics.ok) return null;
 
+  const counts = countsIn(statistics.value);
   const failing = list.value.tasks.filter(({ error }) => error !== '');
   return { at: now(), points: counts.points, alerts: counts.alerts, failingTasks: failing.length };
 }

@@ -1,5 +1,5 @@
 /** Reads an original's version, uptime, IDs and incoming points from `/debug/vars`. */
-import { getDebugVars } from '../../../member/api/routes/server.ts';
+import { getDebugVars, type DebugVars } from '../../../member/api/routes/server.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import type { Survey } from '../../contract/survey.ts';
 import type { SurveyReader } from './requests.ts';
@@ -16,11 +16,11 @@ interface Reading {
   readonly points: ReadonlyMap<string, number>;
 }
 
-function parseReading(body: unknown, at: number): Reading {
+function parseReading(body: Pick<DebugVars, 'kapacitor'>, at: number): Reading {
   const points = new Map<string, number>();
   let ticks = 0;
 
-  for (const { db, rp, measurement, points: count } of countsIn(body)?.arrivals ?? []) {
+  for (const { db, rp, measurement, points: count } of countsIn(body).arrivals) {
     const name = `${db}.${rp}`;
     if (db !== '_kapacitor') points.set(name, (points.get(name) ?? 0) + count);
     else if (measurement === 'runtime') ticks = count;

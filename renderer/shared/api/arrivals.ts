@@ -1,7 +1,8 @@
 /** What a lab's members have received since they started, by whatever way. */
 import { useMemo } from 'react';
 import { countsIn, type Arrival } from '../../../electron/contract/member-counts.ts';
-import { getRawDebugVars } from '../../../member/api/routes/server.ts';
+import { checkJson } from '../../../member/api/client.ts';
+import { getDebugVars, getRawDebugVars } from '../../../member/api/routes/server.ts';
 import { ok } from '../../../member/base/result.ts';
 import { useIsLab } from '../app/lab-context.tsx';
 import { pauseAfter } from './rates.ts';
@@ -29,7 +30,8 @@ export const memberCounts = new SharedSource<Counted>({
     const answer = await get(getRawDebugVars);
     if (!answer.ok) return answer;
     const earlier = before === null ? [] : [...before.earlier, { at: before.at, arrivals: before.arrivals }];
-    const counts = countsIn(answer.value);
+    const statistics = checkJson(getDebugVars(['kapacitor']), answer.value);
+    const counts = statistics.ok ? countsIn(statistics.value) : null;
     return ok({
       at: now,
       points: counts?.points ?? null,
