@@ -2,7 +2,6 @@
  * The one way to give a member a new version of a task. The editor, projects, imports, aligning and rollouts all use it.
  * A task is never deleted while it runs, because that would end its open alerts, and they would page again.
  */
-import { wholeTasksPath } from '../../member/api/paths.ts';
 import type { ChangeRequest } from '../../member/api/routes/route.ts';
 import { createTask, deleteTask, replaceTask, updateTask } from '../../member/api/routes/tasks.ts';
 
@@ -21,15 +20,13 @@ export interface TaskUpdate {
   readonly wanted: TaskOutline;
   /** The new script or template, databases and vars, as the API takes them. Null if they stay as they are. */
   readonly content: Readonly<Record<string, unknown>> | null;
-  /** True if the member answers at `wholeTaskPath`. It matters only if `isBeyondPatch` is true. */
+  /** True if the member takes `replaceTask`. It matters only if `isBeyondPatch` is true. */
   readonly canReplace: boolean;
 }
 
 export interface TaskRequest extends ChangeRequest {
   readonly does: 'define' | 'replace' | 'enable' | 'disable' | 'delete';
 }
-
-export const wholeTaskPath = (id: string): string => `${wholeTasksPath}/${encodeURIComponent(id)}`;
 
 /** A PATCH can't remove a task's template or its last var, and 1.5.4 loses track of a task that changes template. */
 export function isBeyondPatch(had: TaskOutline, wanted: TaskOutline): boolean {

@@ -100,18 +100,7 @@ function receiversRoute(api: Pick<ClusterApi, 'receivers'>): Route {
 export function clusterRoutes(api: ClusterApi): readonly Route[] {
   const cluster = basePath + clusterPath;
   return [
-    {
-      method: 'GET',
-      pattern: cluster,
-      handle: ({ hidesSecrets, showsDigests }) =>
-        json({
-          ...viewJson(api.view(), api.warnings()),
-          report: api.report(),
-          comparison: api.comparison() ?? undefined,
-          'shared-script-handlers': api.sharedScriptHandlers(),
-          definitions: showsDigests === true ? 'digests' : hidesSecrets === true ? 'hidden' : undefined,
-        } satisfies Sent<typeof clusterBody>),
-    },
+    { method: 'GET', pattern: cluster, handle: (exchange) => json(clusterJson(exchange, api)) },
     { method: 'POST', pattern: basePath + membersPath, handle: (exchange) => addMember(exchange, api) },
     {
       method: 'DELETE',
@@ -186,6 +175,18 @@ async function addMember(exchange: Exchange, api: ClusterApi): Promise<PlainRepl
       'handlers-set-aside': handlersSetAside.length === 0 ? undefined : handlersSetAside,
     }),
   );
+}
+
+function clusterJson({ hidesSecrets, showsDigests }: Exchange, api: ClusterApi): Sent<typeof clusterBody> {
+  const hidden = hidesSecrets === true ? 'hidden' : undefined;
+
+  return {
+    ...viewJson(api.view(), api.warnings()),
+    report: api.report(),
+    comparison: api.comparison() ?? undefined,
+    'shared-script-handlers': api.sharedScriptHandlers(),
+    definitions: showsDigests === true ? 'digests' : hidden,
+  };
 }
 
 function viewJson(view: ClusterView, warnings: readonly string[]): Sent<typeof clusterBody> {
