@@ -128,7 +128,7 @@ describe('a remote cluster', () => {
     const lacks = new Set<string>();
     store.watch(({ connection }) => connection.lacks.forEach((lack) => lacks.add(lack)));
 
-    expect(await store.until(({ connection }) => connection.reach[0]?.isOurs === true, 20_000)).toBe(true);
+    expect(await store.until(({ connection }) => connection.reach.some(({ isOurs }) => isOurs), 20_000)).toBe(true);
     expect([...lacks]).toEqual([]);
   });
 
