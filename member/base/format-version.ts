@@ -34,13 +34,16 @@ export const formatVersions = {
   scenario: 1,
   scriptTest: 1,
   project: 1,
-  projectSettings: 5,
+  projectSettings: 6,
   environment: 1,
   drafts: 1,
 } as const;
 
 /** The version of a project's settings from which `check` and `plan` warn for every way to write a rule. */
 export const everyWayVersion = 5;
+
+/** The version of a project's settings from which `check` and `plan` warn of a rule that has no error, but can't page. */
+export const evidenceVersion = 6;
 
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */
 export function newerFile(format: keyof typeof formatVersions, content: unknown, key = 'version'): string | undefined {

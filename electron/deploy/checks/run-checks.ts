@@ -36,8 +36,6 @@ export interface CheckedRollout {
 }
 
 interface CheckOrder extends TrialOrder {
-  /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
-  readonly version?: number;
   /** Only the window shows the members' load. With thousands of tasks, each reading of it costs a member a second. */
   readonly skipsFigures?: boolean;
 }

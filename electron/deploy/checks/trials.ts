@@ -24,6 +24,8 @@ export interface TrialOrder extends InfluxAccess {
   readonly project?: string | undefined;
   /** Whether a trial that is skipped blocks its change. */
   readonly isRequired?: boolean;
+  /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
+  readonly version?: number;
 }
 
 type MatchTrial = TrialJob['matches'][number];
