@@ -12,7 +12,6 @@ import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
 import { retryingClient } from '../watch/api-transport.ts';
 import { withoutSecrets } from '../deploy/secrets.ts';
-import type { ImportTarget } from '../contract/requests.ts';
 import { leftBehind, readServices, usedIn } from '../connections/alert-services.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
@@ -242,12 +241,16 @@ async function prepareLab(order: Import, context: Context): Promise<Result<Targe
   if (client === null) return err(`no lab is running in ${dir}; ${advice}`);
 
   const influx = await readInfluxSections(order.from);
-  const answer = await client.ask('lab.prepareImport', { from: order.from.shown, influx });
+  if (!influx.ok) {
+    client.close();
+    return err(`${influx.error}; nothing was copied`);
+  }
+
+  const answer = await client.bridge.request('lab.prepareImport', { from: order.from.shown, influx: influx.value });
   client.close();
   if (!answer.ok) return err(answer.error.message);
 
-  // The host has already validated this value against the contract.
-  const { members } = answer.value as ImportTarget;
+  const { members } = answer.value;
   const targets: CopyTarget[] = [];
   for (const { name, api } of members) {
     const reached = retryingClient(api);
