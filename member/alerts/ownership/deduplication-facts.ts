@@ -16,7 +16,7 @@ import { verdictOn, type EventVerdict, type Placed } from './deduplication.ts';
 import { isBefore, isDropped, isLateForAny, laneOf, nextOfSource, pendingBefore } from './pending.ts';
 import { sendsTo } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
-import { hasSentTwin } from './twins.ts';
+import { hasSentTwin, isPlainTwinOverruled } from './twins.ts';
 
 type Head = Placed & Pick<Register, 'confirmedMs' | 'isOutdated'>;
 
@@ -31,10 +31,11 @@ export function verdictFor(
   const complete = lastComplete(state, pending);
   const followsPending = kind === 'change' || kind === 'repeat' || kind === 'unplaced';
   const head = (followsPending ? headBefore(state, pending, complete) : complete) ?? null;
+  const ignoresPlainTwin = isPlainTwinOverruled(pending.publication, head);
   const facts = {
     isExpired: hasOutlivedRecoveries(state, pending.receivedWallMs),
     overtaker,
-    isTwinSent: complete?.key === key || (isNodeKind(kind) && hasSentTwin(state, key)),
+    isTwinSent: complete?.key === key || (isNodeKind(kind) && hasSentTwin(state, key, ignoresPlainTwin)),
     isBegunInLaterPlace: followsPending && isBegunInLaterPlace(state, pending),
     hasBegun: pending.confirmedMs !== null,
     mayHaveChanged:

@@ -1,5 +1,8 @@
 /** Finds the twins of an event: the same evaluation, which another member has given another place (rule D15). */
 import { twinKeyOf } from '../model/event-key.ts';
+import { levelRank } from '../model/level.ts';
+import { farNs } from '../publishing/place.ts';
+import type { Placed } from './deduplication.ts';
 import type { OwnershipState } from './state.ts';
 
 /** Call this whenever a key enters or leaves `state.pending` or `state.completed`. */
@@ -12,7 +15,21 @@ export function indexTwin({ twins, pending, completed }: OwnershipState, key: st
   else twins.set(twin, keys);
 }
 
-export function hasSentTwin({ twins, pending, completed }: OwnershipState, key: string): boolean {
+/**
+ * Whether a wrong clock has placed a lower level far after the event's own time. A member that was cut off has not seen
+ * that clock. Its twin lies before the head, so it does not show that the receiver still has the event's level.
+ */
+export function isPlainTwinOverruled(event: Placed & { readonly timeNs: bigint }, head: Placed | null): boolean {
+  if (head === null || head.placeNs >= event.placeNs) return false;
+  return head.placeNs > event.timeNs + farNs && levelRank(head.level) < levelRank(event.level);
+}
+
+/** The plain twin is the one whose place is its time. */
+export function hasSentTwin(
+  { twins, pending, completed }: OwnershipState,
+  key: string,
+  ignoresPlainTwin = false,
+): boolean {
   if (twins.size === 0) return false;
   const twin = twinKeyOf(key);
   const hasBegun = (one: string): boolean =>
@@ -20,5 +37,8 @@ export function hasSentTwin({ twins, pending, completed }: OwnershipState, key: 
   // In a split, both twins may have begun. Each would make the other late, and the remaining handlers would get neither.
   const isSent = (other: string): boolean =>
     completed.get(other)?.outcome === 'handled' || (hasBegun(other) && !hasBegun(key));
-  return [twin, ...(twins.get(twin) ?? [])].some((other) => other !== key && isSent(other));
+
+  const placedTwins = twins.get(twin) ?? [];
+  const candidates = ignoresPlainTwin ? placedTwins : [twin, ...placedTwins];
+  return candidates.some((other) => other !== key && isSent(other));
 }

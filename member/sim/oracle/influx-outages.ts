@@ -18,7 +18,11 @@ export function drawInfluxPlan(seed: number): Plan {
   // A run can't be retried once the next one is due, so only some draws have the task that runs every two seconds.
   const streams = base.tasks.filter((task) => task !== 'batch').slice(0, 3);
   const plan: Plan = { ...base, tasks: [...streams, 'slow', 'slowErrors'], isStarved: false };
-  return present(draws[seed % draws.length], 'a draw')(dice, plan);
+  const drawn = present(draws[seed % draws.length], 'a draw')(dice, plan);
+
+  // An edit would define a task that the draw has left out.
+  const actions = [...drawn.actions].filter(([, action]) => !('task' in action) || drawn.tasks.includes(action.task));
+  return { ...drawn, actions: new Map(actions) };
 }
 
 /** InfluxDB restarts twice, and gets the points of that time late. */

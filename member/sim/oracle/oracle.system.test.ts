@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { drawClockPlan } from './clocks.ts';
+import { drawInfluxPlan } from './influx-outages.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
@@ -49,4 +50,11 @@ test.for([
   [91_073, 'a member that joins hears of an old clear, while a newer incident is silenced'],
 ] as const)('in seed %i of a fleet, %s', async ([seed]) => {
   expect((await runOracle(seed)).violations).toEqual([]);
+});
+
+test.for([
+  [2, 'a member starts during a long outage'],
+  [1140, 'one side of a split has had a point from the future, and its OK is sent after the twin of a CRITICAL'],
+] as const)('with seed %i and outages of InfluxDB, no false OK lasts although %s', async ([seed]) => {
+  expect((await judgePlan(drawInfluxPlan(seed))).violations).toEqual([]);
 });
