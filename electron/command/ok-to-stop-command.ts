@@ -90,7 +90,7 @@ async function printOutlook(
   const duties = await readDuties(member.name, state, async (name) => {
     const read = await clients.get(name)?.send(getDuties);
     if (read?.ok === false) output.trouble(`${name} has not told its duties: ${failureCause(read.error)}`);
-    return read?.ok === true ? read.value : null;
+    return read ?? err(`${name} is not reached`);
   });
 
   const outlook = outlookOf(member.name, state, duties);

@@ -5,6 +5,7 @@ import { grouped } from '../../../member/base/grouped.ts';
 import { forwardingKinds } from '../../../member/base/history-words.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import { nameOf } from '../member-names.ts';
+import type { Result } from '../../../member/base/result.ts';
 import type { HostState, LabMember } from '../state.ts';
 import type { SurveyedTask } from '../survey.ts';
 import { evidenceOf, witnessWarnings } from './evidence.ts';
@@ -67,12 +68,12 @@ const doubtfulCodes: ReadonlySet<string> = new Set([
 
 /**
  * Reads the duties of all running members. Asks the member in question first, so that the others have had each of
- * its points by the time that they answer.
+ * its points by the time that they answer. A member that could not be read is left out, so that its part is unknown.
  */
 export async function readDuties(
   member: string,
   { members }: Cluster,
-  read: (name: string) => Promise<MemberDuties | null>,
+  read: (name: string) => Promise<Result<MemberDuties, unknown>>,
 ): Promise<AllDuties> {
   const allDuties = new Map<string, MemberDuties>();
   const running = members
@@ -82,7 +83,7 @@ export async function readDuties(
 
   for (const name of running) {
     const duties = await read(name);
-    if (duties !== null) allDuties.set(name, duties);
+    if (duties.ok) allDuties.set(name, duties.value);
   }
   return allDuties;
 }

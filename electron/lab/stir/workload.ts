@@ -74,7 +74,8 @@ export class StirWorkload {
       this.members().map(async ({ name, endpoint }) => ({ name, ...(await fetchTopicState(endpoint)) })),
     );
     const [first] = answers;
-    return answers.flatMap(({ name, pending, state }): Violation[] => {
+    return answers.flatMap(({ name, pending, state, error }): Violation[] => {
+      if (error !== undefined) return [{ invariant: 3, text: `the topic state of ${name} is unknown: ${error}` }];
       if (pending > 0) return [{ invariant: 2, text: `${name} still has ${pending} events waiting` }];
       if (state === first?.state) return [];
       return [{ invariant: 3, text: `topic states differ: ${first?.name} has ${first?.state}, ${name} has ${state}` }];
@@ -106,11 +107,20 @@ export class StirWorkload {
   }
 }
 
-async function fetchTopicState({ api }: MemberEndpoint): Promise<{ readonly pending: number; readonly state: string }> {
+interface TopicState {
+  readonly pending: number;
+  readonly state: string;
+  /** Why the member could not be read. */
+  readonly error?: string;
+}
+
+async function fetchTopicState({ api }: MemberEndpoint): Promise<TopicState> {
   const [topics, answer] = await Promise.all([api.send(getClusterTopics(['topics'])), api.send(listEvents(stirTopic))]);
-  if (!topics.ok) return { pending: 0, state: `no answer (${topics.error.message})` };
-  if (!answer.ok) return { pending: 0, state: `no answer (${answer.error.message})` };
-  const { events } = answer.value;
+  if (!topics.ok) return { pending: 0, state: 'no answer', error: topics.error.message };
+  if (!answer.ok && answer.error.code !== 'not-found')
+    return { pending: 0, state: 'no answer', error: answer.error.message };
+
+  const events = answer.ok ? answer.value.events : [];
   return {
     pending: topics.value.topics.find(({ topic }) => topic === stirTopic)?.pending ?? 0,
     state: events

@@ -21,8 +21,7 @@ export function useAsking(member: string): void {
     const host = () => presentHost(feed.live.getState());
     void readDuties(member, host(), async (name) => {
       const answer = await bridge.request('api.read', { member: name, path: getDuties.path });
-      const duties = answer.ok ? checkedAnswer(answer.value, getDuties) : answer;
-      return duties.ok ? duties.value : null;
+      return answer.ok ? checkedAnswer(answer.value, getDuties) : answer;
     }).then((duties) => isOver || shown.setState({ ...outlookOf(member, host(), duties), at: wallNow() }, true));
     return () => {
       isOver = true;
