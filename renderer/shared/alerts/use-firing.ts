@@ -4,7 +4,7 @@ import { isRead, readFiring, type MemberFiring } from '../../../electron/contrac
 import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
 import { listSilences } from '../../../member/api/routes/alerts.ts';
-import { silenceList } from '../../../member/api/silences.ts';
+import type { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';

@@ -321,7 +321,9 @@ describe("a user's text", () => {
       const problem = textProblem(rule);
 
       expect(parsed).not.toBeNull();
-      expect(problem ?? parsed).toEqual(problem === null ? rule : expect.stringContaining('ends with a backslash'));
+      expect([rule, `TICKscript can’t hold “${value}”, because it ends with a backslash.`]).toContainEqual(
+        problem ?? parsed,
+      );
     });
     fc.assert(property, { numRuns: 300 });
   });

@@ -226,7 +226,7 @@ function change({ direction, isPercent }: Rule): string {
 }
 
 function texts({ each, message }: Rule): string {
-  const tags = each.map((tag) => `:{{ index .Tags ${JSON.stringify(tag)} }}`);
+  const tags = each.map((tag) => `:{{ index .Tags ${JSON.stringify(stringLiteral(tag) === null ? '?' : tag)} }}`);
   const id = `        .id(${quoted(`{{ .TaskName }}${tags.join('')}`)})\n`;
   return message === '' ? id : `${id}        .message(${quoted(message)})\n`;
 }
