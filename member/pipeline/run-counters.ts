@@ -58,7 +58,7 @@ export function workingNodes(machines: readonly Machine[]): 'all' | 'some' | 'un
   // Nothing passes through the root of a batch task, and a query works even if its answers are empty.
   const counts = machines
     .filter(({ context }) => context.name !== 'batch0')
-    .map((machine) => (machine instanceof QueryMachine ? erringNode(machine) : machine.pointCounts()));
+    .map((machine) => (machine instanceof QueryMachine ? erringNode(machine) : provenCounts(machine)));
   const tried = counts.filter(({ received, emitted }) => received + emitted > 0);
   if (tried.length === 0 || tried.some(({ received, emitted, failed }) => emitted === 0 && failed >= received))
     return 'unknown';
@@ -70,11 +70,19 @@ function periodOf(node: PipelineNode, machine: Machine | undefined): Millis {
   return machine instanceof QueryMachine ? machine.intervalMs() : 0;
 }
 
+/** A condition that fails can lead to an OK, so only the other levels count as an alert node's output. */
+function provenCounts(machine: Machine): ReturnType<Machine['pointCounts']> {
+  const counts = machine.pointCounts();
+  if (!(machine instanceof AlertMachine)) return counts;
+
+  return { ...counts, emitted: machine.ownStats.alerts_triggered - machine.ownStats.oks_triggered };
+}
+
 function erringNode(machine: Machine): ErringNode {
   const answered = machine instanceof QueryMachine ? machine.answeredCount : machine.ownStats['points_written'];
   return {
     name: machine.context.name,
-    ...machine.pointCounts(),
+    ...provenCounts(machine),
     ...(answered !== undefined && { received: 0, emitted: answered }),
     error: machine.errors.last?.error ?? '',
   };

@@ -69,3 +69,8 @@ test('the errors of a task without an outline prove nothing', () => {
     'unverified',
   ]);
 });
+
+test('an OK from a failed condition does not show that the alert works', () => {
+  const alert2 = { collected: 3, errors: 3, emitted: 1, alerts_triggered: 1, oks_triggered: 1 };
+  expect(after('stream|from()|alert().crit(lambda: "mean" > 40)', [{ ...stream(3), alert2 }]).state).toBe('broken');
+});

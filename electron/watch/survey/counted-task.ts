@@ -207,8 +207,10 @@ function comparableCounts(name: string, { count, outline }: Reading): Counts | n
   const alert = outline.alerts.find((candidate) => candidate.node === name);
   const conditions = alert?.levels.filter((level) => level !== 'OK').length ?? 1;
   const failed = Math.ceil(count(name, 'errors') / Math.max(1, conditions));
-  const emitted = count(name, 'emitted');
-  const raised = count(name, 'alerts_triggered');
+
+  // An original sends OK when a condition fails, so only the other levels show that an alert node works.
+  const emitted = alert === undefined ? count(name, 'emitted') : 0;
+  const raised = count(name, 'alerts_triggered') - count(name, 'oks_triggered');
 
   // An `httpPost` fails once for a whole batch.
   if (node.unit === 'points' || node.kind === 'http_post')
