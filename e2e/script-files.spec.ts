@@ -8,7 +8,7 @@ import { root, run } from './fixtures/lab-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kapacitor-files-'));
 const file = join(folder, 'cpu.tick');
-const script = `// größe\nstream|from().measurement('cpu')\n|window().period(1m).every(1m)|mean('idle')|alert().topic('cpu')\n`;
+const script = `// größe\nstream|from().measurement('cpu')\n|window().period(1m).every(1m)|mean('idle')|alert().crit(lambda: "mean" < 10).topic('cpu')\n`;
 const lab = (...words: string[]) => run('lab/kapacitor-lab.js', words);
 
 test.beforeEach(() => writeFileSync(file, script));

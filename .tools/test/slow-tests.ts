@@ -11,6 +11,8 @@ export const slowPaths = [
   'electron/lab/data/shipped-rules.test.ts',
   'member/alerts/state.test.ts',
   'member/authoring/preview/composition.test.ts',
+  'member/authoring/shell/backtest/rule-evidence.test.ts',
+  'member/authoring/shell/backtest/rule-mutations.test.ts',
   'member/authoring/shell/backtest/trial.test.ts',
   'member/authoring/shell/project-run/evidence.test.ts',
   'member/authoring/shell/project-run/run-project-test.test.ts',

@@ -3,6 +3,7 @@ import { err } from '../../member/base/result.ts';
 import { command } from './command.ts';
 import { clusterHelp, influxHelp, jsonFlag, loginHelp, markdownFlag, skipVerifyFlag } from './common-options.ts';
 import { planOptions, readPlanOrder, runPlan } from './deployment.ts';
+import { flag } from './options.ts';
 
 export const planCommand = command({
   name: 'plan',
@@ -15,7 +16,13 @@ export const planCommand = command({
     ...loginHelp,
     ...influxHelp,
   ],
-  options: { ...planOptions, isMarkdown: markdownFlag, skipVerify: skipVerifyFlag, isJson: jsonFlag },
+  options: {
+    ...planOptions,
+    triesAll: flag('try-all', 'also show what the unchanged tasks do, as notes'),
+    isMarkdown: markdownFlag,
+    skipVerify: skipVerifyFlag,
+    isJson: jsonFlag,
+  },
   takesPaths: true,
   invalidCode: 1,
   read(words, options, variables) {

@@ -72,3 +72,24 @@ test('keeps a huge plan within what GitHub shows, with the blocked change first'
   expect(text.slice(0, 400)).toMatch(/600 to add[^]*### new task t599 \(blocked\)/);
   expect(text.slice(-100)).toContain('The rest is too long');
 });
+
+test('prints the evidence for changed and unchanged tasks, and its totals', () => {
+  const checks = [
+    { result: 'good', text: 'It compiles.' },
+    { result: 'good', text: 'Shown: it fires.', isShown: true },
+  ];
+  const unchanged = [
+    { ...change, id: 'old', checks: [{ result: 'note', text: 'Not shown: it sleeps.', isShown: false }] },
+  ];
+
+  expect(planText({ ...plan({ diffs: [], checks }), unchanged }, false)).toBe(`Members: a, b
+
+changed task cpu_high
+  Shown: it fires.
+
+unchanged task old
+  Not shown: it sleeps.
+
+Alerts: 1 shown to work, 1 not shown.
+Plan: 0 to add, 1 to change, 0 to delete.`);
+});

@@ -6,6 +6,7 @@ import {
   effectOf,
   namesOf,
   type RolloutChange,
+  type RolloutCheck,
   type ShownName,
 } from '../contract/connections.ts';
 import { escapeMarkdown, fenced, fitsSummary, withinSummary } from './markdown.ts';
@@ -21,6 +22,8 @@ export interface ShownPlan {
   /** The files of which it is unknown whether they are in force, or that are rightly not. */
   readonly caveats: readonly string[];
   readonly changes: readonly (ShownName & Pick<RolloutChange, 'state' | 'risk' | 'diffs' | 'checks'>)[];
+  /** The tasks that `--try-all` has tried. */
+  readonly unchanged?: readonly CheckedName[] | undefined;
   /** What only the cluster has. `spared` says why `--prune` leaves it alone, and is null if it doesn't. */
   readonly extras: readonly (ShownName & {
     readonly members: readonly string[];
@@ -28,6 +31,7 @@ export interface ShownPlan {
   })[];
 }
 
+type CheckedName = ShownName & { readonly checks: readonly RolloutCheck[] };
 type ShownChange = ShownPlan['changes'][number];
 
 interface Style {
@@ -71,9 +75,11 @@ function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
   const introduction = [`Members: ${plan.members.join(', ')}`, ...plan.remarks, ...plan.caveats];
   const extras = plan.extras.map((extra) => extraText(extra, plan));
+  const { unchanged = [] } = plan;
   const body = [
     ...introduction.map(style.line),
     ...plan.changes.flatMap((change) => changeLines(change, plan, style)),
+    ...unchanged.flatMap((task) => listLines(`unchanged ${changeName(task)}`, findingLines(task), style)),
     ...listLines('Only in the cluster, and left as it is:', extras, style),
     ...listLines("This login can't compare secrets:", plan.uncompared, style),
     ...listLines('Left to do:', plan.left, style),
@@ -81,9 +87,10 @@ function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
 
   // A pull request is read from the top, and a terminal from the bottom.
   const summary = summaryLine(plan);
-  const untried = untriedLines(plan.changes);
-  if (isMarkdown) return [`## ${summary}\n`, ...untried.map(style.line), ...body].join('\n');
-  return [...body, '', ...untried, summary].join('\n');
+  const checked = [...plan.changes, ...unchanged];
+  const totals = [...untriedLines(checked), ...evidenceTotals(checked)];
+  if (isMarkdown) return [`## ${summary}\n`, ...totals.map(style.line), ...body].join('\n');
+  return [...body, '', ...totals, summary].join('\n');
 }
 
 function listLines(heading: string, items: readonly string[], style: Style): readonly string[] {
@@ -92,7 +99,7 @@ function listLines(heading: string, items: readonly string[], style: Style): rea
 
 function changeLines(change: ShownChange, plan: ShownPlan, style: Style): readonly string[] {
   const title = `${change.state} ${changeName(change)}${riskNote(change)}`;
-  const findings = change.checks.filter(({ result }) => result !== 'good').map(checkText);
+  const findings = findingLines(change);
   const diffs = change.diffs.map(({ members, before, after }) => {
     const preposition = before === '' ? 'Missing on' : 'On';
     return style.diff(`${preposition} ${membersText(members, plan)}:`, diffLines(change, before, after));
@@ -112,15 +119,19 @@ function membersText(members: readonly string[], plan: ShownPlan): string {
 }
 
 /** Names the changes that were not tried on real data, in one line for each cause. */
-function untriedLines(changes: readonly ShownChange[]): readonly string[] {
-  const byReason = new Map<string, ShownChange[]>();
+function untriedLines(changes: readonly CheckedName[]): readonly string[] {
+  const byReason = new Map<string, Set<CheckedName>>();
   for (const change of changes)
     for (const { cause, remedy } of change.checks.flatMap(({ skipped }) => skipped ?? [])) {
       const reason = `${cause}. ${remedy}`;
-      byReason.set(reason, [...(byReason.get(reason) ?? []), change]);
+      const untried = byReason.get(reason) ?? new Set();
+      byReason.set(reason, untried.add(change));
     }
 
-  return Array.from(byReason, ([reason, untried]) => `Not tried on real data: ${namesOf(untried)}, because ${reason}`);
+  return Array.from(
+    byReason,
+    ([reason, untried]) => `Not tried on real data: ${namesOf([...untried])}, because ${reason}`,
+  );
 }
 
 /** What follows a change's name if it is blocked or risky, with a leading space. Otherwise empty. */
@@ -129,9 +140,22 @@ export function riskNote(change: ShownChange): string {
   return change.risk === null ? '' : ` (${effectOf(change)})`;
 }
 
-function checkText({ result, text, isWarning }: ShownChange['checks'][number]): string {
+function evidenceTotals(checked: readonly CheckedName[]): readonly string[] {
+  const alerts = checked.flatMap(({ checks }) => checks).filter(({ isShown }) => isShown !== undefined);
+  const shown = alerts.filter(({ isShown }) => isShown).length;
+  return alerts.length === 0 ? [] : [`Alerts: ${shown} shown to work, ${alerts.length - shown} not shown.`];
+}
+
+function findingLines({ checks }: CheckedName): readonly string[] {
+  return checks.filter(({ result, isShown }) => result !== 'good' || isShown).map(checkText);
+}
+
+function checkText({ result, text, isWarning, isShown }: RolloutCheck): string {
   if (result === 'error') return `Error: ${text}`;
-  return isWarning === true ? `Warning: ${text}` : `Note: ${text}`;
+  if (isWarning === true) return `Warning: ${text}`;
+
+  // Evidence has its own label.
+  return isShown === undefined ? `Note: ${text}` : text;
 }
 
 function diffLines({ kind }: ShownChange, before: string, after: string): readonly string[] {

@@ -25,6 +25,7 @@ export function shownPlan(plan: Plan, silences: SilencePlan, windows: WindowChec
     uncompared,
     caveats: [...silences.idle, ...sideload.unchecked],
     changes: [...shownChanges(changes), ...silenceChanges(silences, windows)],
+    unchanged: plan.unchanged,
     extras: [
       ...extras.map(({ held, ...extra }) => ({ ...extra, members: held.map(({ member }) => member) })),
       ...silences.extras.map(({ name, ...extra }) => ({ kind: 'silence' as const, id: name, topic: null, ...extra })),
@@ -68,7 +69,7 @@ export function withNames(plan: ShownPlan, named: (text: string) => string): Sho
     ...titled(change),
     checks: change.checks.map((check) => (check.of === 'merge' ? { ...check, text: named(check.text) } : check)),
   }));
-  return { ...plan, changes, extras: plan.extras.map(titled) };
+  return { ...plan, changes, unchanged: plan.unchanged?.map(titled), extras: plan.extras.map(titled) };
 }
 
 /** Reduces changes to what is shown of them: their names, diffs and checks, without secrets. */

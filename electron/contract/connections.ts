@@ -165,6 +165,8 @@ export const rolloutCheck = z.object({
   isWarning: z.boolean().optional(),
   /** Set if the change was not tried on real data. */
   skipped: skippedTrial.optional(),
+  /** Set for the evidence about one alert node: whether it was shown to work. */
+  isShown: z.boolean().optional(),
 });
 
 /** A difference between a lab and the cluster that it was copied from. */

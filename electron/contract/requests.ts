@@ -32,6 +32,7 @@ import { incident, shape } from './sample-data.ts';
 import { mark } from './marks.ts';
 import { stirRun, stirSeed } from './stir.ts';
 import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
+import { editTrialJob, trialResults } from '../../member/api/trial.ts';
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
 import { windowRequests } from './window-requests.ts';
 import { raisedPiece, raisedQuestion } from './raised-alerts.ts';
@@ -517,6 +518,8 @@ export const requests = {
   'backtest.sample': call(sampleJob, backtestSample, false),
   /** Says what a backtest would read. It only asks InfluxDB for a few counts. */
   'backtest.estimate': call(backtestJob, backtestEstimate, false),
+  /** Tries edited tasks on the recent data, as a plan does. It only reads. */
+  'backtest.trial': call(editTrialJob, trialResults, false),
   'terminal.open': call(
     z.object({ member: memberName, columns: z.number().int().min(2), rows: z.number().int().min(1) }),
     z.object({ id: z.string() }),

@@ -14,8 +14,11 @@ import {
   type FetchedMember,
 } from './checks/run-checks.ts';
 import { compareSideloads, type SideloadComparison } from './checks/sideload-checks.ts';
+import { tryUnchanged, type UnchangedTask } from './checks/trials.ts';
+import { isTask } from './definition.ts';
 import { resolveDigests } from './folder/digests.ts';
 import { withGuessedDatabases } from './folder/guessed-databases.ts';
+import { withOverriddenDefaults } from './folder/overridden-defaults.ts';
 import { projectEntries } from './folder/project-changes.ts';
 import { projectPlan, type PlanSource, type ProjectPlan } from './folder/project-plan.ts';
 import { readProjectOnce } from './folder/project-reader.ts';
@@ -34,7 +37,8 @@ export interface PlanOrder {
 }
 
 /** The checked changes that make a cluster like a project, and what else the user should know. */
-export type Plan = ProjectPlan & CheckedRollout & { readonly sideload: SideloadComparison };
+export type Plan = ProjectPlan &
+  CheckedRollout & { readonly sideload: SideloadComparison; readonly unchanged: readonly UnchangedTask[] };
 
 /** Reads the project's files. It fails if one has an error, or if `--prune` would delete too much. */
 export async function readPlanSource(
@@ -71,7 +75,8 @@ export async function preparePlan(
 
   work?.onProgress('Checking the changes');
   const outlines = new Outlines();
-  const changes = await withLeftOverTasks(plan.changes, plan.extras, outlines);
+  const noted = await withOverriddenDefaults(plan.changes, source);
+  const changes = await withLeftOverTasks(noted, plan.extras, outlines);
 
   // The files show what most digests stand for, so routes can be followed with such a login too.
   const revealed = source.isBlind === true ? resolveDigests(source.entries, members).members : members;
@@ -81,6 +86,10 @@ export async function preparePlan(
   const order = { ...influx, project: source.dir, isRequired, version, skipsFigures: source.skipsFigures === true };
   const checked = await checkRollout(changes, readable, programs, order, outlines);
   if (!checked.ok) return checked;
+
+  const audited = source.triesAll === true ? source.entries.map(({ authored }) => authored).filter(isTask) : [];
+  const unchanged = await tryUnchanged(new Set(audited.map(({ id }) => id)), checked.value, programs.backtest, order);
+  if (!unchanged.ok) return unchanged;
 
   const sideload = await compareSideloads(sideloads, reached);
   const sharingWarnings = await checkDeclaredSharing(sharesHandlers, reached);
@@ -92,6 +101,7 @@ export async function preparePlan(
     ...checked.value,
     changes: withGuessedDatabases(checked.value.changes, source),
     sideload,
+    unchanged: unchanged.value,
     remarks: [...plan.remarks, ...warnings],
     warnings: [...plan.warnings, ...warnings],
   });

@@ -10,6 +10,7 @@ import {
   type BacktestNotice,
   type ProjectJob,
 } from '../../member/api/backtest.ts';
+import { trialResults, type TrialJob } from '../../member/api/trial.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import { outputOf } from '../lab/processes/run-program.ts';
@@ -50,10 +51,11 @@ export function backtestCalls(program: string): CallGroup<'backtest'> {
   return {
     'backtest.sample': (job) => answerOf([program], job, backtestSample),
     'backtest.estimate': (job) => answerOf([program, '--estimate'], job, backtestEstimate),
+    'backtest.trial': (job) => answerOf([program], { ...job, matches: [], places: [] }, trialResults),
   };
 }
 
-async function answerOf<T>(words: readonly string[], job: BacktestJob, schema: z.ZodType<T>): Promise<T> {
+async function answerOf<T>(words: readonly string[], job: BacktestJob | TrialJob, schema: z.ZodType<T>): Promise<T> {
   const printed = await outputOf(words, job);
   if (!printed.ok) throw new HostFailure('unknown', printed.error);
   const answer: unknown = JSON.parse(printed.value);

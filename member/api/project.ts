@@ -38,6 +38,8 @@ export const projectFile = z.object({
   members: z.array(z.string()).optional(),
   /** For a task: true if no file names its database, so that it has the default, or that of the environment. */
   guessesDatabase: z.boolean().optional(),
+  /** For a task: the vars that the chosen environment sets. */
+  environmentVars: z.array(z.string()).optional(),
   /** For a handler: the options that have `${NAME}` in them. */
   variableOptions: z.array(z.string()).optional(),
   /** For a handler: each `NAME` in its options. */
@@ -120,6 +122,10 @@ export interface ProjectFinding {
   readonly isWarning: boolean;
   /** True if it says that a part of the file is not read. */
   readonly isPartial: boolean;
+  /** True for a note that is a warning in the newest version of a project. */
+  readonly warnsLater?: true | undefined;
+  /** Set if it says that the task doesn't read what a `from()` asks for. An empty name fits any. */
+  readonly asksFor?: { readonly db: string; readonly rp: string } | undefined;
 }
 
 export type IgnoredFile = z.infer<typeof ignoredFile>;

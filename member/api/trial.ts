@@ -1,13 +1,20 @@
 /** What the program that tries a plan's changes on recent data is given, and what it answers (deploy.md#the-trial). */
 import { z } from 'zod';
-import type { BacktestJob, ScriptVersion } from './backtest.ts';
+import { backtestJob, scriptVersion, type BacktestJob, type ScriptVersion } from './backtest.ts';
 import type { ProjectSilence } from './project.ts';
 
-export interface TaskTrial {
-  readonly draft: ScriptVersion;
+const taskTrial = z.object({
+  draft: scriptVersion,
   /** Null for a new task. `hidden` if the login may not read all of the old version. */
-  readonly deployed: ScriptVersion | 'hidden' | null;
-}
+  deployed: z.union([scriptVersion, z.literal('hidden')]).nullable(),
+  /** The ID of its template, if only that changes. The tasks of one template share a limit on queries. */
+  template: z.string().optional(),
+});
+
+/** Asks for the trial of one edit, before the app saves it. */
+export const editTrialJob = backtestJob
+  .pick({ influx: true, skipVerify: true, toMs: true })
+  .extend({ tasks: z.array(taskTrial) });
 
 export interface TrialJob extends Pick<BacktestJob, 'influx' | 'skipVerify' | 'toMs' | 'project'> {
   readonly tasks: readonly TaskTrial[];
@@ -22,20 +29,38 @@ export const skippedTrial = z.object({
   remedy: z.string(),
   /** True if InfluxDB was read, and has nothing to try it on. */
   lacksData: z.boolean().optional(),
+  /** True if the earlier tasks of its template have used up their queries. */
+  isOverBudget: z.boolean().optional(),
 });
 
-const trialResult = z.union([
-  z.object({
-    result: z.enum(['good', 'error', 'unknown', 'note']),
-    text: z.string(),
-    isWarning: z.boolean().optional(),
-  }),
-  skippedTrial,
-]);
+/** What one alert node does (deployment.md#evidence). */
+const alertEvidence = z.object({
+  node: z.string(),
+  /** `changed` is shown to work, but watches fewer groups than before, or misses the old version's incident. */
+  grade: z.enum(['shown', 'changed', 'not-shown']),
+  /** It continues the alert's name, as in "watches 3 groups, …". */
+  text: z.string(),
+  /** Set if real points show that the edit has broken it. This is the name for `check-ignore`. */
+  fault: z.enum(['empty-group', 'empty-join']).optional(),
+});
+
+const trialFinding = z.object({
+  result: z.enum(['good', 'error', 'unknown', 'note']),
+  text: z.string(),
+  isWarning: z.boolean().optional(),
+  /** `regression` if only the deployed version works on this data, and `inherited` if that has the fault too. */
+  history: z.enum(['regression', 'inherited']).optional(),
+  alerts: z.array(alertEvidence).optional(),
+});
+
+const trialResult = z.union([trialFinding, skippedTrial]);
 
 /** One result for each task, and then one for each match. */
 export const trialResults = z.array(trialResult);
 
+export type TaskTrial = z.infer<typeof taskTrial>;
+export type AlertEvidence = z.infer<typeof alertEvidence>;
+export type TrialFinding = z.infer<typeof trialFinding>;
 export type SkippedTrial = z.infer<typeof skippedTrial>;
 export type TrialResult = z.infer<typeof trialResult>;
 

@@ -19,6 +19,7 @@ import { serveLanguage } from '../authoring/shell/language-server/language-serve
 import { checkFiles, filesBelow, type FoundFile } from '../authoring/shell/project/check-files.ts';
 import { projectFor } from '../authoring/shell/project/project-order.ts';
 import { ignoredLines } from '../api/ignored-lines.ts';
+import { laterWarningLines } from '../api/later-warnings.ts';
 import type { ProjectOrder } from '../api/project.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { tuneForShortRun } from './short-run.ts';
@@ -74,7 +75,10 @@ function check(): number {
   }
   const count = (wanted: string): number => found.filter(({ severity }) => severity === wanted).length;
   const counts = ['error', 'warning', ...(count('note') > 0 ? ['note'] : [])].map((kind) => amount(count(kind), kind));
-  if (values['json'] !== true) say([amount(checked.length, 'file'), ...counts].join(', '));
+  if (values['json'] !== true) {
+    say([amount(checked.length, 'file'), ...counts].join(', '));
+    for (const line of laterWarningLines(checked.flatMap(({ findings }) => findings))) say(line);
+  }
   return count('error') + count('warning') === 0 ? 0 : 1;
 }
 

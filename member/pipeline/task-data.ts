@@ -21,7 +21,9 @@ export interface ReadData extends Dbrp {
   readonly reachMs: number;
 }
 
-export function readBy({ definition: { nodes }, dbrps }: PlacedTask): readonly ReadData[] {
+type PlacedNodes = Pick<PlacedTask, 'dbrps'> & { readonly definition: Pick<PipelineDefinition, 'nodes'> };
+
+export function readBy({ definition: { nodes }, dbrps }: PlacedNodes): readonly ReadData[] {
   return nodes.flatMap((node): readonly ReadData[] => {
     // A later `from` node only narrows down what the first has selected.
     if (node instanceof FromNode && !(node.parents[0] instanceof FromNode))

@@ -9,6 +9,7 @@ import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
 import { outlineOf, outlineOfDefinition } from '../pipeline/outline/outline.ts';
 import { defineWithStandIns } from '../pipeline/outline/stand-ins.ts';
 import { parseScript } from '../tick/syntax/parser.ts';
+import { formatExpression } from '../tick/syntax/printer.ts';
 import { jsonVars } from './json-vars.ts';
 
 export interface TaskToOutline {
@@ -57,4 +58,18 @@ export function codeOf(script: string): string {
 export function hasUnsetVars(script: string): boolean {
   const parsed = parseScript(script);
   return parsed.ok && parsed.value.statements.some(({ kind }) => kind === 'type-declaration');
+}
+
+/** What each var is set to in the script, as a text that is equal whatever the layout. Empty if it doesn't parse. */
+export function writtenDefaults(script: string): ReadonlyMap<string, string> {
+  const parsed = parseScript(script);
+  const defaults = new Map<string, string>();
+
+  for (const statement of parsed.ok ? parsed.value.statements : []) {
+    if (statement.kind !== 'declaration' || statement.value.kind === 'chain') continue;
+
+    const { name, position, value } = statement;
+    defaults.set(name.name, formatExpression({ kind: 'lambda', position, expression: value }));
+  }
+  return defaults;
 }

@@ -1,6 +1,8 @@
 import { useState, type FormEvent, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
+import { useLab } from '../shared/app/lab-context.tsx';
+import { EditEvidence } from '../shared/tasks/edit-evidence.tsx';
 import { counted, listed } from '../state/selectors/words.ts';
 import { Chip } from '../ui/chip.tsx';
 import { CopyButton } from '../ui/copy-button.tsx';
@@ -14,6 +16,7 @@ import { TextField } from '../ui/fields.tsx';
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
+  const shownCluster = useStore(useLab().feed.store, ({ host }) => host?.connection?.settings.name);
   if (asked === null) return null;
   const { cluster, isProduction, changes, mates } = asked;
   const isRight = !isProduction || typed === cluster;
@@ -26,6 +29,8 @@ export function ConfirmDialog(): ReactElement | null {
     if (isRight) answer(true);
   };
   const members = [...new Set(changes.map(({ member }) => member))];
+  // The trial reads from the tab that is shown.
+  const edit = shownCluster === cluster ? changes.find(({ saves }) => saves !== undefined) : undefined;
   return (
     <Dialog
       label={isProduction ? 'Confirm a change in production' : 'Confirm this change'}
@@ -50,6 +55,7 @@ export function ConfirmDialog(): ReactElement | null {
             handlers, alerts and silences, and tasks and templates if <code>share-tasks</code> is on.
           </p>
         )}
+        {edit?.saves !== undefined && <EditEvidence member={edit.member} content={edit.saves} />}
         <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
           {[...new Set(changes.map(({ command }) => command))].map((command) => (
             <p key={command} className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">

@@ -28,6 +28,8 @@ export function fakeProjectCalls(): Pick<HostCalls, Name> {
     'project.createFolders': nothing,
     'project.export': async ({ dir }) => ({ dir, files: [], secrets: [], notes: [] }),
     'backtest.sample': async () => ({ writes: [], queries: [] }),
+    'backtest.trial': async ({ tasks }) =>
+      tasks.map(() => ({ result: 'good', text: 'It was tried on 60 recent points.' })),
     'backtest.estimate': async () => ({
       queries: ['SELECT "usage_idle" FROM "cpu"'],
       points: 47_312_000,

@@ -1,4 +1,4 @@
-/** Tries changed tasks and matches on the recent data in the cluster's InfluxDB (deploy.md#the-trial). */
+/** Tries changed tasks, templates and matches on the recent data in the cluster's InfluxDB (deploy.md#the-trial). */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import {
   trialResults,
@@ -7,32 +7,34 @@ import {
   type TrialJob,
   type TrialResult,
 } from '../../../member/api/trial.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { RolloutCheck } from '../../contract/connections.ts';
+import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
+import { sampleTemplateTasks } from '../../contract/template-sample.ts';
+import {
+  asNote,
+  matchCheck,
+  noResult,
+  sampleChecks,
+  type TrialPolicy,
+  type TrialSample,
+} from '../../contract/trial-checks.ts';
 import type { Change, ChecksByChange, Member } from '../change.ts';
-import { isHandler, isTask, redactDefinition } from '../definition.ts';
-import { notShown } from '../folder/digests.ts';
+import { affectedTasks, isHandler, isTask, redactDefinition } from '../definition.ts';
+import { hasHiddenPart } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 import { chooseInflux, fetchClusterInflux, type InfluxAccess, type InfluxSource } from '../server/influx-access.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import { stepRisk } from '../write/requests.ts';
 import { runChecker } from './checker.ts';
 
-export interface TrialOrder extends InfluxAccess {
+export interface TrialOrder extends InfluxAccess, TrialPolicy {
   /** The project's folder, which has the files for `sideload` nodes. */
   readonly project?: string | undefined;
-  /** Whether a trial that is skipped blocks its change. */
-  readonly isRequired?: boolean;
-  /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
-  readonly version?: number;
 }
 
 type MatchTrial = TrialJob['matches'][number];
 
 export const trialLimitMs = 600_000;
-
-const noResult: SkippedTrial = { cause: 'it has no result', remedy: 'Plan again.' };
 
 /** Has `program` try the changes, and gives each one that can be tried a result. */
 export async function runTrials(
@@ -41,33 +43,72 @@ export async function runTrials(
   program: string,
   order: TrialOrder,
 ): Promise<Result<ChecksByChange, string>> {
-  const tasks = new Map<Change, TaskTrial>();
+  const samples = new Map<Change, TrialSample>();
   const matches = new Map<Change, MatchTrial>();
   for (const change of changes) {
-    const task = taskTrial(change);
-    if (task !== null) tasks.set(change, task);
+    const sample = change.kind === 'template' ? templateSample(change, changes, members) : taskSample(change);
+    if (sample !== null) samples.set(change, sample);
 
     const match = matchTrial(change);
     if (match !== null) matches.set(change, match);
   }
 
-  const tried = [...tasks.keys(), ...matches.keys()];
-  if (tried.length === 0) return ok(new Map());
+  const tasks = [...samples.values()].flatMap(({ trials }) => trials);
+  const results = await fetchResults({ tasks, matches: [...matches.values()] }, members, program, order);
+  if (!results.ok) return results;
+
+  const remaining = [...results.value];
+  const checks = new Map<Change, readonly RolloutCheck[]>();
+  for (const [change, sample] of samples)
+    checks.set(change, sampleChecks(sample, remaining.splice(0, sample.trials.length), order));
+  for (const change of matches.keys()) checks.set(change, [matchCheck(remaining.shift() ?? noResult, order)]);
+  return ok(checks);
+}
+
+/** What the trial says about a task that doesn't change. None of it blocks. */
+export type UnchangedTask = DefinitionName & { readonly checks: readonly RolloutCheck[] };
+
+/** Tries the enabled tasks with these IDs that the changes leave as they are. */
+export async function tryUnchanged(
+  ids: ReadonlySet<string>,
+  { changes, members }: { readonly changes: readonly Change[]; readonly members: readonly (Member & ReachedMember)[] },
+  program: string,
+  order: TrialOrder,
+): Promise<Result<readonly UnchangedTask[], string>> {
+  const steps = changes.flatMap((change) => change.steps);
+  const affected = new Set(members.flatMap(({ before }) => [...affectedTasks(steps, before)]));
+  const enabled = members.flatMap(({ before }) => before.tasks).filter(({ status }) => status === 'enabled');
+  const byId = new Map(enabled.map((task) => [task.id, task]));
+
+  const unchanged = [...byId.values()].filter(({ id }) => ids.has(id) && !affected.has(id));
+  const tasks = unchanged.map((task) => taskTrial(task, null));
+  const results = await fetchResults({ tasks, matches: [] }, members, program, order);
+  if (!results.ok) return results;
+
+  const tried = tasks.map((trial, index): UnchangedTask => {
+    const checks = sampleChecks({ trials: [trial], total: 1 }, results.value.slice(index, index + 1), {});
+    return { kind: 'task', id: trial.draft.task, topic: null, checks: checks.map(asNote) };
+  });
+  return ok(tried);
+}
+
+/** One result for each task, and then one for each match. */
+async function fetchResults(
+  work: Pick<TrialJob, 'tasks' | 'matches'>,
+  members: readonly (Member & ReachedMember)[],
+  program: string,
+  order: TrialOrder,
+): Promise<Result<readonly TrialResult[], string>> {
+  const length = work.tasks.length + work.matches.length;
+  if (length === 0) return ok([]);
 
   const named = await fetchClusterInflux(order, members);
   if (!named.ok) return named;
 
-  const drafts = Array.from(tasks.values(), ({ draft }) => draft);
+  const drafts = work.tasks.map(({ draft }) => draft);
   const places = distinctDatabases([...members.flatMap(({ before }) => before.tasks), ...drafts]);
-  const work = { tasks: [...tasks.values()], matches: [...matches.values()], places };
-  const results = await runProgram(program, work, order, named.value);
-
-  const checks = new Map<Change, readonly RolloutCheck[]>();
-  for (const [index, change] of tried.entries()) {
-    const result = results.ok ? results.value[index] : results.error;
-    checks.set(change, [trialCheck(result ?? noResult, change, order)]);
-  }
-  return ok(checks);
+  const results = await runProgram(program, { ...work, places }, order, named.value);
+  return results.ok ? results : ok(Array.from({ length }, () => results.error));
 }
 
 function distinctDatabases(tasks: readonly Pick<ScriptVersion, 'dbrps'>[]): TrialJob['places'] {
@@ -97,13 +138,45 @@ async function runProgram(
   return results.ok ? results : err({ ...noResult, cause: results.error });
 }
 
-/** The new and the old version of a task. Null if the change is no task's, or deletes or disables it. */
-function taskTrial({ steps: [step] }: Change): TaskTrial | null {
+/** Null if the change is no task's, or deletes or disables it. */
+function taskSample({ steps: [step] }: Change): TrialSample | null {
   if (step === undefined || !isTask(step.wanted) || stepRisk(step) === 'disables') return null;
 
-  const old = isTask(step.had) ? redactedScriptVersion(step.had) : null;
-  const deployed = JSON.stringify(old).includes(notShown) ? 'hidden' : old;
-  return { draft: redactedScriptVersion(step.wanted), deployed };
+  return { trials: [taskTrial(step.wanted, isTask(step.had) ? step.had : null)], total: 1 };
+}
+
+/** Some of the enabled tasks that change only through this template. Null if there are none. */
+function templateSample(
+  { id, steps }: Change,
+  changes: readonly Change[],
+  members: readonly Member[],
+): TrialSample | null {
+  const changedTasks = new Set(changes.filter(({ kind }) => kind === 'task').map((change) => change.id));
+  const users = new Map<string, TaskDefinition & { readonly newScript: string }>();
+
+  for (const { member, wanted } of steps) {
+    if (wanted === null || isHandler(wanted)) continue;
+
+    for (const task of members.find(({ name }) => name === member)?.before.tasks ?? []) {
+      const isUser = task['template-id'] === id && task.status === 'enabled';
+      if (isUser && !changedTasks.has(task.id)) users.set(task.id, { ...task, newScript: wanted.script });
+    }
+  }
+  if (users.size === 0) return null;
+
+  // A login that may only plan can't see the vars of a task without a file.
+  const readable = [...users.values()].filter(({ vars }) => !hasHiddenPart(JSON.stringify(vars)));
+  const trials = sampleTemplateTasks(readable).map(({ newScript, ...task }) => ({
+    ...taskTrial({ ...task, script: newScript }, task),
+    template: id,
+  }));
+  return { trials, total: users.size };
+}
+
+function taskTrial(wanted: TaskDefinition, had: TaskDefinition | null): TaskTrial {
+  const old = had === null ? null : redactedScriptVersion(had);
+  const deployed = hasHiddenPart(JSON.stringify(old)) ? 'hidden' : old;
+  return { draft: redactedScriptVersion(wanted), deployed };
 }
 
 /** A task in the form that the trial program takes, without its secrets. */
@@ -123,20 +196,4 @@ function matchTrial(change: Change): MatchTrial | null {
   const usesTags = wanted.match.includes('"');
   const needsAlert = pair.some((match) => /taskName|uration\(/.test(match));
   return usesTags && !needsAlert ? pair : null;
-}
-
-function trialCheck(result: TrialResult, { steps }: Change, { isRequired = false }: TrialOrder): RolloutCheck {
-  if (!('cause' in result)) return { of: 'data', ...result };
-
-  const wanted = steps[0]?.wanted ?? null;
-  const subject = isTask(wanted) ? 'It' : 'Its match';
-  const text = `${subject} was not tried on the cluster's data, because ${result.cause}.`;
-
-  const isExcused = isTask(wanted)
-    ? /\/\/\s*check-ignore:.*\buntried\b/.test(wanted.script)
-    : result.lacksData === true;
-  if (!isRequired || isExcused) return { of: 'data', result: 'unknown', text, skipped: result };
-
-  const excuse = isTask(wanted) ? ', unless the script has // check-ignore: untried' : '';
-  return { of: 'data', result: 'error', text: `${text} ${settingsFile} requires a trial${excuse}.`, skipped: result };
 }

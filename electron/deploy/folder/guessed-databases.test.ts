@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withGuessedDatabases } from './guessed-databases.ts';
+import { withDeployedDatabases, withGuessedDatabases } from './guessed-databases.ts';
 
 const authored = { id: 'cpu', dbrps: [{ db: 'telegraf', rp: 'autogen' }] };
 const [read, unused] = ['good', 'unknown'].map((result) => ({ of: 'database', result, text: result }));
@@ -24,4 +24,16 @@ test.each([
   const [change] = withGuessedDatabases([{ id: 'cpu', state, authored, checks }], source);
   const { isWarning, text } = change.checks.find(({ of }) => of === 'database');
   expect(`${isWarning} ${text}`).toMatch(expected);
+});
+
+test.for([
+  [['sensors'], true, []],
+  [['sensors', 'other'], true, [expect.stringContaining('the deployed task reads only other.year')]],
+  [[], true, ['reads only telegraf.autogen']],
+  [['sensors'], false, ['reads only telegraf.autogen']],
+])('judges a from() by the deployed databases %j if the files name none: %s', ([databases, guessesDatabase, texts]) => {
+  const finding = { path: 'a.tick', text: 'reads only telegraf.autogen', asksFor: { db: 'sensors', rp: '' } };
+  const entries = [{ authored: { id: 'a' }, paths: ['a.tick'], guessesDatabase }];
+  const members = databases.map((db) => ({ before: { tasks: [{ id: 'a', dbrps: [{ db, rp: 'year' }] }] } }));
+  expect(withDeployedDatabases([finding], entries, members).map(({ text }) => text)).toEqual(texts);
 });

@@ -1,14 +1,15 @@
-/** A new task whose files name no database gets one by default. This module says so if that one is missing. */
+/** A new task whose files name no database gets one by default, and a deployed task keeps its own. This module says what follows. */
+import type { Project, ProjectFinding } from '../../../member/api/project.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
 import { everyWayVersion } from '../../../member/base/format-version.ts';
-import type { Change } from '../change.ts';
+import type { Change, Member } from '../change.ts';
 import { isTask } from '../definition.ts';
-import type { PlanSource } from './project-plan.ts';
+import type { ProjectEntry } from './project-changes.ts';
 
-/** Adds that remark to the changes. Call this after the checks of databases and the trial, whose findings it reads. */
+/** Says if a new task's database is missing. Call this after the checks of databases and the trial, whose findings it reads. */
 export function withGuessedDatabases(
   changes: readonly Change[],
-  { entries, project: { version } }: Pick<PlanSource, 'entries' | 'project'>,
+  { entries, project: { version } }: { readonly entries: readonly ProjectEntry[]; readonly project: Project },
 ): readonly Change[] {
   const guessing = new Set(entries.filter(({ guessesDatabase }) => guessesDatabase).map(({ authored }) => authored.id));
   const isLatest = version >= everyWayVersion;
@@ -41,4 +42,30 @@ function databaseDoubt({ checks }: Change): string | null {
   );
   const isUnused = checks.some(({ of, result }) => of === 'database' && result !== 'good');
   return isUnused && !isTried ? 'Nothing shows that the cluster gets points for it' : null;
+}
+
+/** `check` has judged each `from()` by the default database. This judges it again, by those that the members have. */
+export function withDeployedDatabases(
+  findings: readonly ProjectFinding[],
+  entries: readonly ProjectEntry[],
+  members: readonly Pick<Member, 'before'>[],
+): readonly ProjectFinding[] {
+  return findings.flatMap((finding) => {
+    const { path, asksFor } = finding;
+    if (asksFor === undefined) return finding;
+
+    const entry = entries.find(({ paths, guessesDatabase }) => guessesDatabase === true && paths.includes(path));
+    const deployed = members.flatMap(({ before }) => before.tasks.filter(({ id }) => id === entry?.authored.id));
+    if (deployed.length === 0) return finding;
+
+    const fits = ({ db, rp }: typeof asksFor): boolean =>
+      [db, ''].includes(asksFor.db) && [rp, ''].includes(asksFor.rp);
+    const starved = deployed.find(({ dbrps }) => !dbrps.some(fits));
+    if (starved === undefined) return [];
+
+    const asked = [asksFor.db, asksFor.rp].filter(Boolean).join('.');
+    const places = starved.dbrps.map(({ db, rp }) => `${db}.${rp}`).join(' and ');
+    const text = `${path}: No point gets through the from() for ${asked}, because the deployed task reads only ${places}. Add a dbrp statement.`;
+    return { ...finding, text };
+  });
 }

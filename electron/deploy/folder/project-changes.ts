@@ -23,7 +23,7 @@ import { withPlainEndings } from './project-folder.ts';
 /** One definition of a project, with what its files say about it. */
 export interface ProjectEntry extends Pick<
   ProjectFile,
-  'members' | 'guessesDatabase' | 'variableOptions' | 'variableNames' | 'isUnfilled'
+  'members' | 'guessesDatabase' | 'environmentVars' | 'variableOptions' | 'variableNames' | 'isUnfilled'
 > {
   readonly authored: Definition;
   /** The files that define it. */

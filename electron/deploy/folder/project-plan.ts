@@ -16,6 +16,7 @@ import {
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
 import { resolveDigests } from './digests.ts';
 import { findExtras, type Extra } from './extras.ts';
+import { withDeployedDatabases } from './guessed-databases.ts';
 import { projectChanges, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 /** A project that has been read, and how it is to be deployed. */
@@ -31,6 +32,8 @@ export interface PlanSource {
   readonly away?: readonly string[];
   /** See `CheckOrder`. */
   readonly skipsFigures?: boolean;
+  /** Whether the tasks that don't change are tried too. */
+  readonly triesAll?: boolean;
 }
 
 export interface ProjectPlan {
@@ -59,7 +62,8 @@ export function projectPlan(
   const { entries, members, uncompared } = isBlind
     ? resolveDigests(source.entries, read)
     : { entries: source.entries, members: read, uncompared: [] };
-  const { version, findings = [] } = project;
+  const { version } = project;
+  const findings = withDeployedDatabases(project.findings ?? [], entries, members);
 
   const inClusterOnly = findExtras(entries, project, members, loaded);
   const removals = inClusterOnly.filter(({ spared }) => prunes && spared === null);

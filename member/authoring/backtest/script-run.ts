@@ -40,10 +40,25 @@ export interface BacktestScript {
 /** Hears of the points that a node passes on. */
 export type RowsListener = (node: string, rows: Rows, selected: Int32Array, count: number) => void;
 
+/** A compiled script, which can be started many times. */
+export interface PreparedScript extends Pick<BacktestScript, 'task' | 'dbrps'> {
+  readonly definition: PipelineDefinition;
+  readonly sideload: SideloadFolders | undefined;
+  readonly zone: TimeZone;
+}
+
+/** Only a run with one of these counts what its nodes pass on, because that costs time. */
+interface RunOptions {
+  readonly onRows?: RowsListener | undefined;
+  /** Limits a short run. It generates no code for its lambdas, so it also works on the app's page. */
+  readonly bounds?: Bounds;
+}
+
 const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
 const sliceRows = 4_096;
 
 export class ScriptRun {
+  readonly script: PreparedScript;
   readonly definition: PipelineDefinition;
   readonly dbrps: readonly Dbrp[];
   /** The number of events so far, including repeats of the same level. */
@@ -54,42 +69,32 @@ export class ScriptRun {
   private readonly isTimed: boolean;
   private changes: PreviewAlert[] = [];
 
-  private constructor(
-    parts: Pick<ScriptRun, 'definition' | 'dbrps'>,
-    world: PreviewWorld,
-    watcher: Watcher,
-    run: PipelineRun,
-  ) {
-    this.definition = parts.definition;
-    this.dbrps = parts.dbrps;
+  private constructor(script: PreparedScript, world: PreviewWorld, watcher: Watcher, run: PipelineRun) {
+    this.script = script;
+    this.definition = script.definition;
+    this.dbrps = script.dbrps;
     this.world = world;
     this.watcher = watcher;
     this.run = run;
-    this.isTimed = parts.definition.nodes.some(dependsOnArrival);
+    this.isTimed = script.definition.nodes.some(dependsOnArrival);
   }
 
-  /** Only a run with `onRows` counts what its nodes pass on, because that costs time. */
   static start(
-    { task, script, dbrps: given, vars: json, sideload }: BacktestScript,
+    script: BacktestScript,
     startNs: bigint,
     zone: TimeZone,
     onRows?: RowsListener,
   ): Result<ScriptRun, string> {
-    const vars = jsonVars(json as WireValue);
-    if (!vars.ok) return vars;
-    const defined = definePipeline(script, { vars: vars.value, wallNs: startNs, zone });
-    if (!defined.ok)
-      return err(
-        `${defined.error.line === 0 ? '' : `line ${defined.error.line}: `}${plainError(defined.error.message)}`,
-      );
-    const definition = defined.value;
-    const refusal = backtestRefusal(definition);
-    if (refusal !== undefined) return err(refusal);
-    const dbrps = [definition.dbrps, given, queriedPlaces(definition.nodes)].find(({ length }) => length > 0);
-    if (dbrps === undefined)
-      return err('the script does not say which database it reads; add a line such as dbrp "telegraf"."autogen"');
-    for (const node of definition.nodes) if (node instanceof AlertNode) prepareAlert(node);
-    const bounds = new Bounds(limits, () => 0);
+    const prepared = prepareScript(script, startNs, zone);
+    return prepared.ok ? ScriptRun.startPrepared(prepared.value, startNs, { onRows }) : prepared;
+  }
+
+  static startPrepared(script: PreparedScript, startNs: bigint, options: RunOptions): Result<ScriptRun, string> {
+    const { task, definition, dbrps, sideload, zone } = script;
+    const { onRows, bounds = new Bounds(limits, () => 0) } = options;
+    const isShort = options.bounds !== undefined;
+    const isCounted = isShort || onRows !== undefined;
+
     const watcher = new Watcher(limits, bounds);
     const server = { hostname: 'localhost', clusterId: '', serverId: '' };
     const world = new PreviewWorld({
@@ -103,20 +108,23 @@ export class ScriptRun {
       curves: new Curves([]),
       sideload,
     });
-    const environmentOf = (node: string) => ({ ...world.environmentOf(node), lambdaBackEnd: 'generated' as const });
+
+    const lambdaBackEnd = isShort ? 'closures' : 'generated';
+    const environmentOf = (node: string) => ({ ...world.environmentOf(node), lambdaBackEnd }) as const;
     const run = definition.start(environmentOf(''), {
       dbrps,
       watch: {
         environmentOf,
         rows(of, rows, selected, count) {
-          if (onRows === undefined) return;
-          watcher.rows(of, rows, selected, count);
-          onRows(of.name, rows, selected, count);
+          if (isCounted) watcher.rows(of, rows, selected, count);
+          onRows?.(of.name, rows, selected, count);
         },
-        batch: (of, batch) => onRows && watcher.batch(of, batch),
+        batch(of, batch) {
+          if (isCounted) watcher.batch(of, batch);
+        },
       },
     });
-    return run.ok ? ok(new ScriptRun({ definition, dbrps }, world, watcher, run.value)) : run;
+    return run.ok ? ok(new ScriptRun(script, world, watcher, run.value)) : run;
   }
 
   /** Plays one piece of data. Each block is sorted by time. */
@@ -171,6 +179,31 @@ export class ScriptRun {
         this.changes.push({ ...event, timeNs: atNs ?? event.timeNs });
     }
   }
+}
+
+/** Compiles a script, unless a backtest can't run it. */
+export function prepareScript(
+  { task, script, dbrps: given, vars: json, sideload }: BacktestScript,
+  startNs: bigint,
+  zone: TimeZone,
+): Result<PreparedScript, string> {
+  const vars = jsonVars(json as WireValue);
+  if (!vars.ok) return vars;
+
+  const defined = definePipeline(script, { vars: vars.value, wallNs: startNs, zone });
+  if (!defined.ok)
+    return err(`${defined.error.line === 0 ? '' : `line ${defined.error.line}: `}${plainError(defined.error.message)}`);
+
+  const definition = defined.value;
+  const refusal = backtestRefusal(definition);
+  if (refusal !== undefined) return err(refusal);
+
+  const dbrps = [definition.dbrps, given, queriedPlaces(definition.nodes)].find(({ length }) => length > 0);
+  if (dbrps === undefined)
+    return err('the script does not say which database it reads; add a line such as dbrp "telegraf"."autogen"');
+
+  for (const node of definition.nodes) if (node instanceof AlertNode) prepareAlert(node);
+  return ok({ task, definition, dbrps, sideload, zone });
 }
 
 /** Merges blocks that are each sorted by time. With `isTimed` or several blocks, each write has only one time. */

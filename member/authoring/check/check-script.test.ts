@@ -20,7 +20,10 @@ const options = {
   handledTopics: ['t'],
   names: namesIn([{ db: 'd', rp: 'r', lines: 'cpu,host=a idle=1.5,procs=3i' }]),
 };
-const rules = (script, more = {}) => findProblems(script, { ...options, ...more }).map(({ rule }) => rule);
+/** Most scripts here leave the alert's condition out, to be short. */
+const problems = (script, more = {}) =>
+  findProblems(script, { ...options, ...more }).filter(({ rule }) => rule !== 'no-condition');
+const rules = (script, more = {}) => problems(script, more).map(({ rule }) => rule);
 
 const byHost = `|alert().id('{{ index .Tags "host" }}').topic('t')`;
 const gone = (name, tag) =>
@@ -117,7 +120,7 @@ const traps = [
 ];
 
 function fixed(script) {
-  return applyFix(script, findProblems(script, options)[0].fix);
+  return applyFix(script, problems(script)[0].fix);
 }
 
 function levels(script, points) {
@@ -129,6 +132,18 @@ function levels(script, points) {
 }
 
 describe('a check', () => {
+  it.each([
+    [`${cpu}|alert().topic('t')`, ['no-condition']],
+    [`${cpu}|deadman(0.0, 1m)|alert().slack()`, ['no-condition']],
+    [`${cpu}|deadman(0.0, 1m).slack()`, []],
+    [`${cpu}|deadman(0.0, 1m).crit(lambda: "emitted" < 5.0).slack()`, []],
+    [`var isBad lambda\n${cpu}|alert().crit(isBad).slack()`, []],
+    [`${cpu}|alert().crit(lambda: "a" > 1).slack().crit(lambda: "b" > 1)`, ['level-twice']],
+    [`${cpu}|alert().crit(lambda: "a" > 1)|alert().crit(lambda: "b" > 1)`, []],
+  ])('judges the conditions of %s: %j', (script, expected) => {
+    expect(findProblems(script, { isTemplate: script.startsWith('var') }).map(({ rule }) => rule)).toEqual(expected);
+  });
+
   it.each(traps)('finds %s in %s', (rule, script, without) => {
     expect(rules(script)).toEqual([rule]);
     expect(rules(without ?? fixed(script))).toEqual([]);
@@ -238,7 +253,8 @@ describe('a check for an original', () => {
     [`${cpu}|alert().opsGenie2().details('text')`, [], ['error']],
     [`${cpu}|alert().details('text').opsGenie2()`, [], []],
   ])('judges %s', (script, in15, in18) => {
-    const severities = (original) => findProblems(script, { original }).map(({ severity }) => severity);
+    const severities = (original) =>
+      findProblems(`// check-ignore: no-condition\n${script}`, { original }).map(({ severity }) => severity);
     expect([severities('1.5'), severities('1.8')]).toEqual([in15, in18]);
   });
 

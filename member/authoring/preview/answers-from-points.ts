@@ -25,6 +25,8 @@ export interface QueryAnswer {
 interface Span {
   readonly startNs: bigint;
   readonly endNs: bigint;
+  /** Chooses among the queries that are due. Without it, all run. */
+  readonly isWanted?: (atNs: bigint) => boolean;
 }
 
 const mostQueries = 200_000;
@@ -47,6 +49,8 @@ export function answersFromPoints(
         `${node.name} would run more than ${mostQueries} times between the first and the last point. Check their times`,
       );
     for (const atNs of times) {
+      if (span.isWanted?.(atNs) === false) continue;
+
       const answer = answerAt(store, settings.value, atNs, atNs - node.offsetNs);
       if (!answer.ok) return err(`${node.name}: ${answer.error}`);
       rows += answer.value.batches.reduce((sum, { timesNs }) => sum + timesNs.length, 0);

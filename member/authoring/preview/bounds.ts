@@ -48,6 +48,11 @@ export class Bounds {
     this.look();
   }
 
+  /** The work so far, up to the limit. */
+  get spent(): number {
+    return Math.min(this.work, this.limits.work);
+  }
+
   look(): void {
     if (this.nowMs() - this.startedMs <= this.limits.timeMs) return;
     throw new PreviewEnded({ kind: 'time', text: `stopped: it took longer than ${this.limits.timeMs} ms` });

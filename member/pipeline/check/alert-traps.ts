@@ -8,6 +8,7 @@ import { AlertNode } from '../nodes/alert/alert.ts';
 import { topicProblem } from '../nodes/alert/topic-problem.ts';
 import { insertion, later, warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { ungroupedIdTags } from './group-traps.ts';
+import { levelTraps } from './level-traps.ts';
 import type { Shape } from './shapes.ts';
 import { mentions, nameUnknownToOriginals, textTraps } from './text-traps.ts';
 
@@ -17,7 +18,7 @@ export function* alertTraps(checked: Checked): Generator<Finding> {
     yield* sharedId(node, checked);
     yield* ungroupedIdTags(node, checked);
     yield* handlerTraps(node, checked);
-    yield* unusedResets(node, checked);
+    yield* levelTraps(node, checked);
     yield* textTraps(node, checked);
     for (const key of ['message', 'details'] as const) {
       const trouble = templateTrouble(node[key], checked.inputOf(node), node.watchedName !== '');
@@ -89,16 +90,6 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
     `${effect}, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
   );
   yield node.handlers.length === 0 ? unhandled : later(unhandled);
-}
-
-function* unusedResets(node: AlertNode, { text, spanOf }: Checked): Generator<Finding> {
-  for (const level of ['info', 'warn', 'crit'] as const)
-    if (node[`${level}Reset`] !== undefined && node[level] === undefined)
-      yield warning(
-        'unused-reset',
-        text.property(spanOf(node), `${level}Reset`)?.name ?? spanOf(node),
-        `${level}Reset() has no effect, because the alert has no ${level}() and so never reaches that level.`,
-      );
 }
 
 const examples: Readonly<Record<string, TemplateValue>> = { int: 1n, float: 1.5, string: 'text', bool: true };

@@ -12,6 +12,6 @@ export function* databaseTraps({ definition, options, spanOf }: Checked): Genera
     const wanted = [database || (read[0]?.db ?? ''), retentionPolicy || 'autogen'].map((name) => JSON.stringify(name));
     const places = read.map(({ db, rp }) => `${db}.${rp}`).join(' and ');
     const message = `No point gets through this from(), because the task reads only ${places}. Give the task dbrp ${wanted.join('.')}.`;
-    yield warning('unread-database', spanOf(node), message);
+    yield { ...warning('unread-database', spanOf(node), message), asksFor: { db: database, rp: retentionPolicy } };
   }
 }

@@ -27,6 +27,8 @@ export interface Finding extends Span {
   readonly fix?: Fix;
   /** For a new case of an old rule: the first version of a project in which it is more than a note. */
   readonly since?: number | undefined;
+  /** For `unread-database`: what the `from()` asks for. An empty name fits any. */
+  readonly asksFor?: Dbrp | undefined;
 }
 
 export type Original = '1.5' | '1.8';

@@ -18,7 +18,8 @@ import { BacktestResults } from './backtest-results.tsx';
 import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
 import { useDeployed } from './use-deployed.ts';
 import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
-import { useClusterInflux, useSubjects } from './use-subjects.ts';
+import { addressWithLogin, useClusterInflux } from '../../shared/backtest/cluster-influx.ts';
+import { useSubjects } from './use-subjects.ts';
 
 export default function BacktestScreen(): ReactElement {
   const { bridge } = useLab();
@@ -116,10 +117,9 @@ function planOf(
   own: ScriptVersion,
   deployed: ScriptVersion | null,
   address: string,
-  { user, password, skipVerify, hours }: BacktestChoice,
+  choice: BacktestChoice,
 ): PlannedJob {
-  const url = new URL(address);
-  if (password !== '') [url.username, url.password] = [encodeURIComponent(user), encodeURIComponent(password)];
+  const { skipVerify, hours } = choice;
   const draft = own.dbrps.length === 0 ? { ...own, dbrps: deployed?.dbrps ?? [] } : own;
-  return { influx: url.href, skipVerify, hours, draft, deployed };
+  return { influx: addressWithLogin(address, choice), skipVerify, hours, draft, deployed };
 }

@@ -1,11 +1,9 @@
-/** What can be backtested, and where its data is. */
+/** What can be backtested. */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import { getConfigSection } from '../../../member/api/routes/config.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
-import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { useDrafts } from '../../shared/app/drafts.ts';
-import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { useBacktest } from '../../shared/backtest/backtest-run.ts';
 import { fileDraftName, idOfFile, taskOfFile, useProject } from '../../shared/project/use-project.ts';
 
@@ -59,20 +57,4 @@ export function useSubjects(): readonly Subject[] | null {
   if (unsaved !== null && !subjects.has(unsaved.task)) add(unsaved, undefined, `${unsaved.task}.tick`);
   if (given !== null) subjects.set(given.draft.task, { ...given, path: `${given.draft.task}.tick` });
   return tasks === undefined && subjects.size === 0 ? null : [...subjects.values()];
-}
-
-/** The InfluxDB that the cluster uses. Empty if it has none, or doesn't say. */
-export function useClusterInflux(): string {
-  const isLab = useIsLab();
-  const own = useHost((host) => host.data.url);
-  const first = useHost((host) => host.members.find(({ process }) => process === 'running'));
-  const section = useLive(isLab ? null : (first?.name ?? null), getConfigSection('influxdb'), {
-    everyMs: 60_000,
-  }).value;
-  const urls = section?.elements.find(({ options }) => options['enabled'] === true)?.options['urls'];
-  const configured = Array.isArray(urls) && typeof urls[0] === 'string' ? urls[0] : '';
-  const found = own ?? configured;
-  if (isLab || !URL.canParse(found) || !URL.canParse(first?.api ?? '')) return found;
-  // In a member's configuration, `localhost` is the member's machine.
-  return found.replace(/(?<=\/\/)(localhost|127\.[\d.]+|\[::1\])/, new URL(first?.api ?? '').hostname);
 }

@@ -1,7 +1,7 @@
 /** The header for a new task, with the button that defines it. */
 import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
-import { listTaskIds } from '../../shared/api/tasks.ts';
+import { listTaskIds, type TaskContent } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { changeDraft } from '../../shared/app/drafts.ts';
@@ -10,7 +10,6 @@ import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { changeNewTask, discardNewTask, type NewTask } from '../../shared/rules/new-task.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openTask, templateKey } from '../../shared/app/session.ts';
-import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { session } from '../../shared/app/session.ts';
 import { changeNewTask, type NewTask } from '../../shared/rules/new-task.ts';
-import type { TaskContent } from '../../shared/tasks/task-changes.ts';
+import type { TaskContent } from '../../shared/api/tasks.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from './redirection.tsx';
 import type { RuleDestination } from './use-destination.ts';

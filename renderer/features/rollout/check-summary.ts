@@ -13,7 +13,8 @@ const passed = {
   data: 'The changed tasks run on recent data',
 };
 
-function problemOf(id: string, { of, result }: RolloutCheck): string {
+function problemOf(id: string, { of, result, isShown }: RolloutCheck): string {
+  if (isShown !== undefined) return isShown ? `${id} alerts in fewer cases than before` : `${id} is not shown to work`;
   if (of === 'original')
     return `The original Kapacitor ${result === 'error' ? `refuses ${id}` : `runs ${id} differently`}`;
   if (of === 'database') return `The database for ${id} may not exist`;

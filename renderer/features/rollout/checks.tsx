@@ -1,11 +1,12 @@
 /**
- * Shows the results of the pre-rollout checks: a summary of all changes, and any problems with an individual change.
+ * Shows the results of the pre-rollout checks: a summary of all changes, and each change's problems and evidence.
  */
 import { Check, Download, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { download } from '../../shared/files/download.ts';
+import { EvidenceLine } from '../../shared/tasks/edit-evidence.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { checkSummary } from './check-summary.ts';
@@ -34,7 +35,28 @@ export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] 
   );
 }
 
-export function ChangeChecks({ of: { checks, loadFile } }: { readonly of: RolloutChange }): ReactElement | null {
+export function ChangeChecks({ of: change }: { readonly of: RolloutChange }): ReactElement {
+  const shown = change.checks.filter(({ result, isShown }) => result === 'good' && isShown);
+  return (
+    <>
+      <Problems of={change} />
+      {shown.length > 0 && (
+        <div
+          role="group"
+          aria-label="What it does"
+          tabIndex={0}
+          className="grid max-h-40 shrink-0 gap-1.5 overflow-y-auto border-b border-line-1 px-5 py-2.5"
+        >
+          {shown.map((check) => (
+            <EvidenceLine key={check.text} of={check} />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+function Problems({ of: { checks, loadFile } }: { readonly of: RolloutChange }): ReactElement | null {
   const open = checks.filter(({ result }) => result !== 'good');
   if (open.length === 0) return null;
   return (

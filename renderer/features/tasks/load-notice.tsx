@@ -6,7 +6,7 @@ import { loadedDefinitions } from './loaded-definitions.ts';
 import { useValues } from '../../shared/api/use-source.ts';
 import { useLacks } from '../../shared/app/lab-context.tsx';
 import { download } from '../../shared/files/download.ts';
-import type { TaskContent } from '../../shared/tasks/task-changes.ts';
+import type { TaskContent } from '../../shared/api/tasks.ts';
 
 interface LoadNoticeProps {
   readonly content: TaskContent;

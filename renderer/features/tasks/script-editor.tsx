@@ -4,7 +4,7 @@ import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { LoadNotice } from './load-notice.tsx';
-import type { TaskContent } from '../../shared/tasks/task-changes.ts';
+import type { TaskContent } from '../../shared/api/tasks.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { TickEditor } from '../../shared/tickscript/tick-editor.tsx';
 import { formatScript } from '../../shared/tickscript/tickscript.ts';

@@ -5,11 +5,14 @@
 import { createStore } from 'zustand/vanilla';
 import type { HostState, LabMember } from '../../../electron/contract/state.ts';
 import { areOriginals } from '../../../electron/contract/originals.ts';
+import type { TaskContent } from './tasks.ts';
 
 export interface AskedChange {
   readonly member: string;
   /** The equivalent command line. */
   readonly command: string;
+  /** The task or template that this change helps to save. */
+  readonly saves?: TaskContent | undefined;
 }
 
 interface Asked {

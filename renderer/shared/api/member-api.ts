@@ -13,11 +13,11 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { useLab } from '../app/lab-context.tsx';
 import { session } from '../app/session.ts';
-import { confirmation } from './confirm-change.ts';
+import { confirmation, type AskedChange } from './confirm-change.ts';
 import { readAgain } from './read-again.ts';
 
 /** A request, with the command line that does the same. */
-export type ApiChange<T = unknown> = ChangeRequest<T> & { readonly command: string };
+export type ApiChange<T = unknown> = ChangeRequest<T> & Omit<AskedChange, 'member'>;
 
 export interface MemberApi {
   read<T>(member: string, request: ReadRequest<T>): Promise<Result<T, HostError>>;
@@ -47,7 +47,7 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
       return answer.ok ? checkedAnswer(answer.value, request) : err(answer.error);
     },
     async change<T>(member: string, ...changes: readonly ApiChange<T>[]) {
-      const asked = changes.filter(needsConfirmation).map(({ command }) => ({ member, command }));
+      const asked = changes.filter(needsConfirmation).map(({ command, saves }) => ({ member, command, saves }));
       const confirmed = await confirmation(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
       if (confirmed === null) return err(notConfirmed);
       let last: Result<T | null, HostError> = ok(null);

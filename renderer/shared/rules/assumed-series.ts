@@ -8,10 +8,8 @@ import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
 import { QueryNode } from '../../../member/pipeline/nodes/query/query.ts';
-import type { RealField, RealSeries } from './real-series.ts';
-
-/** The value of the tags that tell a made-up series from the real ones. */
-export const madeUp = 'made-up';
+import type { RealField, RealSeries } from '../../../member/authoring/drill/real-series.ts';
+import { madeUp } from '../../../member/authoring/drill/incidents.ts';
 
 interface Names {
   readonly tags: Map<string, string>;
@@ -44,6 +42,7 @@ export function assumedSeries(
     name,
     tags: Object.fromEntries([...names.tags].toSorted(([a], [b]) => a.localeCompare(b))),
     everySeconds: 1,
+    last: { seconds: 0, nanos: 0 },
     fields: (typed.length > 0 ? typed : [['value', 'float'] as const]).map(([field, type]) => ({
       name: field,
       type,

@@ -1,4 +1,5 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
+import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
 import type { Comparison, Rule, RuleLevel } from './rule.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
@@ -26,8 +27,6 @@ export function unitOf(rule: Rule): string {
   if (rule.take === 'rate') return ' /s';
   return rule.take !== 'count' && isPercentage(rule.field) ? ' %' : '';
 }
-
-export const isPercentage = (field: string): boolean => /^usage_|percent|pct/i.test(field);
 
 export function ruleSentence(rule: Rule): readonly StoryPart[] {
   const subject =

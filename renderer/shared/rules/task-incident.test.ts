@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
-import { realSeries } from './real-series.ts';
+import { realSeries } from './series-steps.ts';
 import { scriptOf } from './rule-script.ts';
 import { freshRule, withAmount, withField } from './rule.ts';
 import { incidentFor } from './task-incident.ts';

@@ -1,6 +1,6 @@
 /** Finds a level that a rule can never reach. This module has no side effects. */
 import { amountOf, nodeOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
-import { isPercentage } from './rule-words.ts';
+import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
   '<': (value, limit) => value < limit,

@@ -7,7 +7,7 @@ import type { ListedTask } from '../api/tasks.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
-import { realSeries } from './real-series.ts';
+import { realSeries } from './series-steps.ts';
 import { incidentFor, measurementsOf, type TaskIncident } from './task-incident.ts';
 
 /** The incidents that this window has started, by their data. They outlast a change of screens. */

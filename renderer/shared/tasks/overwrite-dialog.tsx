@@ -7,7 +7,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextDiffView } from '../../ui/text-diff.tsx';
 import type { MemberApi } from '../api/member-api.ts';
-import type { TaskContent } from './task-changes.ts';
+import type { TaskContent } from '../api/tasks.ts';
 
 /** The members that have each unexpected script. */
 export type OtherScripts = ReadonlyMap<string, readonly string[]>;

@@ -17,11 +17,11 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { isCancelled, useMemberApi } from '../api/member-api.ts';
-import type { ListedTask } from '../api/tasks.ts';
+import type { ListedTask, TaskContent } from '../api/tasks.ts';
 import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
 import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
-import { definedAndEnabled, defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
+import { definedAndEnabled, defineWords, useTaskChanges } from './task-changes.ts';
 import { useTaskSharing } from './task-sharing.ts';
 
 interface Order {

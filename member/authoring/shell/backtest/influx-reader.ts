@@ -56,6 +56,7 @@ export class InfluxReader {
   private known: Promise<Dialect> | undefined;
   /** After one timeout, later queries fail at once. */
   private timeout: Error | undefined;
+  private queriesLeft = Infinity;
 
   /** @throws if the address is not valid. The error doesn't quote it, because it may contain a password. */
   constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000) {
@@ -75,6 +76,16 @@ export class InfluxReader {
 
   close(): void {
     this.agent.destroy();
+  }
+
+  /** From now on, only this many statements are sent. Any further one fails. */
+  limitQueries(count: number): void {
+    this.queriesLeft = count;
+  }
+
+  /** Whether a query has failed because of `limitQueries`. */
+  get isOverLimit(): boolean {
+    return this.queriesLeft < 0;
   }
 
   async mayBeVersion3(): Promise<boolean> {
@@ -140,6 +151,9 @@ export class InfluxReader {
   }
 
   async query(statement: string, db: string, mayPack: boolean): Promise<RawAnswer> {
+    this.queriesLeft -= statement.split(';').length;
+    if (this.isOverLimit) throw new Error('it needs too many queries');
+
     const isVersion3 = (await this.dialect()) === '3';
     // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
     const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });

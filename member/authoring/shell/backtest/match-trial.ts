@@ -4,7 +4,8 @@ import type { TrialJob, TrialResult } from '../../../api/trial.ts';
 import { utc } from '../../../base/time-zone.ts';
 import { MatchOutcome } from '../../../handlers/check/match-outcome.ts';
 import { compileMatch } from '../../../handlers/match.ts';
-import type { RecentPoints, Tags } from './recent-points.ts';
+import type { Tags } from '../../drill/real-series.ts';
+import type { RecentPoints } from './recent-points.ts';
 import { noRecentData } from './trial-results.ts';
 
 type Matches = TrialJob['matches'][number];

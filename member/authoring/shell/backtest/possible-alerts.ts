@@ -31,7 +31,8 @@ import type { LambdaNode } from '../../../tick/syntax/node.ts';
 import { parseLambda } from '../../../tick/syntax/parser.ts';
 import { namesIn, passingSeries } from './empty-filter.ts';
 import { plainQueries, tagLambda } from './query-trial.ts';
-import { seriesText, type RecentPoints, type Tags } from './recent-points.ts';
+import { seriesText, type Tags } from '../../drill/real-series.ts';
+import type { RecentPoints } from './recent-points.ts';
 
 /** Stands for a text that only a running task knows. */
 export const unknownText = '\0';

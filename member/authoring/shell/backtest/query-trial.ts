@@ -2,34 +2,85 @@
 import type { ScriptVersion } from '../../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../../api/trial.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
+import { errorText } from '../../../base/error-text.ts';
 import { nearest } from '../../../config/nearest.ts';
 import { parseSelect } from '../../../influx/influxql/parse.ts';
 import { printExpression } from '../../../influx/influxql/print.ts';
 import { isSubquery, operandsOf, type Expression, type SelectStatement } from '../../../influx/influxql/tree.ts';
 import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { PipelineNode } from '../../../pipeline/graph/node.ts';
+import { isRead, readBy } from '../../../pipeline/task-data.ts';
 import { QueryNode } from '../../../pipeline/nodes/query/query.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
-import { quoted } from '../../backtest/stream-query.ts';
+import { namesField, quoted } from '../../backtest/stream-query.ts';
+import type { ObservedRun } from '../../drill/alert-facts.ts';
+import { failingNode } from '../../preview/failing-node.ts';
 import { parseLambda } from '../../../tick/syntax/parser.ts';
 import { BatchQueries } from './data-pieces.ts';
 import { emptyFilterReason, passingSeries } from './empty-filter.ts';
-import { seriesText, type RecentPoints } from './recent-points.ts';
-import { doubt, noRecentData, note } from './trial-results.ts';
+import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import type { RecentPoints } from './recent-points.ts';
+import { doubt, hasAlerts, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 import type { StartRun } from './stream-trial.ts';
 
 export async function tryQueries(
   { draft, deployed }: TaskTrial,
   start: StartRun,
   recent: RecentPoints,
-): Promise<TrialResult> {
+): Promise<TriedTask> {
   const fresh = await tried(draft, start, recent);
-  const unknown = await unknownName(fresh.run, recent);
-  if (unknown !== undefined) return doubt(unknown);
-  const [trouble] = fresh.run.troubles();
-  if (trouble !== undefined) return doubt(`On the answers to its last queries, ${trouble}`);
   // An old version whose query fails says nothing about the new one.
   const before =
     deployed === null || deployed === 'hidden' ? null : await tried(deployed, start, recent).catch(() => null);
+
+  const result = judgeQueries(draft, fresh, before);
+  const isRegression = before !== null && works(before) && !works(fresh);
+  return {
+    result: isRegression && 'text' in result ? { ...result, history: 'regression' } : result,
+    draft: await observe(fresh, recent),
+    deployed: before && (await observe(before, recent)),
+  };
+}
+
+type Tried = Awaited<ReturnType<typeof tried>>;
+
+const works = ({ run, points }: Tried): boolean =>
+  points > 0 && failingNode(run.shown())?.node.isBesideAlerts !== false;
+
+/** Reads the series behind the queries, which a drill continues. */
+async function observe({ run, day }: Tried, recent: RecentPoints): Promise<ObservedRun> {
+  const fetchSeries = async (): Promise<readonly RealSeries[]> => {
+    const lists = new Set<readonly RealSeries[]>();
+
+    for (const read of readBy(run)) {
+      const measurements = await recent.described(read, read.name);
+      for (const stored of measurements.filter((measurement) => isRead(read, measurement)).slice(0, mostMeasurements)) {
+        const named = [...stored.fields.keys()].filter((field) => namesField(run.definition.nodes, field));
+        lists.add(await recent.latest(stored, named.length === 0 ? undefined : named));
+      }
+    }
+    return [...lists].flat();
+  };
+
+  const passedBy = (node: PipelineNode): readonly Tags[] => day.selected.get(node.name) ?? [];
+  try {
+    return { run, passedBy, series: hasAlerts(run) ? await fetchSeries() : [] };
+  } catch (error) {
+    // The trial itself has worked, and a drill must block nothing.
+    return { run, passedBy, series: [], readError: errorText(error) };
+  }
+}
+
+function judgeQueries(draft: ScriptVersion, fresh: Tried, before: Tried | null): TrialResult {
+  if (fresh.unknown !== undefined)
+    return { ...doubt(fresh.unknown), history: before?.unknown === fresh.unknown ? 'inherited' : undefined };
+
+  const [trouble] = fresh.run.troubles();
+  if (trouble !== undefined) {
+    const history = before !== null && before.run.troubles().length > 0 ? 'inherited' : undefined;
+    return { ...doubt(`On the answers to its last queries, ${trouble}`), history };
+  }
+
   const lost = lostSeries(before?.series, fresh.series);
   const ignored = ignoredRules({ text: draft.script });
   if (lost.length > 0 && !ignored.includes('fewer-series'))
@@ -38,6 +89,7 @@ export async function tryQueries(
     );
   if (fresh.points > 0)
     return { result: 'good', text: `Its query was tried, and gave ${fresh.points} points without errors.` };
+
   const old = before?.points ?? 0;
   const lack = fresh.everyMs === 0 ? 'query has a cron schedule, and was not run' : 'query gives no points now';
   const reason =
@@ -47,7 +99,7 @@ export async function tryQueries(
     return doubt(`${reason} If you mean that, add // check-ignore: selects-nothing.`);
   return fresh.day.newestMs === undefined
     ? noRecentData(`its ${lack}`)
-    : note(`Its ${lack}, so only a test can prove the rest.`);
+    : note(withRemark(fresh.run, `Its ${lack}`, 'so only a test can prove the rest'));
 }
 
 /** Each query runs for the last times at which it was due. If that gives nothing, it runs for when its data last came. */
@@ -58,7 +110,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     now.points > 0 || day.newestMs === undefined
       ? now
       : await answered(version, start, { influx: recent.influx, toMs: day.newestMs + Math.ceil(now.everyMs / 2) });
-  return { ...result, day, series: day.series ?? result.series };
+  return { ...result, day, unknown: await unknownName(result.run, recent), series: day.series ?? result.series };
 }
 
 async function answered(
@@ -66,7 +118,8 @@ async function answered(
   start: StartRun,
   { toMs, influx }: Pick<RecentPoints, 'toMs' | 'influx'>,
 ) {
-  const run = start(version, toMs);
+  // With a listener, the run counts what its nodes pass on.
+  const run = start(version, toMs, () => undefined);
   const nodes = run.definition.nodes.filter((node) => node instanceof QueryNode);
   // A cron schedule has no interval, so its query is left to the check of its names.
   const everyMs = Math.max(0, ...nodes.map(({ everyNs, offsetNs }) => Number((2n * everyNs + offsetNs) / 1_000_000n)));
@@ -90,6 +143,8 @@ function lostSeries(before: ReadonlySet<string> | undefined, after: ReadonlySet<
 }
 
 const mostQueries = 20;
+/** A drill reads only this many of the measurements that fit a pattern. */
+const mostMeasurements = 3;
 
 interface PlainQuery {
   readonly node: QueryNode;
@@ -131,6 +186,8 @@ async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string
 }
 
 interface Day {
+  /** The series that meet the conditions on tags, by the name of the query node. */
+  readonly selected: Map<string, readonly Tags[]>;
   /** The groups that the queries give once their values fit. Undefined unless all queries are plain. */
   series: Set<string> | undefined;
   /** Just after the last point with the queries' fields. */
@@ -145,7 +202,7 @@ interface Day {
 async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
   const queries = plainQueries(run);
   const arePlain = queries.length === run.definition.nodes.filter((node) => node instanceof QueryNode).length;
-  const day: Day = { series: arePlain ? new Set() : undefined, asksForValues: false };
+  const day: Day = { selected: new Map(), series: arePlain ? new Set() : undefined, asksForValues: false };
   for (const { node, select, place, name } of queries)
     for (const stored of await recent.described(place, name)) {
       const named = select.fields
@@ -166,11 +223,16 @@ async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
       const by = node.dimensions.flatMap((one) =>
         one.type === 'string' ? [one.value] : one.type === 'star' ? stored.tags : [],
       );
-      for (const tags of condition.ok ? passingSeries(condition.value, input) : series)
+      const selected = condition.ok ? passingSeries(condition.value, input) : series;
+      day.selected.set(node.name, selected.map(withoutEmptyTags));
+      for (const tags of selected)
         day.series?.add(seriesText(Object.fromEntries(by.map((tag) => [tag, tags[tag] ?? '']))));
     }
   return day;
 }
+
+const withoutEmptyTags = (tags: Tags): Tags =>
+  Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== ''));
 
 /** What a query's condition demands of the tags, in TICKscript. */
 export function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {

@@ -6,15 +6,16 @@ import type { Block } from '../../../influx/block.ts';
 import { PointColumns } from '../../../influx/point-columns.ts';
 import type { Dbrp } from '../../../pipeline/definition.ts';
 import { wholeQuery, type StoredMeasurement } from '../../backtest/stream-query.ts';
+import { describeSeries, type RealSeries, type Tags } from '../../drill/real-series.ts';
 import { newestPoints } from './data-pieces.ts';
 import type { InfluxReader } from './influx-reader.ts';
-
-export type Tags = Readonly<Record<string, string>>;
 
 const hourMs = 3_600_000;
 const hoursPerDay = 24;
 /** Nodes such as `derivative` need several points in a row. */
 const leastInRow = 3;
+/** Enough to tell a counter from a gauge. */
+const mostLatest = 12;
 
 export class RecentPoints {
   readonly toMs: number;
@@ -22,10 +23,13 @@ export class RecentPoints {
   readonly #described = new Map<string, Promise<readonly StoredMeasurement[]>>();
   readonly #read = new Map<string, Promise<readonly Block[]>>();
   readonly #newest = new Map<string, Promise<Block>>();
+  readonly #latest = new Map<string, Promise<readonly RealSeries[]>>();
   readonly #mostPoints: number;
+  readonly #mostPieces: number;
 
-  /** `mostPoints` is the size that one sample should keep to. */
-  constructor(influx: InfluxReader, toMs: number, mostPoints: number) {
+  /** `mostPoints` is the size that one sample should keep to. Each of its pieces costs a query. */
+  constructor(influx: InfluxReader, toMs: number, mostPoints: number, mostPieces = hoursPerDay) {
+    this.#mostPieces = mostPieces;
     this.#mostPoints = mostPoints;
     this.influx = influx;
     this.toMs = toMs;
@@ -45,10 +49,29 @@ export class RecentPoints {
   /** The last point of each of those series. */
   newest(stored: StoredMeasurement, fields?: readonly string[]): Promise<Block> {
     const query = wholeQuery(stored, fields);
-    const day = { fromMs: this.toMs - hoursPerDay * hourMs, toMs: this.toMs };
     return once(this.#newest, [query], () =>
-      newestPoints(this.influx, { stored, query, columns: new PointColumns() }, day, 1),
+      newestPoints(this.influx, { stored, query, columns: new PointColumns() }, this.#day, 1),
     );
+  }
+
+  /** Those series as their latest points describe them. It reuses their sample, if that has been read. */
+  latest(stored: StoredMeasurement, fields?: readonly string[]): Promise<readonly RealSeries[]> {
+    const query = wholeQuery(stored, fields);
+    return once(this.#latest, [query], async () => {
+      const sample = this.#read.get(query);
+      if (sample !== undefined) return describeSeries(await sample);
+
+      const series = (await this.newest(stored, fields)).length;
+      if (series === 0) return [];
+
+      const count = Math.max(leastInRow, Math.min(mostLatest, Math.floor(this.#mostPoints / series)));
+      const source = { stored, query, columns: new PointColumns() };
+      return describeSeries([await newestPoints(this.influx, source, this.#day, count)]);
+    });
+  }
+
+  get #day() {
+    return { fromMs: this.toMs - hoursPerDay * hourMs, toMs: this.toMs };
   }
 
   /** Points of each of those series, the oldest first. */
@@ -58,7 +81,7 @@ export class RecentPoints {
       const series = (await this.newest(stored, fields)).length;
       if (series === 0) return [];
       const perSeries = Math.max(leastInRow, this.#mostPoints / series);
-      const pieces = Math.min(hoursPerDay, Math.floor(perSeries / leastInRow));
+      const pieces = Math.min(this.#mostPieces, Math.floor(perSeries / leastInRow));
       const timeOf = (piece: number): number => this.toMs - Math.round(hoursPerDay * hourMs * (1 - piece / pieces));
       const source = { stored, query, columns: new PointColumns() };
       const blocks: Block[] = [];
@@ -76,12 +99,4 @@ function once<T>(known: Map<string, T>, parts: readonly string[], make: () => T)
   const value = known.get(key) ?? make();
   known.set(key, value);
   return value;
-}
-
-/** As in `cpu=cpu0,host=a`. */
-export function seriesText(tags: Tags): string {
-  return Object.entries(tags)
-    .map((pair) => pair.join('='))
-    .sort()
-    .join();
 }

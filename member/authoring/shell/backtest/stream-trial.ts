@@ -13,8 +13,9 @@ import { failingNode } from '../../preview/failing-node.ts';
 import type { RowsListener, ScriptRun } from '../../backtest/script-run.ts';
 import { namesField, seesEveryPoint, sourcesIn, type StoredMeasurement } from '../../backtest/stream-query.ts';
 import { emptyFilterReason, isOnTags, type FilterInput } from './empty-filter.ts';
-import { seriesText, type RecentPoints, type Tags } from './recent-points.ts';
-import { doubt, noRecentData, note } from './trial-results.ts';
+import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import type { RecentPoints } from './recent-points.ts';
+import { doubt, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 
 /** @throws if the script can't run in a backtest. */
 export type StartRun = (version: ScriptVersion, startMs: number, onRows?: RowsListener) => ScriptRun;
@@ -23,13 +24,29 @@ export async function tryStream(
   { draft, deployed }: TaskTrial,
   start: StartRun,
   recent: RecentPoints,
-): Promise<TrialResult> {
+): Promise<TriedTask> {
   const fresh = await tried(draft, start, recent);
   const old = deployed === null || deployed === 'hidden' ? deployed : await tried(deployed, start, recent);
   const before = old === 'hidden' ? null : old;
+
+  const result = await judgeStream(draft, fresh, old, recent);
+  return { result, draft: fresh, deployed: before };
+}
+
+async function judgeStream(
+  draft: ScriptVersion,
+  fresh: Tried,
+  old: Tried | 'hidden' | null,
+  recent: RecentPoints,
+): Promise<TrialResult> {
+  const before = old === 'hidden' ? null : old;
+  const history = before !== null && works(before) && !works(fresh) ? 'regression' : undefined;
+
   const counts = `It has ${fresh.errors} errors for ${fresh.offered} recent points: ${fresh.lastError}`;
   // Only a task that can't work at all is blocked. Failing on some points may be intended.
-  if (fresh.isBroken) return before?.isBroken === true ? doubt(counts) : { result: 'error', text: counts };
+  if (fresh.isBroken && before?.isBroken === true) return { ...doubt(counts), history: 'inherited' };
+  if (fresh.isBroken) return { result: 'error', text: counts, history };
+
   const ignored = ignoredRules({ text: draft.script });
   const lost = fresh.input === 0 ? (before?.input ?? 0) : 0;
   const reason =
@@ -37,8 +54,9 @@ export async function tryStream(
     (lost > 0 && fresh.offered === 0 ? 'It selects none of the recent points.' : undefined);
   if (reason !== undefined && !ignored.includes('selects-nothing')) {
     const earlier = lost > 0 ? ` The old version selects ${lost}.` : '';
-    return doubt(`${reason}${earlier} If you mean that, add // check-ignore: selects-nothing.`);
+    return { ...doubt(`${reason}${earlier} If you mean that, add // check-ignore: selects-nothing.`), history };
   }
+
   const unwatched = before === null ? undefined : await unwatchedSeries(fresh, before, recent);
   if (unwatched !== undefined && !ignored.includes('fewer-series'))
     return doubt(`${unwatched} If you mean that, add // check-ignore: fewer-series.`);
@@ -55,9 +73,20 @@ export async function tryStream(
       ? note(text)
       : doubt(`${text} If you accept that, add // check-ignore: output-lost.`);
   }
+
   if (fresh.offered === 0) return noRecentData('InfluxDB has no points for it from the last day');
-  if (fresh.isCutOff) return note('No recent point passes its filters, so only a test can prove the rest.');
-  return { result: 'good', text: `It was tried on ${fresh.input} recent points, without new errors.` };
+  if (fresh.isCutOff)
+    return note(withRemark(fresh.run, 'No recent point passes its filters', 'so only a test can prove the rest'));
+  return {
+    result: 'good',
+    text: withRemark(fresh.run, `It was tried on ${fresh.input} recent points`, 'without new errors'),
+  };
+}
+
+/** Whether points get through without failing. A filter on a field may rightly stop them all, unlike one on tags. */
+function works({ isBroken, input, misses, shown }: Tried): boolean {
+  const reachesAlert = shown.nodes.some(({ kind, stats }) => kind === 'alert' && (stats['collected'] ?? 0) > 0);
+  return !isBroken && input > 0 && (misses.length === 0 || reachesAlert);
 }
 
 interface Sample {
@@ -67,6 +96,7 @@ interface Sample {
   readonly blocks: readonly Block[];
   /** All series of the day, whatever their fields are. */
   readonly series: readonly Tags[];
+  readonly latest: readonly RealSeries[];
 }
 
 type Tried = Awaited<ReturnType<typeof tried>>;
@@ -80,8 +110,10 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     const samples: Sample[] = [];
     for (const stored of read) {
       const named = [...stored.fields.keys()].filter((field) => namesField(nodes, field));
-      const blocks = await recent.sample(stored, isWhole || named.length === 0 ? undefined : named);
-      samples.push({ stored, named, blocks, series: await recent.series(stored) });
+      const fields = isWhole || named.length === 0 ? undefined : named;
+      const blocks = await recent.sample(stored, fields);
+      const latest = await recent.latest(stored, fields);
+      samples.push({ stored, named, blocks, latest, series: await recent.series(stored) });
     }
     return { ...played(version, start, samples, recent.toMs), samples, isWhole };
   };
@@ -95,6 +127,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
   const names = erring.length === 0 ? [] : await namesInUse(samples, result.selected, recent);
   return {
     ...result,
+    series: [...new Set(samples.flatMap(({ latest }) => latest))],
     lostOutput,
     misses: [...misspelt, ...result.misses],
     isBroken: shown.taskError !== null || (failing !== undefined && !isRare),
@@ -148,6 +181,8 @@ function played(version: ScriptVersion, start: StartRun, samples: readonly Sampl
   const empty = run.definition.nodes.filter(isFilter).filter((node) => shownOf(node)?.emitted === 0);
   const reachesAlert = shown.nodes.some(({ kind, emitted: count }) => kind === 'alert' && count > 0);
   return {
+    run,
+    passedBy: seriesFrom,
     shown,
     input,
     offered: blocks.reduce((sum, { length }) => sum + length, 0),

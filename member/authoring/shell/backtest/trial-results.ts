@@ -1,7 +1,16 @@
 /** The results that all kinds of trials have. */
-import type { SkippedTrial, TrialResult } from '../../../api/trial.ts';
+import type { SkippedTrial, TrialFinding, TrialResult } from '../../../api/trial.ts';
+import type { ScriptRun } from '../../backtest/script-run.ts';
+import type { ObservedRun } from '../../drill/alert-facts.ts';
 
-export const doubt = (text: string): TrialResult => ({ result: 'unknown', text, isWarning: true });
+/** A task's result on real points, and the runs that its drills start from. */
+export interface TriedTask {
+  readonly result: TrialResult;
+  readonly draft: ObservedRun;
+  readonly deployed: ObservedRun | null;
+}
+
+export const doubt = (text: string): TrialFinding => ({ result: 'unknown', text, isWarning: true });
 
 export const noRecentData = (cause: string): SkippedTrial => ({
   cause,
@@ -9,4 +18,11 @@ export const noRecentData = (cause: string): SkippedTrial => ({
   lacksData: true,
 });
 
-export const note = (text: string): TrialResult => ({ result: 'note', text });
+export const note = (text: string): TrialFinding => ({ result: 'note', text });
+
+export const hasAlerts = ({ definition }: ScriptRun): boolean => definition.nodes.some(({ kind }) => kind === 'alert');
+
+/** Ends a sentence. A script with alerts gets their evidence in place of the remark. */
+export function withRemark(run: ScriptRun, sentence: string, remark: string): string {
+  return hasAlerts(run) ? `${sentence}.` : `${sentence}, ${remark}.`;
+}

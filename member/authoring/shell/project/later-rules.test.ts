@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { laterWarningLines } from '../../../api/later-warnings.ts';
 import { projectFolder } from '../../../shell/testing/project-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
 import { readProject } from './read-project.ts';
@@ -40,4 +41,19 @@ test.each([
   const [{ definition, guessesDatabase }] = readProject(dir, { environment: 'prod' }).files;
   expect(definition.body.dbrps.map(({ db, rp }) => `${db}.${rp}`)).toEqual([place]);
   expect(guessesDatabase).toBe(!start.startsWith('dbrp'));
+});
+
+test.each([
+  [5, 'note', ['2 notes of check would be warnings with version: 6 in kapacitor-lab.yaml.']],
+  [6, 'warning', []],
+])('in version %i, a missing or repeated condition is a %s', (version, severity, lines) => {
+  const dir = projectFolder({
+    'kapacitor-lab.yaml': `version: ${version}`,
+    'a.tick': "stream|from()|alert().topic('t')",
+    'b.tick': warns('', '.warn(lambda: FALSE)'),
+  });
+  const findings = checkFiles(filesBelow(dir).found, {}).flatMap((file) => file.findings);
+
+  expect(findings).toMatchObject([{ severity }, { severity }]);
+  expect(laterWarningLines(findings)).toEqual(lines);
 });

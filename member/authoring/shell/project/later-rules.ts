@@ -12,13 +12,15 @@ const firstVersions: ReadonlyMap<string, number> = new Map([
   ['query-database', 4],
   ['quoted-star', 5],
   ['ungrouped-id', 5],
+  ['no-condition', 6],
+  ['level-twice', 6],
 ]);
 
 /** Turns the warnings of rules that are newer than the project into notes. */
 export function findingsForVersion(findings: readonly FileFinding[], version: number): readonly FileFinding[] {
   return findings.map((finding) =>
     finding.severity === 'warning' && version < (finding.since ?? firstVersions.get(finding.rule) ?? 1)
-      ? { ...finding, severity: 'note' }
+      ? { ...finding, severity: 'note', warnsLater: true }
       : finding,
   );
 }

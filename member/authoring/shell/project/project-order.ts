@@ -82,8 +82,16 @@ function allFindings(
   return [...new Map(all.map((finding) => [finding.text, finding])).values()];
 }
 
-function told(path: string, text: string, { severity, rule, from, to, message }: FileFinding): ProjectFinding {
+function told(path: string, text: string, finding: FileFinding): ProjectFinding {
+  const { severity, rule, from, to, message, warnsLater, asksFor } = finding;
   const isPartial = rule === partlyRead;
   const line = to === 0 ? '' : `line ${placeOf(text, from).line}: `;
-  return { path, text: `${path}: ${line}${message}`, isWarning: severity !== 'note' || isPartial, isPartial };
+  return {
+    path,
+    text: `${path}: ${line}${message}`,
+    isWarning: severity !== 'note' || isPartial,
+    isPartial,
+    warnsLater,
+    asksFor,
+  };
 }

@@ -204,10 +204,11 @@ const membersOf = (id: string, settings: WireObject, { tasks }: Environment): st
 
 function varsOf(id: string, { script, settings }: TaskParts, environment: Environment) {
   const own = isWireObject(settings['vars']) ? settings['vars'] : {};
-  const read = readVars({ ...own, ...environmentVars(id, script.text, environment) });
+  const overrides = environmentVars(id, script.text, environment);
+  const read = readVars({ ...own, ...overrides });
   // This is the form in which members show them.
   const json = read.ok ? wireVars(read.value) : {};
-  return { own, json, vars: read.ok ? jsonVars(json) : read };
+  return { own, overridden: Object.keys(overrides), json, vars: read.ok ? jsonVars(json) : read };
 }
 
 export function readTask(
@@ -222,7 +223,7 @@ export function readTask(
   if (script.text.trim() === '')
     return broken(source, script === source ? 'the file is empty' : `${script.path} is empty`);
   const id = idOf(source.path);
-  const { own, json, vars } = varsOf(id, parts.value, environment);
+  const { own, overridden, json, vars } = varsOf(id, parts.value, environment);
   if (!vars.ok) return broken(source, vars.error);
   const compiled = scripts.compiled(script, json);
   const { defined, standIns } = compiled;
@@ -263,6 +264,7 @@ export function readTask(
   return {
     ...fileOf(source, { name: { kind: 'task', id, topic: null }, body: { ...body, vars: plainJson(json) } }, findings),
     ...(members === undefined ? {} : { members }),
+    ...(overridden.length > 0 && { environmentVars: overridden }),
     guessesDatabase,
   };
 }
@@ -317,12 +319,13 @@ function inSettings(
 ): readonly FileFinding[] {
   const foreign = inScript
     .filter(({ severity }) => severity === 'error' || script.kind === 'template')
-    .map(({ severity, rule, message, since }) => {
+    .map(({ severity, rule, message, since, asksFor }) => {
       const text = script.kind === 'template' ? message.replace(/ If this script is a template.*/, '') : message;
       return {
         ...findingIn(source, text.replace(/ at line \d+, column \d+/, ''), severity, rule),
         message: `${script.path}: ${text}`,
         since,
+        asksFor,
       };
     });
   const asTemplate = given.length === 0 ? undefined : scripts.compiled(script, null);

@@ -20,6 +20,8 @@ export interface Source {
 export interface FileFinding extends Finding {
   /** The key whose value is at fault. */
   readonly key?: string | undefined;
+  /** True for a note that is a warning in the newest version of a project. */
+  readonly warnsLater?: true;
 }
 
 export interface CheckedFile extends ProjectFile {

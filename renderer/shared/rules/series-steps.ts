@@ -1,0 +1,31 @@
+/** Describes a lab's recent points as series (test-files.md) that go on as they are. This module has no side effects. */
+import type { RecentWrite } from '../../../electron/contract/requests.ts';
+import { formatFloatPlain } from '../../../member/base/plain-float.ts';
+import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
+import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
+import { describeSeries, type RealField, type RealSeries } from '../../../member/authoring/drill/real-series.ts';
+
+export function realSeries(writes: readonly RecentWrite[]): readonly RealSeries[] {
+  const parser = new LineProtocolParser();
+  const blocks = writes.flatMap(({ db, rp, lines }) => {
+    const request = { database: db, retentionPolicy: rp, precision: 'n', nowNs: 0n } as const;
+    const body = parser.parse(new TextEncoder().encode(lines), request);
+    if (!body.ok) throw new Error(body.error);
+    return body.value.blocks;
+  });
+
+  return describeSeries(blocks);
+}
+
+/** The step in which a field stays as it is. */
+export function stepOf({ type, value, perSecond }: RealField): string {
+  if (typeof value === 'string') return `"${value.replaceAll(/["\\]/g, '\\$&').replaceAll(/[\r\n]/g, ' ')}"`;
+  if (typeof value === 'boolean') return String(value);
+  const start = type === 'int' ? `${formatFloatPlain(Math.round(Number(value)))}i` : formatFloatPlain(Number(value));
+  return perSecond > 0 ? `${start} rising ${formatFloatPlain(Number(perSecond.toPrecision(6)))}/s` : start;
+}
+
+export function seriesSteps({ name, tags, everySeconds, fields }: RealSeries, stepsOf = stepOf): string {
+  const lines = fields.map((field) => `  ${seriesField(field.name)}: ${stepsOf(field)}\n`);
+  return `every ${everySeconds}s\n${seriesKey(name, tags)}\n${lines.join('')}`;
+}
