@@ -1,7 +1,6 @@
 /** Runs before each test file that renders. The files share one jsdom, so nothing of the last one may remain. */
 import { cleanup } from '@testing-library/react';
 import { vi } from 'vitest';
-import { skipOwnerStacks } from './no-owner-stacks.ts';
 import { installQuickStyles } from './quick-styles.ts';
 
 cleanup();
@@ -16,4 +15,3 @@ document.body.replaceChildren();
 for (const element of [document.documentElement, document.body])
   for (const name of element.getAttributeNames()) element.removeAttribute(name);
 installQuickStyles();
-skipOwnerStacks();
