@@ -8,14 +8,8 @@ import { fewNames } from '../base/few-names.ts';
 import { grouped } from '../base/grouped.ts';
 import { taskOfTopic } from '../base/script-topic.ts';
 import { scriptHandlerName, topicHandlerName } from '../health/tasks/unusable.ts';
-import {
-  harmlessCause,
-  hasSharedId,
-  isCauseOf,
-  namedSummary,
-  warningKeys,
-  type Warning,
-} from '../health/warnings/warning.ts';
+import { refusalReason } from '../health/warnings/refusal-reason.ts';
+import { hasSharedId, isCauseOf, namedSummary, warningKeys, type Warning } from '../health/warnings/warning.ts';
 import { warningKinds, type WarningCode } from '../health/warnings/warnings.ts';
 
 export interface Problem {
@@ -181,7 +175,7 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
 }
 
 function causeText(error: string | null | undefined, lead = ''): string {
-  const cause = harmlessCause(error);
+  const cause = refusalReason(error);
   return cause === undefined ? '' : ` (${lead}${cause})`;
 }
 

@@ -43,6 +43,10 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
   const { options, member, tasks, live, handlers } = parts;
   const { log } = options;
   const changes = savedChanges(member, parts.enduring);
+  const serviceTests = createServiceTests(() => live.current(), {
+    ...parts,
+    onTested: (test, error) => member.status.noteServiceTest(test, error),
+  });
   const routes: Route[] = [
     ...writeRoutes(writes),
     ...taskRoutes(
@@ -72,7 +76,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     ...configRoutes(live),
     ...userRoutes(parts.access),
     ...storageRoutes(options.store),
-    ...serviceTestRoutes(createServiceTests(() => live.current(), parts)),
+    ...serviceTestRoutes(serviceTests),
     ...recordingRoutes(parts.recordings.recordings),
     ...replayRoutes(parts.recordings.replays),
     ...logRoutes({ log, newId: randomUUID }),

@@ -1,4 +1,6 @@
 /** What the daemon adds to a member's report: its warnings, its tasks, and the load of its process. */
+import type { HandlerSpec } from '../alerts/model/event.ts';
+import { settingsDigest } from '../handlers/routes/settings-digest.ts';
 import type { Outline } from '../health/routes/outline.ts';
 import { remembered } from '../base/remembered.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
@@ -43,6 +45,8 @@ export function statusSource(parts: Parts): StatusSource {
     warnings: () => warningsOf(parts),
     tasks: () => allOf(tasks.catalog().tasks),
     obstacles: obstaclesOf(parts),
+    unmetNeed: parts.handlers.unmetNeed,
+    settingsDigest: cachedSettingsDigest(parts),
     lacks: parts.lacks,
     load: () => ({ cpu: cpu(), 'memory-bytes': process.memoryUsage.rss() }),
   };
@@ -66,6 +70,17 @@ function obstaclesOf({ live, handlers }: Parts): () => Obstacles {
     };
   };
   return () => remembered(ofConfig, live.current(), begin);
+}
+
+/** While a service test counts as failed, each judgement asks for the digest of every handler. */
+function cachedSettingsDigest({ live }: Parts): (spec: HandlerSpec) => string {
+  const ofConfig = new WeakMap<object, WeakMap<HandlerSpec, string>>();
+
+  return (spec) => {
+    const config = live.current();
+    const digests = remembered(ofConfig, config, () => new WeakMap<HandlerSpec, string>());
+    return remembered(digests, spec, () => settingsDigest(spec, config));
+  };
 }
 
 /** Returns the share of one core that this process has used since an earlier call. */

@@ -16,6 +16,7 @@ import {
   sending,
   type AlertService,
   type Audience,
+  type Need,
   type ServiceKind,
   type TestOptions,
   type Verdict,
@@ -40,6 +41,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly example?: { readonly [Name in keyof S['fields']]?: JsonValue };
   readonly options: O;
   readonly audience?: Audience<keyof NoInfer<O> & string>;
+  readonly needs: readonly Need<keyof NoInfer<O> & string, keyof NoInfer<S>['fields'] & string>[];
   readonly form: FormText<NoInfer<O>>;
   /** True if the handler accepts arbitrary options and ignores them. */
   readonly ignoresOptions?: boolean;
@@ -89,7 +91,7 @@ type Element = Readonly<Record<string, unknown>>;
 export function alertService<const Name extends string, S extends Section<Fields>, O extends Options>(
   definition: ServiceDefinition<Name, S, O>,
 ): ServiceKind<Name, S> {
-  const { kind, section, options: schema, script, role, audience = {} } = definition;
+  const { kind, section, options: schema, script, role, needs, audience = {} } = definition;
   // The cast is safe because this part of the configuration was parsed using the fields in `section`.
   const serviceOf = (config: HandlerEnvironment['config']): Service<S> => config[kind] as Service<S>;
   const prepareRequest = (given: ScriptOptions | null, current: HandlerEnvironment) => {
@@ -114,6 +116,7 @@ export function alertService<const Name extends string, S extends Section<Fields
     address: definition.address,
     example: definition.example ?? {},
     testOptions: (config) => definition.testOptions(serviceOf(config)),
+    testedOptions: (given) => testAlert(given, schema, definition.testNames ?? {}, 0n).options,
     test: (given, environment, nowNs) => {
       const { options, event: tested } = testAlert(given, schema, definition.testNames ?? {}, nowNs);
       const event = { ...tested, ...definition.testEvent?.(given) };
@@ -141,7 +144,7 @@ export function alertService<const Name extends string, S extends Section<Fields
       ...verdict(current.config, secretOptions(schema, options)),
     });
   };
-  return { kind, role, audience, script, form: handlerForm(schema, definition.form), prepare, service };
+  return { kind, role, audience, needs, script, form: handlerForm(schema, definition.form), prepare, service };
 }
 
 /** Builds the handler options and the test event that a service test uses. */

@@ -2,6 +2,7 @@
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import { choosingOptions } from '../api/handler-check.ts';
 import { ownOf } from '../base/own-members.ts';
+import { isObject } from '../base/shape.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import { optionOf } from './check/routes.ts';
 import type { HandlerEnvironment } from './environment.ts';
@@ -39,4 +40,18 @@ export function usedEntry<T extends Readonly<Record<string, unknown>>>(
   const named = entries.find((entry) => entry[elementKey ?? ''] === chosen);
   const usual = entries.length === 1 ? entries[0] : entries.findLast((entry) => entry['default'] === true);
   return chosen === '' ? (usual ?? named) : named;
+}
+
+/** The part of the configuration that a handler uses. Undefined if it uses none, or if that part is missing. */
+export function findServiceEntry(
+  kind: string,
+  chosen: string,
+  config: HandlerEnvironment['config'],
+): Readonly<Record<string, unknown>> | undefined {
+  const service = handlerKind(kind)?.service;
+  // There is no default endpoint.
+  if (service === undefined || (kind === 'post' && chosen === '')) return undefined;
+
+  const entries = [config[service.name]].flat().filter(isObject);
+  return usedEntry(entries, service.section.elementKey, chosen);
 }

@@ -31,6 +31,7 @@ export interface HandlerKind {
   readonly script: ScriptHandler | null;
   readonly form: HandlerForm;
   readonly audience?: Audience;
+  readonly needs?: readonly Need[];
   readonly service?: AlertService;
 }
 
@@ -50,6 +51,20 @@ export interface Audience<OptionName extends string = string> {
   readonly recipients?: readonly OptionName[];
 }
 
+/** A value without which a handler has nowhere to send. `routes/needs.ts` judges whether it is there. */
+export interface Need<OptionName extends string = string, SettingName extends string = string> {
+  /** What people call it, such as `recipient`. */
+  readonly what: string;
+  /** The handler's options that can give it. They take precedence over the setting. */
+  readonly options?: readonly OptionName[];
+  /** The option in the service's configuration that gives it otherwise. */
+  readonly setting?: SettingName;
+  /** A `url` must be a web address. A `key` is needed only at the service's default URL, because a relay may add it. */
+  readonly form?: 'url' | 'key';
+  /** A handler that has this option doesn't need the value. */
+  readonly unless?: OptionName;
+}
+
 export interface AlertService {
   readonly name: string;
   readonly section: Section<Fields>;
@@ -59,6 +74,8 @@ export interface AlertService {
   readonly example: Readonly<Record<string, JsonValue | undefined>>;
   /** The service test's options and their defaults, in the order the API prints them. */
   readonly testOptions: (config: HandlerEnvironment['config']) => TestOptions;
+  /** The options of a handler that would send where this test does. */
+  readonly testedOptions: (options: TestOptions) => JsonObject;
   /** Creates the test message. `options` is guaranteed to hold a correctly typed value for every option. */
   readonly test: (options: TestOptions, environment: HandlerEnvironment, nowNs: bigint) => Result<Delivery, string>;
   /**

@@ -55,6 +55,7 @@ const blockingCodes: ReadonlySet<string> = new Set([
   'query-unanswered',
   'points-from-1970',
   'task-cut-off',
+  'handler-incomplete',
 ]);
 
 /**

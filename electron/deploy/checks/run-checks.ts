@@ -161,7 +161,7 @@ async function checkChanges(
   const trials = await runTrials(changes, members, programs.backtest, order);
   if (!trials.ok) return trials;
 
-  const sending = await checkSending(changes, members);
+  const sending = await checkSending(changes, members, order.version);
   if (!sending.ok) return sending;
 
   const goneSeries = await checkGoneSeries(changes, members, outlines);

@@ -1,12 +1,14 @@
 /** Checks whether the members can run the new and changed handlers. */
 import { neededVersion } from '../../../member/api/handler-versions.ts';
 import { releaseOf } from '../../../member/base/cluster-version.ts';
+import { evidenceVersion } from '../../../member/base/format-version.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { errorCheck, warningCheck, type Change, type ChecksByChange } from '../change.ts';
+import { errorCheck, warningCheck, noteCheck, type Change, type ChecksByChange } from '../change.ts';
 import { isHandler } from '../definition.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
-import { MemberServices, serviceUse, type SendingAbility } from '../server/member-services.ts';
+import { MemberServices, serviceUse, unmetNeedOn, type SendingAbility } from '../server/member-services.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 
 type MemberAbility = SendingAbility & { readonly name: string };
@@ -18,6 +20,7 @@ const oldVersion = 4;
 export async function checkSending(
   changes: readonly Change[],
   members: readonly ReachedMember[],
+  version = 1,
 ): Promise<Result<ChecksByChange, string>> {
   const servicesByMember = new Map(members.map(({ name, api }) => [name, new MemberServices(api)]));
   const checks = new Map<Change, readonly RolloutCheck[]>();
@@ -36,7 +39,7 @@ export async function checkSending(
       abilities.push({ name, ...ability.value });
     }
 
-    checks.set(change, handlerChecks(wanted, abilities));
+    checks.set(change, [...handlerChecks(wanted, abilities), ...needChecks(wanted, abilities, version)]);
   }
 
   return ok(checks);
@@ -64,6 +67,17 @@ function handlerChecks({ kind, options }: HandlerDefinition, abilities: readonly
     checks.push({ of: 'merge', result: 'unknown', text });
   }
 
+  return checks;
+}
+
+/** Says where the handler has nowhere to send. In an older project, that is only a note. */
+function needChecks(handler: HandlerDefinition, abilities: readonly MemberAbility[], version: number): RolloutCheck[] {
+  const toCheck = version >= evidenceVersion ? warningCheck : noteCheck;
+
+  const checks: RolloutCheck[] = [];
+  for (const [need, members] of grouped(abilities, (ability) => unmetNeedOn(ability, handler))) {
+    if (need !== null) checks.push(toCheck(`It can't send on ${joinNames(members)}, because ${need}.`));
+  }
   return checks;
 }
 

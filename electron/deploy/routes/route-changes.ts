@@ -1,7 +1,7 @@
 /** What changes do to the routes of all tasks, also of those that they don't touch. Only GET requests are sent. */
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
-import { everyWayVersion } from '../../../member/base/format-version.ts';
+import { everyWayVersion, evidenceVersion } from '../../../member/base/format-version.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
@@ -85,7 +85,7 @@ export class RouteChanges {
     const remarks = comparisons.value.flatMap((comparison) => [
       ...lossRemarks(comparison, byName),
       ...deadEndRemarks(comparison, byName, isLatest),
-      ...unusableRemarks(comparison, byName, isLatest),
+      ...unusableRemarks(comparison, byName, version),
     ]);
 
     const checks = new Map<Change, readonly RolloutCheck[]>();
@@ -231,20 +231,26 @@ function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName, isLa
   return remarks;
 }
 
-function unusableRemarks(comparison: TaskComparison, changes: ChangesByName, isLatest: boolean): Remark[] {
+function unusableRemarks(comparison: TaskComparison, changes: ChangesByName, version: number): Remark[] {
   const { member, task, difference, isCompared } = comparison;
   const change = findTaskChange(task, changes);
   if (change === undefined) return [];
 
+  const unusable = difference.unusable.map(({ route, isNewBest }) => ({
+    route,
+    isSerious: version >= everyWayVersion || (isNewBest && isCompared),
+  }));
+  const incomplete = difference.incomplete.map((route) => ({ route, isSerious: version >= evidenceVersion }));
+
   const remarks: Remark[] = [];
-  for (const { route, isNewBest } of difference.unusable) {
+  for (const { route, isSerious } of [...unusable, ...incomplete]) {
     // A handler that changes has its own warning.
     const lastHop = route.via.at(-1);
     if (lastHop === undefined || findHandlerChange(lastHop, changes) !== undefined) continue;
 
+    const reason = route.end.obstacle ?? route.end.unmetNeed;
     const say = (members: readonly string[]): string =>
-      `The handler ${receiverName(route)} can't send on ${members.join(', ')}, because ${route.end.obstacle}.`;
-    const isSerious = isLatest || (isNewBest && isCompared);
+      `The handler ${receiverName(route)} can't send on ${members.join(', ')}, because ${reason}.`;
     remarks.push({ change, subject: member, say, isWarning: isSerious && !ignoresRule(task, 'cannot-send') });
   }
 

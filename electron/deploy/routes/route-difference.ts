@@ -34,6 +34,8 @@ export interface RouteDifference {
   readonly deadEnds: readonly string[];
   /** Its receivers that can't send. `isNewBest` is true if the plan adds one, and no usable one is as good. */
   readonly unusable: readonly { readonly route: SendingRoute; readonly isNewBest: boolean }[];
+  /** Its receivers that have nowhere to send. */
+  readonly incomplete: readonly SendingRoute[];
   /** What the members are to take as intended. */
   readonly losses: readonly Loss[];
 }
@@ -78,6 +80,7 @@ export function routeDifference(before: RoutedTask | null, after: RoutedTask): R
     losesBest,
     deadEnds: [...new Set(deadEnds.map(({ topic }) => topic))],
     unusable: findUnusable(oldRoutes, after.routes, newReach),
+    incomplete: sendingRoutes(after.routes).filter(({ end }) => end.unmetNeed !== undefined),
     losses: lost.length === 0 ? [] : excused.map((reach) => ({ task, left: storedReach(reach) })),
   };
 }

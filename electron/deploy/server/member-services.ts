@@ -1,10 +1,12 @@
 /** Asks a member whether its configuration lets handlers send. Only GET requests are sent. */
 import { isUnavailable, type ApiClient, type ApiResult } from '../../../member/api/client.ts';
 import { choosingOptions } from '../../../member/api/handler-check.ts';
+import { hiddenText } from '../../../member/api/hidden.ts';
 import { getConfig, getConfigSection } from '../../../member/api/routes/config.ts';
 import { checkHandler } from '../../../member/api/routes/topics.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { findServiceGaps, findUnmetNeed, type ServiceGaps } from '../../../member/handlers/routes/needs.ts';
 import { listedServices } from '../../../member/handlers/routes/listed-services.ts';
 import type { Services } from '../../../member/handlers/routes/routes.ts';
 import { hasHiddenPart } from '../routes/outlines.ts';
@@ -18,12 +20,16 @@ interface ServiceUse {
   readonly entry: string;
 }
 
+type HandlerOptions = Pick<HandlerDefinition, 'kind' | 'options'>;
+
 /** A member's answer to whether a handler can send. */
 export interface SendingAbility {
   /** True for an original, or a member of 0.3.0 or earlier. */
   readonly isOld: boolean;
   /** Continues the sentence "It can't send, because". Null if no problem is known. */
   readonly problem: string | null;
+  /** The known gaps in the service's settings. Null if handlers need nothing there, as in a lab. */
+  readonly gaps?: ServiceGaps | null;
   /** True if the member doesn't tell this caller. */
   readonly isHidden?: boolean;
 }
@@ -37,8 +43,21 @@ export function serviceUse(
   const [, value] = Object.entries(options ?? {}).find(([name]) => name.toLowerCase() === optionName) ?? [];
   const entry = typeof value === 'string' ? value : '';
 
-  const isSecret = entry.includes('${') || hasHiddenPart(entry) || secretOptions.includes(optionName ?? '');
+  const isSecret = isUnknown(entry) || secretOptions.includes(optionName ?? '');
   return isSecret ? undefined : { kind, entry };
+}
+
+/** What a handler and its service lack on a member. Null if nothing is known to be missing, or if it has a worse problem. */
+export function unmetNeedOn({ problem, gaps = {} }: SendingAbility, { kind, options }: HandlerOptions): string | null {
+  if (problem !== null || gaps === null) return null;
+
+  const entries = Object.entries(options ?? {}).map(([name, value]) => [name, isUnknown(value) ? hiddenText : value]);
+  return findUnmetNeed({ kind, options: Object.fromEntries(entries) }, gaps);
+}
+
+/** Whether an option has a variable that is not set here, or a part that the login may not see. */
+function isUnknown(value: unknown): boolean {
+  return typeof value === 'string' && (value.includes('${') || hasHiddenPart(value));
 }
 
 const useKey = ({ kind, entry }: ServiceUse): string => `${kind} ${entry}`;
@@ -76,23 +95,32 @@ export class MemberServices {
       this.#globals = globals.value;
     }
 
-    const unasked = new Map<string, ServiceUse>();
-    const obstacle: Services['obstacle'] = (handler) => {
+    const unasked = new Map<HandlerOptions, ServiceUse>();
+    const lookUp = (handler: HandlerOptions): SendingAbility | undefined => {
       const use = serviceUse(handler);
-      if (use === undefined) return null;
+      if (use === undefined) return undefined;
 
       const ability = this.#abilities.get(useKey(use));
-      if (ability === undefined) unasked.set(useKey(use), use);
-      return ability?.problem ?? null;
+      if (ability === undefined) unasked.set(handler, use);
+      return ability;
     };
-    const run = (): T => work({ globals: this.#globals ?? [], obstacle }, this.#globals !== null);
+    const services: Services = {
+      globals: this.#globals ?? [],
+      obstacle: (handler) => lookUp(handler)?.problem ?? null,
+      unmetNeed(handler) {
+        const ability = lookUp(handler);
+        return ability === undefined ? null : unmetNeedOn(ability, handler);
+      },
+    };
+
+    const run = (): T => work(services, this.#globals !== null);
     const firstResult = run();
 
     let hasNewProblem = false;
-    for (const use of unasked.values()) {
+    for (const [handler, use] of unasked) {
       const ability = await this.check(use);
       if (!ability.ok) return ability;
-      hasNewProblem ||= ability.value.problem !== null;
+      hasNewProblem ||= ability.value.problem !== null || unmetNeedOn(ability.value, handler) !== null;
     }
 
     return ok(hasNewProblem ? run() : firstResult);
@@ -115,7 +143,14 @@ async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readonly stri
 
 async function fetchAbility(api: ApiClient, use: ServiceUse): Promise<ApiResult<SendingAbility>> {
   const check = await api.send(checkHandler(use.kind, use.entry));
-  if (check.ok) return ok({ isOld: false, problem: check.value.problem });
+  if (check.ok) {
+    const { problem, gaps } = check.value;
+    if (gaps !== undefined || problem !== null) return ok({ isOld: false, problem, gaps: gaps ?? null });
+
+    // A member up to 0.8.0 shows the gaps only in its configuration.
+    const configured = await fetchAbilityFromConfig(api, use);
+    return configured.ok ? ok({ isOld: false, problem, gaps: configured.value.gaps ?? {} }) : configured;
+  }
 
   const { code, status } = check.error;
   if (code === 'not-found') return fetchAbilityFromConfig(api, use);
@@ -141,5 +176,8 @@ async function fetchAbilityFromConfig(api: ApiClient, { kind, entry }: ServiceUs
     return ok({ isOld: true, problem: `the configuration has no ${name} called "${entry}"` });
 
   const isOff = elements.every(({ options }) => options['enabled'] === false);
-  return ok({ isOld: true, problem: isOff ? `${name} is not enabled in the configuration` : null });
+  if (isOff) return ok({ isOld: true, problem: `${name} is not enabled in the configuration` });
+
+  const config = { [name]: section.value.elements.map(({ options }) => options) };
+  return ok({ isOld: true, problem: null, gaps: findServiceGaps(kind, entry, config) });
 }

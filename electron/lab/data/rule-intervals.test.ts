@@ -294,7 +294,7 @@ test.for(expecting.flatMap((rule) => [10, 300].map((interval) => [rule, interval
       unusable: [],
       unheard: [],
       unfed: null,
-      receivers: [{ isRefusing: false, silence: 'none' }],
+      receivers: [{ route: { end: { obstacle: null } }, isRefusing: false, silence: 'none' }],
     };
     const overdue: number[] = [];
     for (let second = 0; second <= 86_400 + 1_500; second += 10) {

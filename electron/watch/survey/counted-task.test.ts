@@ -10,7 +10,7 @@ const wired = {
   hasAlerts: true,
   stop: null,
   source: null,
-  receivers: [{ isRefusing: null, silence: 'none' }],
+  receivers: [{ route: { end: { obstacle: null } }, isRefusing: null, silence: 'none' }],
 };
 
 /** Readings ten seconds apart, of a task that had run for an hour. */

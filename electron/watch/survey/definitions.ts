@@ -211,6 +211,10 @@ export class DefinitionCache {
     if (changed.tasks.size + changed.topics.size === 0) return;
 
     const { routesOf } = await loadRouting();
+    const { listedServices } = await import('../../../member/handlers/routes/listed-services.ts');
+    // Without the configuration, a handler's own options can still be judged.
+    const services = this.#config?.services ?? listedServices(new Map());
+
     await inTurns(this.#tasks, ([id, { outline }]) => {
       const before = this.#routed.get(id)?.topics ?? [];
       if (!changed.tasks.has(id) && ![...before].some((topic) => changed.topics.has(topic))) return;
@@ -223,7 +227,6 @@ export class DefinitionCache {
         return this.#handlers.get(topic) ?? null;
       };
 
-      const services = this.#config?.services ?? null;
       const routes = outline === null ? [] : routesOf(outline, { handlersOf, services });
       this.#routed.set(id, { routes, topics });
     });

@@ -239,7 +239,7 @@ export class Surveyor {
 const beginsInScript = ({ via }: Route): boolean => via[0] !== undefined && via[0].origin !== 'topic';
 
 function withoutObstacle(route: Route): Route {
-  return isSending(route) ? { ...route, end: { ...route.end, obstacle: null } } : route;
+  return isSending(route) ? { ...route, end: { ...route.end, obstacle: null, unmetNeed: undefined } } : route;
 }
 
 function hasAlertNode({ stats }: CountedTask, outline: KnownOutline | null): boolean {

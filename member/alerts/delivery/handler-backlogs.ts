@@ -2,7 +2,8 @@
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { shownTopic } from '../../base/script-topic.ts';
-import { harmlessCause, warning, type Warning } from '../../health/warnings/warning.ts';
+import { reasonInBrackets } from '../../health/warnings/refusal-reason.ts';
+import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { feedOf } from '../model/script-topic.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
@@ -92,12 +93,11 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly W
     const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
     const error = cause === null ? '' : `; last error: ${cause}`;
     const text = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`;
-    const harmless = harmlessCause(cause);
     const trouble =
       code === 'handler-behind'
         ? `${isFailing ? 'is retrying' : 'still holds'} ${events(waiting)}`
         : `has given up on ${events(givenUp.count)}`;
-    const summary = `the handler ${handler} of ${topic} ${trouble}${harmless === undefined ? '' : ` (${harmless})`}`;
+    const summary = `the handler ${handler} of ${topic} ${trouble}${reasonInBrackets(cause)}`;
     return [{ ...warning(code, [`${topic}/${handler}`], summary), text }];
   });
   if (warnings.length <= mostWarnings + 1) return warnings;

@@ -55,6 +55,8 @@ export function saveHandler(topic: string, formerId: string | undefined, handler
 export const handlerCheck = z.object({
   /** Continues the sentence "It can't send, because". Null if it can. */
   problem: z.string().nullable(),
+  /** What is wrong with each setting that a handler may need. Null if a lab's inbox takes the alerts. Missing up to 0.8.0. */
+  gaps: z.record(z.string(), z.string()).nullish(),
   /** The kinds of handlers that every alert node gets. A member before 0.8.0 doesn't say. */
   globals: z.array(z.string()).optional(),
 });

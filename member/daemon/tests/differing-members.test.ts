@@ -149,8 +149,12 @@ test('warns of a handler that cannot send, until its service is on', async () =>
   const noUrl =
     "the handler hook of topic t can't send, because its url is not an address such as https://example.com/hook";
   expect(await warnings()).toEqual([`the handler duty of topic t can't send, because ${off}`, noUrl]);
-  expect(await api.get('/cluster/handler-checks?kind=pagerduty2')).toEqual({ problem: off, globals: [] });
-  expect(await api.get('/cluster/handler-checks?kind=group')).toEqual({ problem: null, globals: [] });
+  expect(await api.get('/cluster/handler-checks?kind=pagerduty2')).toEqual({
+    problem: off,
+    gaps: { 'routing-key': 'is empty' },
+    globals: [],
+  });
+  expect(await api.get('/cluster/handler-checks?kind=group')).toEqual({ problem: null, gaps: {}, globals: [] });
   expect((await api.get('/cluster/handler-checks?kind=post&entry=mine')).problem).toContain('the endpoint "mine"');
   await api.post('/config/pagerduty2/', { set: { enabled: true, 'routing-key': 'k', url: 'http://127.0.0.1:9/' } });
   expect(await warnings()).toEqual([noUrl]);

@@ -43,6 +43,7 @@ export const alerta = alertService({
     attributes: option.anyMap(),
     timeout: option.duration(oneDayNs),
   },
+  needs: [{ what: 'URL', setting: 'url', form: 'url' }],
   form: {
     title: 'Alerta',
     labels: {

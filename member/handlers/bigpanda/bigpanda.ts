@@ -34,6 +34,11 @@ export const bigpanda = alertService({
     'secondary-property': option.text(),
     attributes: option.anyMap(),
   },
+  needs: [
+    { what: 'URL', options: ['url'], setting: 'url', form: 'url' },
+    { what: 'token', setting: 'token', form: 'key' },
+    { what: 'app key', options: ['app-key'], setting: 'app-key', form: 'key' },
+  ],
   form: {
     title: 'BigPanda',
     labels: {

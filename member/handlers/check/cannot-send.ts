@@ -2,9 +2,8 @@
 import { emptyEvent, type AlertEvent, type HandlerSpec } from '../../alerts/model/event.ts';
 import { levels } from '../../alerts/model/publication.ts';
 import { errorParts, isErrorOf } from '../../base/error-words.ts';
-import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
-import { chosenEntry, usedEntry } from '../assumed-services.ts';
+import { chosenEntry, findServiceEntry } from '../assumed-services.ts';
 import type { HandlerEnvironment } from '../environment.ts';
 import { isInScript, Preparation } from '../handlers.ts';
 import { listOf, textOf } from '../json-parts.ts';
@@ -34,7 +33,7 @@ export function configurationObstacle(spec: HandlerSpec, environment: HandlerEnv
       : about(`the configuration has no [[httppost]] with the endpoint ${JSON.stringify(chosen)}`);
   const { name, section } = service;
   const title = section.repeats ? `[[${name}]]` : `[${name}]`;
-  const entry = usedEntry([environment.config[name]].flat().filter(isObject), section.elementKey, chosen);
+  const entry = findServiceEntry(kind, chosen, environment.config);
   if (entry === undefined)
     return about(
       `the configuration has no ${chosen === '' ? `default ${title}` : `${title} called ${JSON.stringify(chosen)}`}`,

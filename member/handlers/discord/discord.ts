@@ -46,6 +46,7 @@ export const discord = alertService({
     'avatar-url': option.text(),
     'embed-title': option.text(),
   },
+  needs: [{ what: 'URL', setting: 'url', form: 'url' }],
   form: {
     title: 'Discord',
     labels: {

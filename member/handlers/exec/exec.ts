@@ -32,6 +32,7 @@ export const exec: HandlerKind = {
       secrets: [],
     });
   },
+  needs: [{ what: 'program', options: ['prog'] }],
   form: handlerForm(schema, {
     title: 'Program',
     about: ({ prog }) => (textOf(prog) === '' ? 'runs a program' : `runs ${textOf(prog)}`),

@@ -26,6 +26,10 @@ export const hipchat = alertService({
   example: { url: 'https://example.hipchat.com/v2/room', room: 'ops' },
   options: { room: option.text(), token: option.secret() },
   audience: { recipients: ['room'] },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'room', options: ['room'], setting: 'room' },
+  ],
   form: {
     title: 'HipChat',
     about: ({ room }) => withTarget('HipChat', room),

@@ -47,6 +47,7 @@ export const kafka = alertService({
     disablePartitionById: option.flag(),
     partitionAlgorithm: option.text(),
   },
+  needs: [{ what: 'Kafka topic', options: ['topic'] }],
   form: {
     title: 'Kafka',
     about: ({ topic }) => withTarget('Kafka', topic),

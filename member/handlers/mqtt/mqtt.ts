@@ -38,6 +38,10 @@ export const mqtt = alertService({
     qos: option.qualityOfService(),
     retained: option.flag(),
   },
+  needs: [
+    { what: 'broker', setting: 'url' },
+    { what: 'MQTT topic', options: ['topic'] },
+  ],
   form: {
     title: 'MQTT',
     about: ({ topic }) => withTarget('MQTT', topic),

@@ -29,6 +29,10 @@ export const opsgenie = alertService({
   }),
   address: ['url', 'recovery_url'],
   options: { 'teams-list': option.list(option.text()), 'recipients-list': option.list(option.text()) },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'API key', setting: 'api-key', form: 'key' },
+  ],
   form: { title: 'OpsGenie', labels: { 'teams-list': 'Teams', 'recipients-list': 'Recipients' } },
   script: {
     name: 'opsGenie',

@@ -38,6 +38,10 @@ export const opsgenie2 = alertService({
     recovery_action: option.text(),
     details: option.flag(),
   },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'API key', setting: 'api-key', form: 'key' },
+  ],
   form: {
     title: 'OpsGenie v2',
     labels: {

@@ -28,6 +28,10 @@ export const pagerduty = alertService({
   address: ['url'],
   concurrency: 16,
   options: { 'service-key': option.secret() },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'service key', options: ['service-key'], setting: 'service-key', form: 'key' },
+  ],
   form: {
     title: 'PagerDuty v1',
     about: () => 'PagerDuty incident',

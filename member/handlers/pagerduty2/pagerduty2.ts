@@ -32,6 +32,10 @@ export const pagerduty2 = alertService({
     'routing-key': option.secret(),
     links: option.list(option.group({ href: option.text(), text: option.text() })),
   },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'routing key', options: ['routing-key'], setting: 'routing-key', form: 'key' },
+  ],
   form: {
     title: 'PagerDuty',
     about: () => 'PagerDuty incident',

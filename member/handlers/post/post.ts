@@ -77,6 +77,10 @@ export const post: ServiceKind<'httppost', typeof section> = {
       secrets: endpoints.map(({ password }) => password),
     });
   },
+  needs: [
+    { what: 'URL', options: ['url'], form: 'url', unless: 'endpoint' },
+    { what: 'URL', setting: 'url', form: 'url' },
+  ],
   form: handlerForm(schema, {
     title: 'HTTP POST',
     about: ({ url, endpoint }) =>
@@ -135,6 +139,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       timeout: 0,
     }),
     // As in 1.5.4, the service test posts to the URL in its options, not to a configured endpoint.
+    testedOptions: ({ url = '', headers = {} }) => ({ url, headers }),
     test: (options) => {
       const given = asTexts(recordOf(options['headers']));
       const request = jsonPost(textOf(options['url']), emptyAlert);

@@ -37,6 +37,11 @@ export const pushover = alertService({
     'url-title': option.text(),
     sound: option.text(),
   },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'token', setting: 'token', form: 'key' },
+    { what: 'user key', options: ['user-key'], setting: 'user-key', form: 'key' },
+  ],
   form: {
     title: 'Pushover',
     about: ({ device }) => withTarget('Pushover', device),

@@ -1,6 +1,7 @@
 /** What a server's `GET /config` tells about its services. */
 import { utc } from '../../base/time-zone.ts';
 import { configurationObstacle } from '../check/cannot-send.ts';
+import { findUnmetNeedIn } from './needs.ts';
 import { alertServices, handlerKind } from '../registry.ts';
 import type { Services } from './routes.ts';
 
@@ -23,6 +24,7 @@ export function listedServices(sections: ReadonlyMap<string, readonly Options[]>
   const environment = { config, endpoints, apiUrl: '', memberId: null, zone: utc, inbox: null };
   return {
     globals: listed.flatMap(({ kind, global }) => (global(config) === null ? [] : kind)),
+    unmetNeed: (spec) => findUnmetNeedIn(config, spec),
     obstacle: (spec) =>
       sections.has(handlerKind(spec.kind)?.service?.name ?? '')
         ? (configurationObstacle(spec, environment)?.reason ?? null)

@@ -23,6 +23,8 @@ export interface Services {
   readonly globals: readonly string[];
   /** Why the handler would lose every alert, or null. */
   obstacle(spec: HandlerSpec): string | null;
+  /** What the handler and its service lack to have somewhere to send, or null. */
+  readonly unmetNeed?: ((spec: HandlerSpec) => string | null) | undefined;
   place?(spec: HandlerSpec): Destination['place'];
 }
 
@@ -135,7 +137,10 @@ class Walk {
     }
     const { services } = this.#wiring;
     const obstacle = services?.obstacle(spec) ?? null;
-    this.#end(levels, via, { kind: 'destination', destination: destinationOf(spec, services), obstacle });
+    const arrival = { kind: 'destination', destination: destinationOf(spec, services), obstacle } as const;
+
+    const unmetNeed = obstacle === null ? services?.unmetNeed?.(spec) : null;
+    this.#end(levels, via, unmetNeed ? { ...arrival, unmetNeed } : arrival);
   }
 
   #end(levels: readonly AlertLevel[], via: readonly RouteStep[], end: Route['end']): void {

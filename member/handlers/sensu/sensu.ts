@@ -24,6 +24,7 @@ export const sensu = alertService({
   address: ['addr'],
   example: { addr: 'sensu.example.com:3030' },
   options: { source: option.text(), handlers: option.list(option.text()), metadata: option.anyMap() },
+  needs: [{ what: 'address', setting: 'addr' }],
   form: {
     title: 'Sensu',
     labels: { source: 'Source', handlers: 'Sensu handlers', metadata: { label: 'Metadata', isRare: true } },

@@ -37,6 +37,7 @@ export const servicenow = alertService({
     messageKey: option.text(),
     additional_info: option.anyMap(),
   },
+  needs: [{ what: 'URL', options: ['url'], setting: 'url', form: 'url' }],
   form: {
     title: 'ServiceNow',
     labels: {

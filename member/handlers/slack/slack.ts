@@ -69,6 +69,7 @@ export const slack = alertService({
     'icon-emoji': option.text(),
   },
   audience: { channel: 'channel' },
+  needs: [{ what: 'URL', setting: 'url', form: 'url' }],
   form: {
     title: 'Slack',
     about: ({ channel }) => withTarget('Slack', channel),

@@ -52,6 +52,10 @@ export const smtp = alertService({
   example: { host: 'smtp.example.com', from: 'kapacitor@example.com', to: ['you@example.com'] },
   options: { to: option.list(option.text()), 'to-field': option.list(option.text()) },
   audience: { recipients: ['to', 'to-field'] },
+  needs: [
+    { what: 'mail server', setting: 'host' },
+    { what: 'recipient', options: ['to', 'to-field'], setting: 'to' },
+  ],
   form: {
     title: 'Mail',
     about: ({ to }) => (listOf(to).length === 0 ? 'mail' : `mail to ${listOf(to).map(textOf).join(', ')}`),

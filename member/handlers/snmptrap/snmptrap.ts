@@ -34,6 +34,10 @@ export const snmptrap = alertService({
     'trap-oid': option.text(),
     'data-list': option.list(option.group({ oid: option.text(), type: option.text(), value: option.text() })),
   },
+  needs: [
+    { what: 'address', setting: 'addr' },
+    { what: 'trap OID', options: ['trap-oid'] },
+  ],
   form: { title: 'SNMP trap', labels: { 'trap-oid': 'Trap OID', 'data-list': 'Data' } },
   script: {
     name: 'snmpTrap',

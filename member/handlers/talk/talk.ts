@@ -19,6 +19,7 @@ export const talk = alertService({
   example: { url: 'https://talk.example.com/v2/services/webhook/example' },
   options: {},
   ignoresOptions: true,
+  needs: [{ what: 'URL', setting: 'url', form: 'url' }],
   form: { title: 'Talk', labels: {} },
   script: {
     name: 'talk',

@@ -25,6 +25,7 @@ export const tcp: HandlerKind = {
       secrets: [],
     });
   },
+  needs: [{ what: 'address', options: ['address'] }],
   form: handlerForm(schema, {
     title: 'TCP',
     about: ({ address }) => withTarget('TCP', address),

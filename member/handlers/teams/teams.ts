@@ -30,6 +30,7 @@ export const teams = alertService({
   concurrency: 1,
   example: { 'channel-url': 'https://example.webhook.office.com/webhookb2/example' },
   options: { 'channel-url': option.secret() },
+  needs: [{ what: 'URL', options: ['channel-url'], setting: 'channel-url', form: 'url' }],
   form: {
     title: 'Microsoft Teams',
     labels: { 'channel-url': { label: 'Channel URL', help: 'Leave empty to use the configured one.' } },

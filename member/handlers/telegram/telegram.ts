@@ -36,6 +36,11 @@ export const telegram = alertService({
     'disable-notification': option.flag(),
   },
   audience: { channel: 'chat-id' },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'token', setting: 'token', form: 'key' },
+    { what: 'chat', options: ['chat-id'], setting: 'chat-id' },
+  ],
   form: {
     title: 'Telegram',
     about: (options) => withTarget('Telegram', options['chat-id']),

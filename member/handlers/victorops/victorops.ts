@@ -32,6 +32,10 @@ export const victorops = alertService({
   }),
   address: ['url'],
   options: { 'routing-key': option.text() },
+  needs: [
+    { what: 'URL', setting: 'url', form: 'url' },
+    { what: 'API key', setting: 'api-key', form: 'key' },
+  ],
   form: {
     title: 'VictorOps',
     about: (options) => withTarget('VictorOps', options['routing-key']),

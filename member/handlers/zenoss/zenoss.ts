@@ -56,6 +56,7 @@ export const zenoss = alertService({
     message: option.text(),
     customField: option.anyMap(),
   },
+  needs: [{ what: 'URL', setting: 'url', form: 'url' }],
   form: {
     title: 'Zenoss',
     labels: {

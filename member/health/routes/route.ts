@@ -42,12 +42,17 @@ export interface Arrival {
   readonly destination: Destination;
   /** Continues the sentence "It can't send, because". Null if no obstacle is known. */
   readonly obstacle: string | null;
+  /** Continues the same sentence for a handler with nowhere to send. Its reach still counts, so this raises no alert. */
+  readonly unmetNeed?: string | undefined;
 }
 
 /** A route that ends at a receiver. */
 export type SendingRoute = Route & { readonly end: Arrival };
 
 export const isSending = (route: Route): route is SendingRoute => route.end.kind === 'destination';
+
+/** Whether the route's handler can send, as far as its options and the configuration show. */
+export const isSetUp = ({ end }: SendingRoute): boolean => end.obstacle === null && end.unmetNeed === undefined;
 
 /** What people call the route's last handler, such as `pager of infra`, or `slack in its script`. */
 export function receiverName({ via }: Route): string {

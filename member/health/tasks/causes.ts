@@ -4,6 +4,7 @@ import { isErrorOf } from '../../base/error-words.ts';
 import { fewNames } from '../../base/few-names.ts';
 import { receiverName } from '../routes/route.ts';
 import { quiet, type Impact, type WarningKind } from '../warnings/warning-kind.ts';
+import { findIncompleteReceiver } from './incomplete.ts';
 import type { TaskRecord } from './record.ts';
 
 /** The states of a task that need somebody's attention, worst first. */
@@ -118,6 +119,15 @@ const idle = {
   },
 } as const;
 
+const handlerIncomplete = {
+  code: 'handler-incomplete',
+  meaning: 'Neither a handler nor its service has the address, key or recipient that it needs.',
+  impact: 'member',
+  effect: 'That handler will lose its alerts.',
+  remedy: 'Set the missing value in the handler, or in the configuration of its service.',
+  ...listed,
+} as const;
+
 const silent = { state: 'blind', shown: ['silent', 'No input'] } as const;
 const cut = { state: 'cut', shown: ['cut', 'Cut off'], warning: cutOff } as const;
 const refused = { state: 'refused', shown: ['undelivered', 'Handler failing'] } as const;
@@ -171,6 +181,7 @@ export const causes = {
     text: ({ unusable: [first] }) =>
       `the handler ${first && receiverName(first.route)} can't send, because ${first?.reason}`,
   },
+  incomplete: { ...refused, text: incompleteText, warning: handlerIncomplete, wording: wordIncomplete },
   unrenderable: {
     state: 'stuck',
     shown: ['doomed', 'Will stop at an alert'],
@@ -346,6 +357,13 @@ export const causes = {
     shown: ['errors', 'Fails on some points'],
     text: ({ lastError }) => `${lastError?.node} has had errors lately`,
   },
+  'spare-incomplete': {
+    state: 'ready',
+    shown: null,
+    text: incompleteText,
+    warning: handlerIncomplete,
+    wording: (record) => ({ ...wordIncomplete(record), impact: 'none' }),
+  },
   ready: { state: 'ready', shown: null, text: () => 'it gets data, and has a receiver' },
 } as const satisfies Record<string, CauseRow>;
 
@@ -361,6 +379,20 @@ export const taskWarningKinds = Object.fromEntries<WarningKind>(
 
 function isWriter(node: string | undefined): boolean {
   return node?.startsWith('influxdb_out') === true;
+}
+
+function incompleteText(record: TaskRecord): string {
+  const route = findIncompleteReceiver(record)?.route;
+  return `the handler ${route && receiverName(route)} can't send, because ${route?.end.unmetNeed}`;
+}
+
+function wordIncomplete(record: TaskRecord): Wording {
+  const route = findIncompleteReceiver(record)?.route;
+  const handler =
+    route?.via.at(-1)?.origin === 'topic' ? `handler ${receiverName(route)}` : `${route?.end.destination.kind} handler`;
+
+  const says = `can't send through the ${handler}, because ${route?.end.unmetNeed}`;
+  return { says: [says, says] };
 }
 
 function wordBlindness(says: Wording['says']): Wording {

@@ -3,6 +3,7 @@
  * `/metrics` only show what this finds. A guess never pages: only data that a script has declared raises an alert.
  */
 import { causes, lackingTopics, taskStates, type Cause, type TaskState } from './causes.ts';
+import { findIncompleteReceiver } from './incomplete.ts';
 import type { Failures, TaskRecord } from './record.ts';
 
 /** One thing that the judge has found about a task. */
@@ -122,6 +123,9 @@ function* receiverSymptoms({ receivers, unusable, hasAlerts, cutMs, shortMs, sup
   }
 
   if (unusable.length > 0) yield { cause: 'unusable' };
+
+  const incomplete = findIncompleteReceiver({ receivers });
+  if (incomplete !== undefined) yield { cause: incomplete.isSpare ? 'spare-incomplete' : 'incomplete' };
 
   const refusing = receivers.find(({ isRefusing }) => isRefusing === true);
   if (refusing !== undefined) yield { cause: 'refused', error: refusing.error };

@@ -1,7 +1,7 @@
 /** Sums up the judged tasks of one member: as warnings, and as counts. */
 import { fewNames } from '../../base/few-names.ts';
 import { grouped } from '../../base/grouped.ts';
-import { roleRank } from '../routes/route.ts';
+import { isSetUp, roleRank } from '../routes/route.ts';
 import { finding, harmlessCause, warning, type Warning } from '../warnings/warning.ts';
 import { isWarningCode, warningCodes } from '../warnings/warnings.ts';
 import { causes, taskStates, troubledStates, unheardText, type Cause, type CauseRow, type Wording } from './causes.ts';
@@ -168,7 +168,7 @@ export function isTroubled({ state, cause }: { readonly state: string; readonly 
 
 /** Whether one of the task's receivers can send, and is not silenced. */
 function isHeard({ record }: JudgedTask): boolean {
-  return record.receivers?.some(({ silence, route }) => silence === 'none' && route.end.obstacle === null) === true;
+  return record.receivers?.some(({ silence, route }) => silence === 'none' && isSetUp(route)) === true;
 }
 
 /** Counts the tasks by their health, for the field `tasks` of a member's report. */

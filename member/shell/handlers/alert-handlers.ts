@@ -2,11 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/model/event.ts';
 import type { AttemptFailure, HandlerPort } from '../../alerts/model/handler-port.ts';
+import { findServiceGaps, findUnmetNeedIn, type ServiceGaps } from '../../handlers/routes/needs.ts';
+import { settingsDigest } from '../../handlers/routes/settings-digest.ts';
 import type { Destination } from '../../health/routes/route.ts';
 import { pageUrlOf, type MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
-import { HandlerRunner, prepareForCore } from '../../handlers/handlers.ts';
+import { HandlerRunner, prepareForCore, testDelivery } from '../../handlers/handlers.ts';
 import { configurationObstacle, optionObstacle } from '../../handlers/check/cannot-send.ts';
 import { matchFailure } from '../../handlers/check/handler-traps.ts';
 import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
@@ -41,6 +43,15 @@ export interface AlertHandlers {
   readonly obstacle: (spec: HandlerSpec) => string | null;
   /** Like `obstacle`, for a handler of which only the kind and the chosen entry are known. */
   readonly kindObstacle: (spec: HandlerSpec) => string | null;
+  /** What the handler and its service lack to have somewhere to send, or null. A lab's inbox needs nothing. */
+  readonly unmetNeed: (spec: HandlerSpec) => string | null;
+  /** The service's part of `unmetNeed`. Null in a lab with an inbox. */
+  readonly serviceGaps: (kind: string, entry: string) => ServiceGaps | null;
+  /**
+   * The `settingsDigest` of the handlers that send as this service test does. Null if the test says nothing about any:
+   * its options give no message, or a lab's inbox may take it.
+   */
+  readonly testedSettings: (kind: string, service: AlertService, options: TestOptions) => string | null;
   /** Where the handler sends. A lab's inbox is the address of `redirect-to`, or else `inbox`. */
   readonly placeOf: (spec: HandlerSpec, inbox: string) => Destination['place'];
   /** Call this after the configuration has changed. */
@@ -55,6 +66,7 @@ const unprepared = 'this member does not accept its definition; see its log';
 
 export function createAlertHandlers(options: AlertHandlersOptions): AlertHandlers {
   const environment = (): HandlerEnvironment => environmentOf(options);
+  const hasInbox = (): boolean => inboxOf(options.config()) !== null;
   const ports = createHandlerPorts(options.sender);
   const runner = new HandlerRunner(ports, environment());
   const logger = options.logger.with(['service', 'alert']);
@@ -112,6 +124,9 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
         obstacles.set(spec, obstacleOf(spec, environment()) ?? (prepare(spec).ok ? null : unprepared));
       return obstacles.get(spec) ?? null;
     },
+    unmetNeed: (spec) => (hasInbox() ? null : findUnmetNeedIn(options.config(), spec)),
+    serviceGaps: (kind, entry) => (hasInbox() ? null : findServiceGaps(kind, entry, options.config())),
+    testedSettings: (kind, service, given) => findTestedSettings(kind, service, given, environment()),
     placeOf: placeFinder(runner, options.config),
     reload() {
       obstacles = new WeakMap();
@@ -122,6 +137,16 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
       ports.close();
     },
   };
+}
+
+function findTestedSettings(
+  kind: string,
+  service: AlertService,
+  given: TestOptions,
+  environment: HandlerEnvironment,
+): string | null {
+  if (environment.inbox !== null || !testDelivery(service, given, environment, 0n).ok) return null;
+  return settingsDigest({ kind, options: service.testedOptions(given) }, environment.config);
 }
 
 /** A lab's inbox takes what a service that is not set up would have got. */

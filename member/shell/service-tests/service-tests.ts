@@ -23,11 +23,13 @@ const timeoutMs = 10_000;
 export interface TestedServices {
   readonly clusters: InfluxClusters;
   readonly scaling: ScalingClusters;
-  readonly handlers: Pick<AlertHandlers, 'test'>;
+  readonly handlers: Pick<AlertHandlers, 'test' | 'testedSettings'>;
+  /** Gets the result of a test message. `settings` identifies the handlers that send in the same way. */
+  readonly onTested: (test: { readonly service: string; readonly settings: string }, error: string | null) => void;
 }
 
 export function createServiceTests(config: () => MemberConfig, services: TestedServices): ServiceTestApi {
-  const { clusters, scaling, handlers } = services;
+  const { clusters, scaling } = services;
   return {
     config,
     async run(service, options) {
@@ -41,15 +43,27 @@ export function createServiceTests(config: () => MemberConfig, services: TestedS
         case 'scraper':
           // This test does nothing, as in 1.5.4.
           return null;
-        default: {
-          const tested = alertServices.get(service);
-          return tested === undefined
-            ? unavailable('discoverer', options['id'])
-            : handlers.test(tested, plainObject(options));
-        }
+        default:
+          return testAlertService(service, options, services);
       }
     },
   };
+}
+
+async function testAlertService(
+  name: string,
+  options: TestDefaults,
+  { handlers, onTested }: TestedServices,
+): Promise<string | null> {
+  const service = alertServices.get(name);
+  if (service === undefined) return unavailable('discoverer', options['id']);
+
+  // The configuration may change while the test runs.
+  const settings = handlers.testedSettings(service.kind, service, plainObject(options));
+  const error = await handlers.test(service, plainObject(options));
+
+  if (settings !== null) onTested({ service: name, settings }, error);
+  return error;
 }
 
 /**

@@ -5,7 +5,8 @@ import type { AlertsState } from '../../../alerts/state.ts';
 import { ageMs } from '../../../alerts/step/age.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
-import { finding, harmlessCause, type Warning } from '../../../health/warnings/warning.ts';
+import { reasonInBrackets } from '../../../health/warnings/refusal-reason.ts';
+import { finding, type Warning } from '../../../health/warnings/warning.ts';
 import type { standingFailures } from '../firing.ts';
 
 /** A healthy receiver has answered by then. */
@@ -30,11 +31,11 @@ function refusalWarnings(state: AlertsState, failures: StandingFailures): readon
 
   return Array.from(byHandler, ([subject, handlerFailures]) => {
     const { topic, handler, error } = handlerFailures[0];
-    const cause = harmlessCause(error);
-    let summary = `the handler ${handler} of ${topic} has failed to deliver ${alertCountText(handlerFailures.length)}`;
-    if (cause !== undefined) summary += ` (${cause})`;
+    const loss = `the handler ${handler} of ${topic} has failed to deliver ${alertCountText(handlerFailures.length)}`;
+    const summary = loss + reasonInBrackets(error);
+    const text = error ? `${loss}: ${error}` : '';
 
-    const warning = finding('alerts-refused', [subject], summary);
+    const warning = { ...finding('alerts-refused', [subject], summary), text };
     const isPerMember = state.topics.get(topic)?.isInline === true && state.view.isInitialized;
     return isPerMember ? { ...warning, remedy: perMemberRemedy } : warning;
   });

@@ -1,14 +1,18 @@
 /** Knows which handlers can't deliver at present, which have refused a test, and which have made good their losses. */
 import { handlerBacklogs, type HandlerBacklog } from '../../../alerts/delivery/handler-backlogs.ts';
+import { allQueues } from '../../../alerts/delivery/handler-set.ts';
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import { textHash } from '../../../alerts/model/murmur3.ts';
+import { feedOf } from '../../../alerts/model/script-topic.ts';
 import type { AlertsState } from '../../../alerts/state.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { isObject } from '../../../base/shape.ts';
-import { finding, harmlessCause, type Warning } from '../../../health/warnings/warning.ts';
+import { refusalReason } from '../../../health/warnings/refusal-reason.ts';
+import { finding, type Warning } from '../../../health/warnings/warning.ts';
 import { topicsBehind } from '../shown-topics.ts';
 import type { StoreLink } from '../store-link.ts';
 import type { StandingFailures } from './delivery-findings.ts';
+import { FailedServiceTests, type ServiceTest } from './failed-service-tests.ts';
 
 /** A handler's last test message, which has failed. Its field names are a stored format. */
 type RefusedTest = {
@@ -23,6 +27,9 @@ type RefusedTest = {
 
 type HandlerName = { readonly topic: string; readonly handler: string };
 
+/** Gives a handler's `settingsDigest`, if the configuration is known. */
+type SettingsOf = (spec: HandlerSpec) => string | undefined;
+
 const table = 'refused-tests';
 const rowKey = 'all';
 
@@ -35,6 +42,9 @@ const isTest = (row: unknown): row is RefusedTest =>
 export class Refusals {
   readonly #store: Pick<StoreLink, 'commit'>;
   #tests: readonly RefusedTest[];
+  readonly #serviceTests: FailedServiceTests;
+  readonly #settingsOf: SettingsOf;
+  #serviceWarnings: readonly Warning[] = [];
   /** The handlers that were behind at the last review. */
   #behind: ReadonlySet<string> = new Set();
   /** The handlers that have been behind, and whose alerts may be on their way again. */
@@ -42,8 +52,11 @@ export class Refusals {
   /** How many events each handler had given up on when all that it lacked had been sent again. */
   readonly #madeGood = new Map<string, number>();
 
-  constructor(store: Pick<StoreLink, 'row' | 'commit'>) {
+  constructor(store: Pick<StoreLink, 'row' | 'commit'>, settingsOf: SettingsOf) {
     this.#store = store;
+    this.#settingsOf = settingsOf;
+    this.#serviceTests = new FailedServiceTests(store);
+
     const saved = store.row(table, rowKey);
     this.#tests = Array.isArray(saved) ? saved.filter(isTest) : [];
   }
@@ -51,11 +64,17 @@ export class Refusals {
   /** Records how a test message has ended. `error` is null if it was delivered. */
   noteTest(spec: HandlerSpec, error: string | null, wallMs: number): void {
     const { topic, id: handler } = spec;
-    const test = { topic, handler, version: versionOf(spec), cause: harmlessCause(error) ?? '', wallMs };
+    const test = { topic, handler, version: versionOf(spec), cause: refusalReason(error) ?? '', wallMs };
 
     const tests = this.#tests.filter((other) => handlerKey(other) !== handlerKey(test));
-    if (error !== null) tests.push(test);
+    if (error === null) this.#serviceTests.forget(this.#settingsOf(spec));
+    else tests.push(test);
     this.#saveTests(tests);
+  }
+
+  /** The same for the test of a service. */
+  noteServiceTest(test: ServiceTest, error: string | null, wallMs: number): void {
+    this.#serviceTests.note(test, error, wallMs);
   }
 
   /** Catches up with the deliveries. Returns the error of each handler that can't deliver, by `topic/handler`. */
@@ -64,8 +83,11 @@ export class Refusals {
     this.#behind = new Set(failures.map(handlerKey));
     this.#noteMending(state, backlogs);
     this.#dropOutdatedTests(state);
+    this.#serviceWarnings = this.#serviceTests.review(() => this.#listHandlers(state));
 
     const errors = new Map<string, string>();
+    for (const key of this.#serviceWarnings.flatMap(({ subjects }) => subjects))
+      errors.set(key, 'its service has failed a test');
     for (const test of this.#tests) errors.set(handlerKey(test), `it has refused a test${inBrackets(test.cause)}`);
     for (const failure of failures) errors.set(handlerKey(failure), failure.error ?? '');
     for (const backlog of backlogs) {
@@ -74,15 +96,16 @@ export class Refusals {
     return errors;
   }
 
-  /** Warns of each handler whose last test has failed. */
+  /** Warns of each handler and service whose last test has failed. */
   warnings(): readonly Warning[] {
     const remedy = 'Repair the receiver or the handler, then send another test from the same member.';
 
-    return this.#tests.map((test) => {
+    const handlerWarnings = this.#tests.map((test) => {
       const { topic, handler, cause } = test;
       const summary = `the handler ${handler} of ${topic} has failed to deliver its last test${inBrackets(cause)}`;
       return { ...finding('alerts-refused', [handlerKey(test)], summary), remedy };
     });
+    return [...handlerWarnings, ...this.#serviceWarnings];
   }
 
   /** The handlers' backlogs, without the losses that have been made good. */
@@ -133,10 +156,25 @@ export class Refusals {
     if (current.length < this.#tests.length) this.#saveTests(current);
   }
 
+  #listHandlers(state: AlertsState) {
+    const acceptedMs = lastAcceptances(state);
+    return runningHandlers(state).map(({ key, spec }) => ({
+      key,
+      settings: this.#settingsOf(spec),
+      acceptedMs: acceptedMs.get(key) ?? 0,
+    }));
+  }
+
   #saveTests(value: readonly RefusedTest[]): void {
     this.#tests = value;
     this.#store.commit({ durability: 'group', writes: [{ table, key: rowKey, value }] });
   }
+}
+
+/** The handlers of topics and of scripts, each with the `topic/handler` by which warnings about deliveries name it. */
+export function runningHandlers(state: AlertsState): readonly { readonly key: string; readonly spec: HandlerSpec }[] {
+  const queues = allQueues(state, ({ isDeleted }) => !isDeleted);
+  return queues.map(({ spec }) => ({ key: handlerKey({ topic: feedOf(spec), handler: spec.id }), spec }));
 }
 
 const inBrackets = (cause: string): string => (cause === '' ? '' : ` (${cause})`);

@@ -11,14 +11,15 @@ export type Obstacles = Services['obstacle'];
 export class TaskRoutes {
   #handlers: readonly HandlerSpec[] = [];
   #obstacle: Obstacles = () => null;
+  #unmetNeed: Services['unmetNeed'];
   #wiring = wiringOf([]);
   #summaries = new WeakMap<KnownOutline, RouteSummary>();
 
   /**
    * Empties the cache if the handlers or the configuration have changed. Call this before asking. `obstacle` must be
-   * another function whenever its answers may have changed.
+   * another function whenever its answers, or those of `unmetNeed`, may have changed.
    */
-  update(handlers: readonly HandlerSpec[], obstacle: Obstacles): void {
+  update(handlers: readonly HandlerSpec[], obstacle: Obstacles, unmetNeed?: Services['unmetNeed']): void {
     const isSame =
       handlers.length === this.#handlers.length &&
       handlers.every((handler, index) => handler === this.#handlers[index]);
@@ -26,6 +27,7 @@ export class TaskRoutes {
 
     this.#handlers = handlers;
     this.#obstacle = obstacle;
+    this.#unmetNeed = unmetNeed;
     this.#wiring = wiringOf(handlers);
     this.#summaries = new WeakMap();
   }
@@ -39,7 +41,7 @@ export class TaskRoutes {
     const cached = this.#summaries.get(outline);
     if (cached !== undefined) return cached;
 
-    const services = { globals: globals(), obstacle: this.#obstacle };
+    const services = { globals: globals(), obstacle: this.#obstacle, unmetNeed: this.#unmetNeed };
     const routes = routesOf(outline, { ...this.#wiring, services });
     const summary = summarizeRoutes(outline, routes);
     this.#summaries.set(outline, summary);

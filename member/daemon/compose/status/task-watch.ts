@@ -3,7 +3,7 @@ import type { Millis } from '../../../base/deadline.ts';
 import { remembered } from '../../../base/remembered.ts';
 import { alertsIn, type Outline } from '../../../health/routes/outline.ts';
 import type { Loss } from '../../../health/routes/reach.ts';
-import { roleRank } from '../../../health/routes/route.ts';
+import { isSetUp, roleRank } from '../../../health/routes/route.ts';
 import type { StoreWrite } from '../../../base/store.ts';
 import { judgeTask } from '../../../health/tasks/judge.ts';
 import type { Receiver, SourceLack } from '../../../health/tasks/record.ts';
@@ -301,8 +301,8 @@ function findUnfedTopic(outline: Outline, { running, routes }: JudgingContext): 
   return unfed?.topic ?? null;
 }
 
-function isWorkingPager({ route: { end }, isRefusing }: Receiver): boolean {
-  return end.destination.role === 'pager' && end.obstacle === null && isRefusing === false;
+function isWorkingPager({ route, isRefusing }: Receiver): boolean {
+  return route.end.destination.role === 'pager' && isSetUp(route) && isRefusing === false;
 }
 
 /** A text that changes whenever a task's row must be saved at once. Empty if the task has nothing urgent to save. */

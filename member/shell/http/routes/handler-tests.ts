@@ -8,6 +8,7 @@ import type { Sent } from '../../../api/routes/route.ts';
 import type { handlerCheck, handlerTestResult } from '../../../api/routes/topics.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
+import type { ServiceGaps } from '../../../handlers/routes/needs.ts';
 import type { JsonObject } from '../../../handlers/json-parts.ts';
 import { handlerKind } from '../../../handlers/registry.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
@@ -20,6 +21,7 @@ export interface HandlerTestApi {
   readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
   readonly onTested: (spec: HandlerSpec, error: string | null) => void;
   readonly kindObstacle: (spec: HandlerSpec) => string | null;
+  readonly serviceGaps: (kind: string, entry: string) => ServiceGaps | null;
   /** The kinds of handlers that the configuration adds to every alert node. */
   readonly globalKinds: () => readonly string[];
   readonly nowMs: () => number;
@@ -41,7 +43,8 @@ function check({ query }: Exchange, api: HandlerTestApi): PlainReply {
   const valid = { post: { url: 'http://localhost' }, tcp: { address: 'localhost:1' }, publish: { topics: ['t'] } };
   const options = { ...ownOf<JsonObject>(valid, kind), ...(choosing !== undefined && { [choosing]: entry }) };
   const problem = api.kindObstacle({ topic: 'check', id: 'check', kind, options, match: '' });
-  return json({ problem, globals: api.globalKinds() } satisfies Sent<typeof handlerCheck>);
+  const gaps = api.serviceGaps(kind, entry);
+  return json({ problem, gaps, globals: api.globalKinds() } satisfies Sent<typeof handlerCheck>);
 }
 
 async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {
