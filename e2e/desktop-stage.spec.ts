@@ -38,7 +38,9 @@ test('the headline says whether alerts get through, whatever is broken', async (
   await test.step('both owners crash', async () => {
     for (const name of [first, second]) await topology.flip(name, 'Crash');
     await button(lab, 'Raise an alert').click();
-    await expect(story).toContainText('Alerts are not getting through. No owner of cpu-alerts is responding.');
+    await expect(story).toContainText(
+      /Alerts are not getting through\. kapacitor-\d is (dead|not responding)\. No owner of cpu-alerts is responding\./,
+    );
     await button(lab, 'Heal all faults').click();
     await expect(story).toContainText(/^Alerts are getting through.* CRITICAL cpu_high:web-03 .*members agree/);
   });

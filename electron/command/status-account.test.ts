@@ -48,3 +48,21 @@ test("a member's summary has the rule's name, and its subjects keep the ID", () 
     { subjects, summary: 'the handler post-0 of Queue long has failed to deliver 1 alert' },
   ]);
 });
+
+test('prints consequences under their cause, and keeps them as entries of the JSON', async () => {
+  const warnings = [
+    aWarning('no-data', 'the data has stopped', ['cpu']),
+    aWarning('influxdb-unreachable', 'InfluxDB is away', ['default']),
+  ];
+  const members = agreeingMembers(1).map((member) => ({ ...member, report: aReport({ warnings }) }));
+  const read = async (_member, request) => checkJson(request, { events: [], more: false, changes: [] });
+  const account = await readAccount(aHost({ members }), read);
+
+  expect(accountText(account)).toMatch(
+    /\nfailing: InfluxDB is away\.\n.*Because of this:\n {2}- The data has stopped\.$/s,
+  );
+  expect(accountFacts(account).problems).toMatchObject([
+    { code: 'no-data', weight: 'failing', causedBy: { code: 'influxdb-unreachable' } },
+    { code: 'influxdb-unreachable', weight: 'at-risk' },
+  ]);
+});

@@ -5,6 +5,7 @@ import { onOneLine } from '../../member/base/terminal-text.ts';
 import { losses } from '../contract/change-lines.ts';
 import { areOriginals } from '../contract/originals.ts';
 import type { HostState } from '../contract/state.ts';
+import type { RootProblem } from '../contract/verdict/folding.ts';
 import { inList, type Problem } from '../contract/verdict/problem.ts';
 import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
 import { readTakenAway, fetchRuleNamer, type ReadMember, type TakenAway } from './member-reading.ts';
@@ -41,20 +42,26 @@ export function accountFacts({ verdict, takenAway, named }: Account) {
   return {
     verdict: verdict.state,
     headline: verdictText(verdict),
-    problems: verdict.problems.map((problem) => ({ ...problem, since: isoTime(problem.since) })),
+    problems: verdict.problems.map((problem) => problemFacts(problem, verdict)),
     takenAway: takenAway.lines.map(({ at, text }) => ({ time: isoTime(at), text: named(text) })),
     ...(takenAway.unread.length > 0 && { takenAwayUnknownOn: takenAway.unread }),
   };
 }
 
-/** The account for a terminal: a paragraph for the verdict, for each problem, and for what was taken away. */
+function problemFacts(problem: Problem, { roots }: Verdict) {
+  const { explainedBy: _candidates, since, ...facts } = problem;
+  const cause = roots.find(({ consequences }) => consequences.includes(problem));
+  return { ...facts, since: isoTime(since), ...(cause && { causedBy: { code: cause.code, text: cause.text } }) };
+}
+
+/** The account for a terminal: a paragraph for the verdict, for each cause, and for what was taken away. */
 export function accountText({ state, verdict, takenAway, named }: Account): string {
   // For originals, the last lines say what can't be seen.
   const isSaidElsewhere = ({ code, detail }: Problem): boolean =>
     code === 'no-report' && detail === '' && areOriginals(state);
   const paragraphs = [
     [named(verdictText(verdict))],
-    ...verdict.problems.filter((problem) => !isSaidElsewhere(problem)).map((problem) => problemLines(problem, named)),
+    ...verdict.roots.filter((root) => !isSaidElsewhere(root)).map((root) => problemLines(root, named)),
     lossLines(takenAway).map(named),
   ];
 
@@ -65,21 +72,30 @@ export function accountText({ state, verdict, takenAway, named }: Account): stri
 }
 
 /** One problem's paragraph. Its detail is left to `--json`, because it may quote a secret, and jobs log this text. */
-function problemLines(
-  { code, weight, text, members, subjects, since, remedy }: Problem,
-  named: Account['named'],
-): readonly string[] {
+function problemLines(root: RootProblem, named: Account['named']): readonly string[] {
+  const { weight, text, members, since, remedy, consequences } = root;
   const facts = [inList(members), since === null ? '' : `for ${ageText(Date.now() - since)}`].filter(Boolean);
+  const lines = [`${weight}: ${named(text)}`, subjectsLine(root, named), facts.join(', '), remedy].filter(Boolean);
 
+  if (consequences.length > 0) lines.push('Because of this:');
+  for (const consequence of consequences) {
+    lines.push(`- ${named(consequence.text)}`);
+
+    const subjects = subjectsLine(consequence, named);
+    if (subjects !== '') lines.push(`  ${subjects}`);
+  }
+
+  return lines;
+}
+
+/** Lists what a problem is about. Empty if its sentence says enough. */
+function subjectsLine({ code, subjects }: Problem, named: Account['named']): string {
   // A sentence names only the first few tasks, and a rule of Chronograf without the ID that commands need.
-  const needsSubjects = code !== 'alerts-doubled' && (subjects.length > 3 || subjects.some(mentionsRule));
-  const listed = subjects
-    .map((id) => (named(id) === id ? id : `${named(id)} (${id})`))
-    .sort((a, b) => a.localeCompare(b));
+  const isNeeded = code !== 'alerts-doubled' && (subjects.length > 3 || subjects.some(mentionsRule));
+  if (!isNeeded) return '';
 
-  return [`${weight}: ${named(text)}`, needsSubjects ? listed.join(', ') : '', facts.join(', '), remedy].filter(
-    Boolean,
-  );
+  const listed = subjects.map((id) => (named(id) === id ? id : `${named(id)} (${id})`));
+  return listed.sort((a, b) => a.localeCompare(b)).join(', ');
 }
 
 function lossLines({ lines, unread }: TakenAway): readonly string[] {

@@ -188,9 +188,11 @@ export class Surveys {
 
     const ids = store.state.members.map((other) => this.#servers.get(other.name)?.surveyor.figures.ids ?? []);
     const everyId = ids.every(({ length }) => length > 0) ? ids.flat() : null;
-    const subscriptionWarnings = influxError === null ? subscriptions.warnings(subscriberOf(server), everyId) : [];
+    // An InfluxDB that has just listed its subscriptions is not down.
+    const influxWarnings =
+      influxError === null ? subscriptions.warnings(subscriberOf(server), everyId) : surveyor.outage.warnings();
     const listed = listedWarnings(
-      [...subscriptionWarnings, ...warnings],
+      [...influxWarnings, ...warnings],
       () => 0,
       (id) => tasks.find((task) => task.id === id)?.name,
     );

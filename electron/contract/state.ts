@@ -58,6 +58,8 @@ export const labMember = z.object({
   views: z.array(memberView),
   /** The release of each member by its name, as this one lists them. Members before 0.5.0 list none. */
   releases: z.record(z.string(), z.string()).exactOptional(),
+  /** The name of each member, by the `host:port` of its API and of its RPC service, as this one lists them. */
+  namesByAddress: z.record(z.string(), z.string()).exactOptional(),
   /** Only in a lab: the IDs among which this member chooses a topic's owners. The state's `topics` are no older. */
   candidates: z.array(z.string()).exactOptional(),
   /** Missing until the member has given one, which an original never does. Null if it has stopped answering since. */

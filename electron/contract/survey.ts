@@ -25,9 +25,16 @@ export const survey = z.object({
   tasks: z.array(surveyedTask),
   warnings: shownReport.shape.warnings,
   unlisted: z.number(),
-  /** Only an original is asked for these. The start is an estimate. `databases` has the points a second that each one gets. */
+  /**
+   * Only an original is asked for these. The start is an estimate. `databases` has the points a second that each one
+   * gets. Without `[stats]`, that is null until the second reading.
+   */
   server: z
-    .object({ version: z.string(), startedAt: z.number().nullable(), databases: z.record(z.string(), z.number()) })
+    .object({
+      version: z.string(),
+      startedAt: z.number().nullable(),
+      databases: z.record(z.string(), z.number()).nullable(),
+    })
     .nullable(),
   /** Why its subscriptions in InfluxDB can't be checked. */
   influxError: z.string().nullable(),
@@ -41,7 +48,8 @@ export const isWorking = (task: SurveyedTask): boolean => isEnabled(task) && tas
 
 /** Null if the server has not said. */
 export function pointsPerSecond(found: Survey | undefined): number | null {
-  return found?.server ? Object.values(found.server.databases).reduce((sum, rate) => sum + rate, 0) : null;
+  const rates = found?.server?.databases;
+  return rates ? Object.values(rates).reduce((sum, rate) => sum + rate, 0) : null;
 }
 
 /** How many of the enabled tasks on these servers use each database or service. The most used comes first. */

@@ -62,9 +62,20 @@ function olderReport(sentences: readonly string[], isReady: boolean | null): Sho
 
 /** Converts a warning from the API's form to the page's. */
 export function reportedWarning(record: WarningRecord, since: number | null): ReportedWarning {
-  const { code, subjects, summary, detail = '', impact, effect, remedy } = record;
+  const { code, subjects, summary, detail = '', impact, effect, remedy, 'explained-by': explainedBy } = record;
   const hasMore = record['subject-count'] > subjects.length;
-  return { code, subjects, hasMore, summary, detail, since, impact, effect, remedy };
+  return {
+    code,
+    subjects,
+    hasMore,
+    summary,
+    detail,
+    since,
+    impact,
+    effect,
+    remedy,
+    ...(explainedBy && { explainedBy }),
+  };
 }
 
 function parseSentence(text: string): ReportedWarning {

@@ -44,8 +44,12 @@ export function withClusterView(
   });
 
   const releases: Record<string, string> = {};
-  for (const { id, release } of view.members) {
-    if (release) releases[nameOf(id)] = release;
+  const namesByAddress: Record<string, string> = {};
+  for (const { id, release, api, rpc } of view.members) {
+    const name = nameOf(id);
+    if (release) releases[name] = release;
+    // An unknown member goes by its ID, which says less than its address.
+    if (name !== id) Object.assign(namesByAddress, { [api]: name, [rpc]: name });
   }
 
   const { 'member-id': id, state: clusterState, 'cluster-id': clusterId } = view;
@@ -56,6 +60,7 @@ export function withClusterView(
     clusterId,
     views,
     releases,
+    namesByAddress,
     seenAt,
     report: toShownReport(view, member.report ?? null, seenAt),
   };

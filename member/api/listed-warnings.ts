@@ -14,7 +14,6 @@ export function listedWarnings(
   lastedMs: (warning: Warning) => number,
   nameOf: (task: string) => string | undefined,
 ): Pick<MemberReport, 'warnings' | 'unlisted-warnings'> {
-  const rankOf = ({ code, impact }: Warning): number => impacts.indexOf(impact ?? warningKinds[code].impact);
   const worst = warnings.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, mostWarnings);
   return {
     warnings: worst.map((one) => warningRecordOf(one, withRuleNames(namedSummary(one), nameOf), lastedMs(one))),
@@ -22,8 +21,13 @@ export function listedWarnings(
   };
 }
 
+/** An unreachable InfluxDB comes first, or its many consequences could push it off the list. */
+function rankOf({ code, impact }: Warning): number {
+  return code === 'influxdb-unreachable' ? -1 : impacts.indexOf(impact ?? warningKinds[code].impact);
+}
+
 function warningRecordOf(warning: Warning, shown: string, lastedMs: number): WarningRecord {
-  const { code, subjects, summary, text } = warning;
+  const { code, subjects, summary, text, explainedBy } = warning;
   const { severity = 'warning', impact, effect, remedy } = { ...warningKinds[code], ...warning };
   return {
     code,
@@ -36,5 +40,6 @@ function warningRecordOf(warning: Warning, shown: string, lastedMs: number): War
     impact,
     effect,
     remedy,
+    ...(explainedBy && { 'explained-by': [...explainedBy] }),
   };
 }

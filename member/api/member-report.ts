@@ -19,6 +19,8 @@ export const warningRecord = z.object({
   impact: z.enum(impacts).catch('risks'),
   effect: z.string(),
   remedy: z.string(),
+  /** The warnings that may have caused it, each by its code and one subject. Missing if the member doesn't say. */
+  'explained-by': z.array(z.object({ code: z.string(), name: z.string().exactOptional() })).exactOptional(),
 });
 
 export const memberReport = z.object({

@@ -11,6 +11,7 @@ import type { Task } from '../tasks/task.ts';
 import type { StatusSource } from './compose/status/status-watch.ts';
 import type { Obstacles } from './compose/status/task-routes.ts';
 import type { DefinedTask } from './compose/status/task-watch.ts';
+import { findInfluxCauses, type InfluxUser } from './influx-causes.ts';
 import type { Parts } from './services.ts';
 import { warningsOf } from './warnings.ts';
 
@@ -47,9 +48,21 @@ export function statusSource(parts: Parts): StatusSource {
     obstacles: obstaclesOf(parts),
     unmetNeed: parts.handlers.unmetNeed,
     settingsDigest: cachedSettingsDigest(parts),
+    influxCauses(warning) {
+      const users = warning.subjects.flatMap((id) => findInfluxUser(id, parts) ?? []);
+      return findInfluxCauses(warning, users, parts.live.current().influxdb);
+    },
     lacks: parts.lacks,
     load: () => ({ cpu: cpu(), 'memory-bytes': process.memoryUsage.rss() }),
   };
+}
+
+function findInfluxUser(id: string, { tasks, member }: Parts): InfluxUser | undefined {
+  const task = tasks.catalog().tasks.get(id);
+  const outline = tasks.view.runner.outline(id);
+  if (task === undefined || !outline) return undefined;
+
+  return { dbrps: task.dbrps, outline, losingNode: member.status.task(id)?.record.lostWrites?.node };
 }
 
 function outlineOfStopped({ id, script, vars }: Task, { language, nowNs }: Parts['tasks']['view']): Outline {

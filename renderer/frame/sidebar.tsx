@@ -2,7 +2,7 @@ import { ChevronsUpDown, Copy, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
 import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
-import { isTrouble } from '../../electron/contract/verdict/problem.ts';
+import { isTrouble, type Problem } from '../../electron/contract/verdict/problem.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
 import { listTaskIds } from '../shared/api/tasks.ts';
 import { useVerdict } from '../shared/verdict/use-verdict.ts';
@@ -37,7 +37,7 @@ export function Sidebar(): ReactElement {
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
   const tasks = useTaskCount(isLab && !isPast && !isNarrow);
-  const problems = useVerdict((verdict) => verdict.problems.filter(isTrouble).length);
+  const problems = useVerdict((verdict) => verdict.roots.filter(isTrouble).length);
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(isFiring ? { alerts: openWords(firing) } : {}),
@@ -241,9 +241,17 @@ function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined):
   }
   if (owner !== undefined && owner.tookOver !== null) return 'took over';
   if (owner !== undefined && owner.wait !== null) return 'holds 1';
-  const own = verdictOf(host).problems.filter((one) => isTrouble(one) && one.members.includes(member.name));
+  const own = verdictOf(host).roots.filter(
+    (root) => isTrouble(root) && isOwnProblem(root, member.name, host.members.length),
+  );
   if (own.length === 0 || host.exercise !== undefined || member.status !== 'alive') return null;
   return own.every(({ code }) => code === 'not-ready') ? 'not ready' : counted(own.length, 'problem');
+}
+
+/** What all members have is the cluster's problem, and Topology counts it. Each member gets ready by itself. */
+function isOwnProblem({ code, members }: Problem, name: string, memberCount: number): boolean {
+  const isShared = memberCount > 1 && members.length === memberCount && code !== 'not-ready';
+  return members.includes(name) && !isShared;
 }
 
 interface MemberLinkProps {

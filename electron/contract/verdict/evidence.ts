@@ -14,6 +14,8 @@ export interface Witness {
   /** What it believes about each member. This and its report are empty unless it answers. */
   readonly views: readonly MemberView[];
   readonly report: ShownReport | null;
+  /** The members' names, by the addresses that its warnings use for them. */
+  readonly namesByAddress?: LabMember['namesByAddress'];
   /** The app's last survey of an original or an older member, even if it no longer answers. */
   readonly survey?: Survey | undefined;
 }
@@ -33,13 +35,13 @@ export function evidenceOf({ members, topics }: Pick<HostState, 'members' | 'top
 }
 
 function toWitness(member: LabMember, members: HostState['members']): Witness {
-  const { name, process, processSince, seenAt, clusterId, report, survey } = member;
+  const { name, process, processSince, seenAt, clusterId, report, survey, namesByAddress } = member;
   const isReportCurrent = report !== null && (seenAt ?? Infinity) >= processSince;
   const answers = process === 'running' && isReportCurrent;
   if (!answers) return { name, answers, seenAt, clusterId, survey, views: [], report: null };
 
   const views = member.views.map((view) => ({ ...view, member: nameOf(members, view.member) }));
-  return { name, answers, seenAt, clusterId, survey, views, report: report ?? null };
+  return { name, answers, seenAt, clusterId, survey, namesByAddress, views, report: report ?? null };
 }
 
 /** When any of these members has last answered. The verdict has no clock, and takes this for the present. */

@@ -2,6 +2,7 @@
 import { fewNames } from '../../../member/base/few-names.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
+import type { CauseName } from '../../../member/health/warnings/warning.ts';
 
 /** How much a problem matters, worst first. A `note` doesn't affect the verdict. */
 export const weights = ['failing', 'at-risk', 'unknown', 'note'] as const;
@@ -20,6 +21,8 @@ export interface Problem {
   readonly detail: string;
   readonly effect: string;
   readonly remedy: string;
+  /** What may have caused it, if the member says so. */
+  readonly explainedBy?: readonly CauseName[];
 }
 
 /** Makes a problem. The fields that are not given are empty. */

@@ -1,6 +1,6 @@
 /** What a member has reported about itself. Times are by this computer's clock. Null is what a member before 0.6.0 doesn't say. */
 import { z } from 'zod';
-import { memberReport } from '../../../member/api/member-report.ts';
+import { memberReport, warningRecord } from '../../../member/api/member-report.ts';
 import { impacts } from '../../../member/health/warnings/warning-kind.ts';
 
 const reportedWarning = z.object({
@@ -14,6 +14,7 @@ const reportedWarning = z.object({
   impact: z.enum(impacts),
   effect: z.string(),
   remedy: z.string(),
+  explainedBy: warningRecord.shape['explained-by'],
 });
 
 export const shownReport = z.object({

@@ -51,9 +51,35 @@ export function isAboutUnwired(
 /** The problems that the answering members report themselves. */
 export function reportedProblems(answering: readonly Witness[]): readonly Problem[] {
   const warnings = answering.flatMap((witness) =>
-    witnessWarnings(witness).map((warning) => ({ ...warning, member: witness.name })),
+    witnessWarnings(witness).map((warning) => ({
+      ...warning,
+      summary: withMemberNames(warning, witness),
+      member: witness.name,
+    })),
   );
   return groupWarnings(warnings).map((group) => mergeWarnings(group, warnings, answering));
+}
+
+/** In these, an address is itself what is wrong, or may belong to a stranger. */
+const addressCodes: ReadonlySet<string> = new Set([
+  'address-misleads',
+  'same-member-id',
+  'second-cluster',
+  'too-old-to-join',
+  'subscription-failing',
+  'subscription-other',
+]);
+const addressInText = /(the member at |\bat )?((?:\[[\da-f:]+\]|[\w.-]+):\d+)\b/g;
+
+/** A warning's summary, with the members' names in place of their addresses. Members know each other only by those. */
+function withMemberNames({ code, summary }: ReportedWarning, { namesByAddress = {} }: Witness): string {
+  if (addressCodes.has(code)) return summary;
+
+  return summary.replaceAll(addressInText, (whole, lead: string | undefined, address: string) => {
+    const name = namesByAddress[address];
+    if (name === undefined) return whole;
+    return lead === 'at ' ? `of ${name}` : name;
+  });
 }
 
 function groupWarnings(warnings: readonly MemberWarning[]): readonly WarningGroup[] {
@@ -78,7 +104,7 @@ function mergeWarnings(
   answering: readonly Witness[],
 ): Problem {
   const widest = group.reduce((most, next) => (next.subjects.length > most.subjects.length ? next : most));
-  const { code, summary, impact, detail, effect, remedy } = widest;
+  const { code, summary, impact, detail, effect, remedy, explainedBy } = widest;
   const members = [...new Set(group.map(({ member }) => member))];
   const subjects = [...new Set(group.flatMap((warning) => warning.subjects))];
   const since = earliest(group.map((warning) => warning.since));
@@ -94,7 +120,15 @@ function mergeWarnings(
   const where = members.length === answering.length || impact === 'stops' ? '' : ` (on ${inList(members)})`;
   const text = sentenceOf(summary, who, where);
 
-  return problem(code, weight, text, { members, subjects, since, detail, effect, remedy });
+  return problem(code, weight, text, {
+    members,
+    subjects,
+    since,
+    detail,
+    effect,
+    remedy,
+    ...(explainedBy && { explainedBy }),
+  });
 }
 
 /** Whether a member can make up for what another one warns of. */

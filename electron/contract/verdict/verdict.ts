@@ -5,6 +5,7 @@
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { HostState } from '../state.ts';
 import { evidenceOf, type Evidence, type Witness } from './evidence.ts';
+import { foldProblems, type RootProblem } from './folding.ts';
 import { memberProblems } from './member-problems.ts';
 import { problem, weights, type Problem } from './problem.ts';
 import { reportedProblems } from './reported-problems.ts';
@@ -26,9 +27,11 @@ export const verdictWords = {
 export interface Verdict {
   readonly state: keyof typeof verdictWords;
   readonly words: string;
-  /** The worst problem. Null if the state is `good`. */
-  readonly cause: Problem | null;
-  /** Worst first, with the cause and the notes. */
+  /** The first of `roots`. Null if the state is `good`. */
+  readonly cause: RootProblem | null;
+  /** What people are shown: the problems and notes, with consequences folded under their causes. Worst first. */
+  readonly roots: readonly RootProblem[];
+  /** Every problem and note with its own weight, worst first. */
   readonly problems: readonly Problem[];
   /** How many rules have had data, but none lately. */
   readonly quiet: number;
@@ -48,22 +51,23 @@ export function judge(evidence: Evidence): Verdict {
   if (answering.length === 0) return unknownVerdict('No member is responding.', serverProblems(evidence.members));
 
   const problems = listProblems(evidence, answering);
+  const roots = foldProblems(problems, evidence.topics).sort((a, b) => byWeight(a, b) || rootRank(a) - rootRank(b));
   const quiet = Math.max(...answering.map(({ report }) => report?.tasks?.states?.['quiet'] ?? 0));
 
-  const [cause] = problems;
-  if (cause === undefined || cause.weight === 'note') {
-    return { state: 'good', words: verdictWords.good, cause: null, problems, quiet };
+  const [worst] = problems;
+  if (worst === undefined || worst.weight === 'note') {
+    return { state: 'good', words: verdictWords.good, cause: null, roots, problems, quiet };
   }
 
   const isCovered = problems.every(({ code, weight }) => weight === 'note' || coveredCodes.has(code));
-  const state = isCovered ? 'degraded' : cause.weight;
+  const state = isCovered ? 'degraded' : worst.weight;
 
-  const stopsOnlySome = isPartial(cause.code) || databaseCodes.has(cause.code);
+  const stopsOnlySome = isPartial(worst.code) || databaseCodes.has(worst.code);
   const mayHaveWorkingRule = answering.some(({ report }) => report?.tasks?.heard !== 0);
   const failsInPart = state === 'failing' && stopsOnlySome && mayHaveWorkingRule;
   const words = failsInPart ? 'Some alerts can’t be raised' : verdictWords[state];
 
-  return { state, words, cause, problems, quiet };
+  return { state, words, cause: roots[0] ?? null, roots, problems, quiet };
 }
 
 /** All problems, worst first. */
@@ -80,7 +84,16 @@ function listProblems(evidence: Evidence, answering: readonly Witness[]): readon
   );
 
   const problems = [...aboutMembers, ...aboutAlerts];
-  return problems.sort((a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight) || rankOf(a) - rankOf(b));
+  return problems.sort((a, b) => byWeight(a, b) || rankOf(a) - rankOf(b));
+}
+
+function byWeight(a: Problem, b: Problem): number {
+  return weights.indexOf(a.weight) - weights.indexOf(b.weight);
+}
+
+/** A cause comes as early as it or any of its consequences would. */
+function rootRank(root: RootProblem): number {
+  return Math.min(rankOf(root), ...root.consequences.map(rankOf));
 }
 
 /** Orders the problems of one weight. A missing member comes early, because it explains much. */
@@ -92,8 +105,9 @@ function rankOf({ code }: Problem): number {
 
 /** The verdict for a cluster that can't be judged. `why` is a sentence. */
 export function unknownVerdict(why: string, more: readonly Problem[] = []): Verdict {
-  const cause = problem('no-answer', 'unknown', why);
-  return { state: 'unknown', words: verdictWords.unknown, cause, problems: [cause, ...more], quiet: 0 };
+  const problems = [problem('no-answer', 'unknown', why), ...more];
+  const roots = foldProblems(problems, []);
+  return { state: 'unknown', words: verdictWords.unknown, cause: roots[0] ?? null, roots, problems, quiet: 0 };
 }
 
 const cachedVerdicts = new WeakMap<
@@ -123,5 +137,5 @@ export function quietText({ quiet }: Pick<Verdict, 'quiet'>): string {
 
 /** The headline and its cause, in one line. */
 export function verdictText(verdict: Verdict): string {
-  return `${verdict.words}. ${verdict.cause?.text ?? quietText(verdict)}`.trimEnd();
+  return `${verdict.words}. ${verdict.cause?.headline ?? quietText(verdict)}`.trimEnd();
 }

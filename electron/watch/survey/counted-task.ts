@@ -25,7 +25,7 @@ interface Reading {
 const keepingPoints: ReadonlySet<string> = new Set(['eval', 'default']);
 /** A node's name is its kind and a number. */
 const kindOf = (name: string): string => name.replace(/\d+$/, '');
-const isQuery = (name: string): boolean => /^query_?(flux)?$/i.test(kindOf(name));
+export const isQuery = (name: string): boolean => /^query_?(flux)?$/i.test(kindOf(name));
 /** Groups keep growing if they have risen in this many readings, by this much, and have not fallen. */
 const growing = { rises: 3, groups: 50, share: 0.1 };
 
@@ -181,7 +181,7 @@ function findNode(outline: KnownOutline | null, name: string | undefined): Outli
 }
 
 /** How often a node queries. 0 for a stream, and if that is unknown. */
-function queryIntervalMs(outline: KnownOutline | null, name: string): number {
+export function queryIntervalMs(outline: KnownOutline | null, name: string): number {
   return outline?.sources.find(({ node }) => node === name)?.everyMs ?? 0;
 }
 

@@ -45,3 +45,13 @@ test.each([
   }
   expect(figures.shown).toMatchObject({ startedAt, databases: { 'db.rp': 2 } });
 });
+
+test('knows the version after one reading without statistics, but no rate', async () => {
+  const figures = new ServerFigures();
+  const body = { version: '1.5.4', kapacitor: { b: ingress('db', 'cpu', 5) } };
+  await figures.read(
+    async () => ({ ok: true, value: { body, bytes: 0 } }),
+    () => 0,
+  );
+  expect(figures.shown).toEqual({ version: '1.5.4', startedAt: null, databases: null });
+});

@@ -101,7 +101,10 @@ export class ServerFigures {
     const startedAt = estimateStart(this.#first, reading);
     // The first rate is the average since the start. If that is unknown, it takes a second reading.
     const since = before?.at ?? startedAt;
-    if (since === null) return;
+    if (since === null) {
+      this.shown = { version: body.version, startedAt, databases: null };
+      return;
+    }
 
     const spanMs = Math.max(1, reading.at - since);
     const databases: Record<string, number> = {};

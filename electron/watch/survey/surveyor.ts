@@ -17,6 +17,7 @@ import {
 import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { SurveyedTask } from '../../contract/survey.ts';
 import type { ShownReport } from '../../contract/verdict/report.ts';
+import { InfluxOutage } from './influx-outage.ts';
 import { listCounters, listCountersAndErrors, type CountedTask, type SurveyReader } from './requests.ts';
 import { CountedHistory } from './counted-task.ts';
 import { DefinitionCache } from './definitions.ts';
@@ -47,6 +48,7 @@ const bytesPerSecond = 8_000;
 export class Surveyor {
   readonly #summaries = new WeakMap<readonly Route[], RouteSummary>();
   readonly figures = new ServerFigures();
+  readonly outage = new InfluxOutage();
   /** How often to read. It grows with the size of the list of tasks. */
   everyMs = usualEveryMs;
   readonly #now: () => number;
@@ -106,6 +108,8 @@ export class Surveyor {
     this.readAt = at;
     this.#aheadMs = serverAt - at;
     this.everyMs = Math.max(usualEveryMs, (1_000 * bytes) / bytesPerSecond);
+
+    this.outage.take(body.tasks, (id) => this.#definitions.get(id), at);
 
     const before = this.#tasks;
     this.#tasks = new Map();

@@ -54,6 +54,8 @@ export interface OutlinedNode {
   /** True if it is an alert node, or if one depends on its output. */
   readonly feedsAlert: boolean;
   readonly isQuiet: boolean;
+  /** The `[[influxdb]]` that it queries or writes to. Empty for the default one, and missing if it uses none. */
+  readonly influxdb?: string;
 }
 
 /** An alert node, and where it sends its alerts. */

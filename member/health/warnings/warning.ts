@@ -23,13 +23,34 @@ export interface Warning {
   readonly severity?: 'none' | 'warning' | 'critical';
   /** The warning that explains this one, if the member has it too. Both then share one alert. */
   readonly cause?: { readonly code: WarningCode; readonly name?: string };
+  /** The warnings under which the verdict may fold this one. Unlike `cause`, this changes no alert. */
+  readonly explainedBy?: readonly CauseName[];
 }
+
+/** Names a warning as the cause of another. Without `name`, any warning with the code is meant. */
+export interface CauseName {
+  readonly code: string;
+  readonly name?: string;
+}
+
+/** The codes of the warnings that an outage of InfluxDB can cause. */
+export const influxConsequences: ReadonlySet<string> = new Set<WarningCode>([
+  'no-data',
+  'data-awaited',
+  'data-overdue',
+  'task-failing',
+  'query-unanswered',
+  'output-lost',
+]);
 
 /**
  * Whether `candidate` explains the other warning. The cause's `name` is one of the candidate's subjects, or the
  * first part of its ID.
  */
-export function isCauseOf(candidate: Warning, { cause }: Pick<Warning, 'cause'>): boolean {
+export function isCauseOf(
+  candidate: Pick<Warning, 'subjects' | 'idParts'> & { readonly code: string },
+  { cause }: { readonly cause?: CauseName },
+): boolean {
   if (cause?.code !== candidate.code) return false;
   return cause.name === undefined || candidate.subjects.includes(cause.name) || candidate.idParts?.[0] === cause.name;
 }

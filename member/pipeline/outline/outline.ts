@@ -55,6 +55,7 @@ export function outlineOfDefinition(
       unit: node.parents.some((one) => unknown.has(one)) ? 'unknown' : unitOf(node),
       feedsAlert: feeding.has(node),
       isQuiet: node.isQuiet,
+      ...((node instanceof ScheduledQueryNode || node instanceof InfluxdbOutNode) && { influxdb: node.cluster }),
     })),
     alerts: nodes.filter((node) => node instanceof AlertNode).map((node) => alertOf(task, node, inputOf(node))),
     outputs: nodes.flatMap((node) => outputOf(node) ?? []),

@@ -190,9 +190,13 @@ function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyM
         : `${protocol}://${credentials(db)}${formatHostPort(host, port)}${path}`,
     ownsAddress:
       !isLoopback(host) || element.urls.every((url) => URL.canParse(url) && isLoopback(new URL(url).hostname)),
-    included: policies(element.subscriptions),
-    excluded: policies(element['excluded-subscriptions']),
+    ...subscriptionLists(element),
   };
+}
+
+/** The databases to which an `[[influxdb]]` section subscribes, and those that it leaves out. */
+export function subscriptionLists(element: Element): Pick<Wanted, 'included' | 'excluded'> {
+  return { included: policies(element.subscriptions), excluded: policies(element['excluded-subscriptions']) };
 }
 
 function policies(map: Readonly<Record<string, unknown>>): Record<string, readonly string[]> {

@@ -101,7 +101,7 @@ function addressOf(destination: string): string {
  * Exclusions always win. If `included` lists databases, only those are subscribed to. An empty policy list means all of
  * a database's policies.
  */
-function isWanted(db: string, rp: string, wanted: Wanted): boolean {
+export function isWanted(db: string, rp: string, wanted: Pick<Wanted, 'included' | 'excluded'>): boolean {
   if (names(wanted.excluded, db, rp)) return false;
   return Object.keys(wanted.included).length === 0 || names(wanted.included, db, rp);
 }

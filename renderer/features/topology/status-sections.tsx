@@ -24,7 +24,7 @@ const isAboutSample = ({ code, subjects }: Problem): boolean =>
 
 export function ProblemsSection(): ReactElement | null {
   const isLab = useIsLab();
-  const all = useVerdict(({ problems }) => problems).filter((one) => !(isLab && isAboutSample(one)));
+  const all = useVerdict(({ roots }) => roots).filter((one) => !(isLab && isAboutSample(one)));
   const unlisted = useHost(({ members }) => Math.max(0, ...members.map(({ report }) => report?.unlisted ?? 0)));
   const problems = all.filter(({ weight }) => weight !== 'note');
   if (isLab && all.length === 0) return null;
@@ -87,7 +87,7 @@ export function LossesSection(): ReactElement | null {
 
 export function MemberProblems({ name }: { readonly name: string }): ReactElement | null {
   // The rest of the inspector explains a member that is down or suspected.
-  const own = useVerdict(({ problems }) => problems).filter(
+  const own = useVerdict(({ roots }) => roots).filter(
     ({ code, members }) => members.includes(name) && code !== 'member-down' && code !== 'member-suspected',
   );
   return own.length === 0 ? null : (

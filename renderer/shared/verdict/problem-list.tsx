@@ -20,8 +20,13 @@ const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
 const mayBeIntended: ReadonlySet<string> = new Set(['task-cut-off', 'no-data', 'data-awaited']);
 const mostLinks = 3;
 
+type ListedProblem = Problem & { readonly consequences?: readonly Problem[] };
+
+const problemKey = ({ code, remedy, members, subjects, text }: Problem): string =>
+  [code, remedy, members[0], subjects[0] ?? text].join(' ');
+
 interface ProblemListProps {
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ListedProblem[];
   readonly label?: string;
   readonly mostShown?: number;
 }
@@ -33,10 +38,7 @@ export function ProblemList({ problems, label = 'Problems', mostShown = 4 }: Pro
     <>
       <ul aria-label={label} className="flex flex-col gap-2">
         {shown.map((one) => (
-          <ProblemItem
-            key={[one.code, one.remedy, one.members[0], one.subjects[0] ?? one.text].join(' ')}
-            problem={one}
-          />
+          <ProblemItem key={problemKey(one)} problem={one} />
         ))}
       </ul>
       {shown.length < problems.length && (
@@ -48,8 +50,8 @@ export function ProblemList({ problems, label = 'Problems', mostShown = 4 }: Pro
   );
 }
 
-function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
-  const { code, weight, text, members, subjects, since, detail, effect, remedy } = problem;
+function ProblemItem({ problem }: { readonly problem: ListedProblem }): ReactElement {
+  const { code, weight, text, members, subjects, since, detail, effect, remedy, consequences = [] } = problem;
   const now = useNow(5000);
   const count = useHost((host) => host.members.length);
   const facts = [
@@ -89,18 +91,61 @@ function ProblemItem({ problem }: { readonly problem: Problem }): ReactElement {
             </p>
           </details>
         )}
+        {consequences.length > 0 && (
+          <>
+            <p className="mt-1.5 text-2xs font-[550] text-ink-3">Because of this</p>
+            <ul aria-label="Consequences">
+              {consequences.map((consequence) => (
+                <Consequence key={problemKey(consequence)} problem={consequence} />
+              ))}
+            </ul>
+          </>
+        )}
       </div>
     </li>
   );
 }
 
-function TaskLinks({ ids }: { readonly ids: readonly string[] }): ReactElement | null {
+/** One line under its cause, which unfolds into the tasks that it concerns. */
+function Consequence({ problem }: { readonly problem: Problem }): ReactElement {
+  const { code, text, subjects, detail, effect, remedy } = problem;
+  const tasks = tasksOf(problem);
+
+  return (
+    <li data-problem={code}>
+      <details className="pl-3 text-ink-2">
+        <summary className="cursor-pointer list-outside py-1">
+          <Named text={text} />
+        </summary>
+        <p>
+          {effect} {remedy}
+        </p>
+        <TaskLinks ids={tasks} mostShown={tasks.length} />
+        {mayBeIntended.has(code) && (
+          <div className="py-1 empty:hidden">
+            <IntendedButton tasks={subjects} />
+          </div>
+        )}
+        <p className="font-mono text-2xs select-text">
+          <Named text={detail} />
+        </p>
+      </details>
+    </li>
+  );
+}
+
+interface TaskLinksProps {
+  readonly ids: readonly string[];
+  readonly mostShown?: number;
+}
+
+function TaskLinks({ ids, mostShown = mostLinks }: TaskLinksProps): ReactElement | null {
   const named = useRuleNames(ids.some(isFromChronograf));
   if (ids.length === 0) return null;
   const tasks = ids.map((id) => ({ id, name: named(id) })).sort((a, b) => a.name.localeCompare(b.name));
   return (
     <p className="flex flex-wrap gap-x-3">
-      {tasks.slice(0, mostLinks).map(({ id, name }) => (
+      {tasks.slice(0, mostShown).map(({ id, name }) => (
         <button
           key={id}
           type="button"

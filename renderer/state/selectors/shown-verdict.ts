@@ -11,7 +11,7 @@ export function shownVerdict({ host, connection }: World, now: number): Verdict 
   if (host === null || connection === 'lost' || staleFor(host, now) !== null) return outOfTouch;
   const verdict = verdictOf(host);
   if (host.exercise === undefined) return verdict;
-  const bare = forStudents.get(verdict) ?? { ...verdict, cause: null, problems: [] };
+  const bare = forStudents.get(verdict) ?? { ...verdict, cause: null, roots: [], problems: [] };
   forStudents.set(verdict, bare);
   return bare;
 }

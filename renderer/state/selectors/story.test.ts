@@ -135,7 +135,9 @@ describe('a split', () => {
     const members = apart([1, 4], [5], [2], [3]).map((member) =>
       member.name === two || member.name === three ? { ...member, ...crashed } : member,
     );
-    expect(told({ members })).toMatch('Alerts are not getting through. No owner of cpu-alerts is responding.');
+    expect(told({ members })).toMatch(
+      'Alerts are not getting through. kapacitor-2 is dead. No owner of cpu-alerts is responding.',
+    );
   });
 
   test('into three sides', () => {
@@ -293,7 +295,7 @@ describe('the first sentence says whether alerts are getting through', () => {
     const dead = [aView(two, 'dead'), aView(three, 'dead')];
     const members = [aMember(1, { views: dead }), aMember(2, crashed), aMember(3, crashed)];
     expect(headline({ members, alerts: [raised] })).toBe(
-      'Alerts are not getting through. No owner of cpu-alerts is responding.',
+      'Alerts are not getting through. kapacitor-2 is dead. No owner of cpu-alerts is responding.',
     );
   });
 

@@ -54,14 +54,16 @@ function verdictStory(scene: Scene, { state, words, cause, problems, quiet }: Ve
   const look = { tone, glyph: glyphs[state], remedy: remedyOf(cause) } as const;
   const head = [strong(`${words}.`)];
   // Originals tell nothing of gossip or of single alerts.
-  if (host.connection?.lacks.includes('alerts') === true) return { ...look, parts: [...head, ` ${cause?.text ?? ''}`] };
+  if (host.connection?.lacks.includes('alerts') === true)
+    return { ...look, parts: [...head, ` ${cause?.headline ?? ''}`] };
   const [flow, chosen] = [alertFlow(host, now), shownAlert(host, alertKey, now)];
   const news = chosen ?? flowStory(host, flow, now);
-  const isAboutMembers = cause !== null && aboutMembers.has(cause.code);
+  // If a missing member stops alerts, the headline says that, and not how gossip stands.
+  const isAboutMembers = cause !== null && state !== 'failing' && aboutMembers.has(cause.code);
   const why: MembersStory =
     cause === null
       ? { ...agreementStory(scene), ...(quiet > 0 && { parts: [quietText({ quiet })] }) }
-      : ((isAboutMembers ? troubleStory(scene) : null) ?? wrong(glyphs[state], [cause.text]));
+      : ((isAboutMembers ? troubleStory(scene) : null) ?? wrong(glyphs[state], [cause.headline]));
   if (host.exercise !== undefined) return { ...look, parts: head };
   // A heartbeat is delivered while half a cluster is dead, so on a connection no news stands in for the verdict.
   const isLed = host.connection !== null && chosen === null;

@@ -20,7 +20,7 @@ const withoutRow: ReadonlySet<string> = new Set([
 ]);
 
 export function useRowlessProblems(): readonly Problem[] {
-  return useVerdict(({ problems }) => problems).filter((one) => isTrouble(one) && withoutRow.has(one.code));
+  return useVerdict(({ roots }) => roots).filter((one) => isTrouble(one) && withoutRow.has(one.code));
 }
 
 export function RowlessProblems(): ReactElement | null {

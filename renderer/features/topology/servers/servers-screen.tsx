@@ -60,7 +60,7 @@ export function ServersScreen(): ReactElement {
 }
 
 function Findings(): ReactElement {
-  const all = useVerdict(({ problems }) => problems);
+  const all = useVerdict(({ roots }) => roots);
   const isRead = useHost(({ members }) =>
     members.every(({ process, survey }) => process !== 'running' || survey?.error === null),
   );
