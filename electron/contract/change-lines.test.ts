@@ -46,3 +46,15 @@ test.each([
   const merged = changeLines(new Map(Object.entries({ a: a.toReversed(), b: b.toReversed() })));
   expect(merged.map(({ text, isLoss }) => (isLoss ? `!${text}` : text))).toEqual(lines);
 });
+
+test('an edit that disables its task is one change, and also a loss until the task is enabled', () => {
+  const task = { time: '2027-01-01T00:00:00Z', kind: 'task', subject: 'disk' };
+  const edit = [
+    { ...task, act: 'disabled' },
+    { ...task, act: 'changed', fields: ['script', 'status'] },
+  ];
+  const changed = { text: 'Somebody changed the task disk (script, status).', isLoss: false };
+
+  expect(changeLines(new Map([['a', [{ ...task, act: 'enabled' }, ...edit]]]))).toMatchObject([changed]);
+  expect(changeLines(new Map([['a', edit]]))).toMatchObject([changed, { isLoss: true }]);
+});

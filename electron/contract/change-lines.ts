@@ -80,11 +80,12 @@ function withReloads(changes: readonly MemberChange[]): readonly MemberChange[] 
   });
 }
 
-/** A save reloads its task. For a shared task, that is one line. Oldest first. */
+/** A save reloads its task. That is one line for a shared task, and if the save itself has disabled it. Oldest first. */
 function asSaves(changes: readonly MemberChange[]): readonly MemberChange[] {
   return changes.filter((change, at) => {
     const saved = changes[at - 1];
-    if (change.act !== 'reloaded' || saved?.act !== 'changed' || saved.shared !== true) return true;
+    if (change.act !== 'reloaded' || saved?.act !== 'changed') return true;
+    if (saved.shared !== true && saved.fields?.includes('status') !== true) return true;
     return thingOf(saved) !== thingOf(change) || Date.parse(change.time) - Date.parse(saved.time) >= reloadMs;
   });
 }

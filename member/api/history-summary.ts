@@ -38,6 +38,8 @@ export const historySummary = z.object({
   /** As in a page of the history. */
   members: z.record(z.string(), z.string()),
   'not-asked': z.array(z.object({ member: z.string(), reason: z.string() })),
+  /** Set if the member doesn't have the task that was asked for. */
+  warnings: z.array(z.string()).optional(),
 });
 
 export type HistorySummary = z.infer<typeof historySummary>;

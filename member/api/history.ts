@@ -94,6 +94,8 @@ export const historyPage = z.object({
   members: z.record(z.string(), z.string()),
   /** What only these members know is missing. */
   'not-asked': z.array(z.object({ member: z.string(), reason: z.string() })),
+  /** Set if the member doesn't have the task that was asked for. */
+  warnings: z.array(z.string()).optional(),
 });
 
 /** The response to `POST /alerts/send-again` with `refused`. */

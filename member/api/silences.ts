@@ -50,6 +50,9 @@ export const silenceView = z.object({
 
 export const silenceList = z.object({ silences: z.array(silenceView), warnings: z.array(z.string()) });
 
+/** The response to a new silence also has the fields of `silenceView`. */
+export const savedSilence = z.object({ warnings: z.array(z.string()).default([]) });
+
 /** What a group of the acknowledged alerts will still send. */
 const groupOutlook = z.object({
   topic: z.string(),

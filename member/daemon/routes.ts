@@ -1,6 +1,7 @@
 /** The routes of a member's HTTP API, each with the parts that answer it. */
 import { randomUUID } from 'node:crypto';
 import { since } from '../base/cluster-version.ts';
+import { namedTask } from '../base/rule-name.ts';
 import { warningTexts } from '../health/warnings/warning.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../api/paths.ts';
@@ -43,10 +44,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
   const { options, member, tasks, live, handlers } = parts;
   const { log } = options;
   const changes = savedChanges(member, parts.enduring);
-  const serviceTests = createServiceTests(() => live.current(), {
-    ...parts,
-    onTested: (test, error) => member.status.noteServiceTest(test, error),
-  });
+  const namedTasks = () => Array.from(tasks.catalog().tasks.values(), namedTask);
   const routes: Route[] = [
     ...writeRoutes(writes),
     ...taskRoutes(
@@ -57,9 +55,9 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     intendedRoute((intended) => member.status.accept(intended)),
     ...carriedAlertRoutes(tasks),
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
-    ...historyRoutes(member.history, member.status),
+    ...historyRoutes(member.history, member.status, namedTasks),
     loginRoute,
-    ...silenceRoutes(member.silences, member.topics),
+    ...silenceRoutes(member.silences, member.topics, namedTasks),
     ...handlerTestRoutes({
       ...handlers,
       globalKinds: () => globalHandlers(live.current()).map(({ kind }) => kind),
@@ -76,7 +74,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     ...configRoutes(live),
     ...userRoutes(parts.access),
     ...storageRoutes(options.store),
-    ...serviceTestRoutes(serviceTests),
+    ...ownServiceTestRoutes(parts),
     ...recordingRoutes(parts.recordings.recordings),
     ...replayRoutes(parts.recordings.replays),
     ...logRoutes({ log, newId: randomUUID }),
@@ -109,6 +107,14 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     }),
   ];
   return routes;
+}
+
+function ownServiceTestRoutes(parts: Parts): readonly Route[] {
+  const tests = createServiceTests(() => parts.live.current(), {
+    ...parts,
+    onTested: (test, error) => parts.member.status.noteServiceTest(test, error),
+  });
+  return serviceTestRoutes(tests);
 }
 
 function ownClusterRoutes(parts: Parts, changes: ReturnType<typeof savedChanges>): readonly Route[] {

@@ -19,7 +19,7 @@ export const alertFilters = [
   option('until', 'TIME', 'the same, for the end'),
   option('topic', 'PATTERN', 'the topic of the alerts; * stands for any text'),
   option('id', 'PATTERN', 'the ID of the alerts'),
-  option('task', 'PATTERN', 'the task that raises the alerts'),
+  option('task', 'PATTERN', 'the task that raises the alerts, by its ID or its exact name'),
   option('tag', 'NAME=PATTERN', 'a tag of the alerts; may be repeated, as for a silence'),
 ];
 const filters = [
@@ -43,6 +43,7 @@ export const history: Command = {
     // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
     const page = connection.objectIn(reply, `GET ${historyPath}`) as unknown as HistoryPage;
     out(bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));
+    for (const warning of page.warnings ?? []) warn(warning);
     if (page['complete-from'] !== undefined)
       warn(
         `the history is complete only from ${page['complete-from']}, because the members that had the rest are gone`,

@@ -16,7 +16,7 @@ import { acknowledge, authorOf, authorOption } from './alerts.ts';
 const options = [
   option('topic', 'PATTERN', 'the topic of the alerts; * stands for any text'),
   option('id', 'PATTERN', 'the ID of the alerts'),
-  option('task', 'PATTERN', 'the task that raises the alerts'),
+  option('task', 'PATTERN', 'the task that raises the alerts, by its ID or its exact name'),
   option(
     'tag',
     'NAME=PATTERN',

@@ -38,6 +38,7 @@ export const summary: Command = {
     const answer = connection.objectIn(reply, `GET ${summaryPath}`) as unknown as HistorySummary;
     if (bool.has('json')) out(`${JSON.stringify(answer, null, 2)}\n`);
     else out(bool.has('csv') ? summaryCsv(answer) : summaryText(answer));
+    for (const warning of answer.warnings ?? []) warn(warning);
     for (const gap of summaryGaps(answer, localDate)) warn(gap);
   },
 };

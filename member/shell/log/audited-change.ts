@@ -22,8 +22,20 @@ const longestText = 200;
 
 const clipped = (text = ''): string => text.slice(0, longestText);
 
+const definingFields: ReadonlySet<string> = new Set(['script', 'vars', 'template-id', 'dbrps']);
+
+/** What a request has changed, in order. Chronograf edits a rule and disables it in one request, and then enables it. */
+export function changesOf(entry: AuditEntry): readonly AuditedChange[] {
+  const change = changeOf(entry);
+  if (change === null) return [];
+
+  const fields = clipped(entry.details['fields']).split(',');
+  const isEdit = entry.action.startsWith('PATCH') && fields.some((field) => definingFields.has(field));
+  return isEdit && change.act === 'disabled' ? [{ ...change, act: 'changed', fields }, change] : [change];
+}
+
 /** Null for a request that has changed nothing. */
-export function changeOf({ user, action, details, result }: AuditEntry): AuditedChange | null {
+function changeOf({ user, action, details, result }: AuditEntry): AuditedChange | null {
   const [, method, whole = ''] = /^(POST|PUT|PATCH|DELETE) (.*)/s.exec(action) ?? [];
   const path = whole.replace(previewPath, '').replace(basePath, '');
   if (method === undefined || result !== 'done' || toldElsewhere.test(path)) return null;

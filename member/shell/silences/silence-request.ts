@@ -7,6 +7,7 @@ import type { SilenceRequest } from '../../api/silences.ts';
 import { parseGoDuration } from '../../base/duration.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { resolveTaskName, type NamedTask } from '../../base/rule-name.ts';
 import { isObject, list, matching, record, shape, text, type Check } from '../../base/shape.ts';
 import { isZone } from '../../base/time-zone.ts';
 import { matchProblem } from './silence-match.ts';
@@ -65,10 +66,12 @@ export interface NewSilence {
   readonly replaces: string | undefined;
 }
 
+/** The name of one of the `tasks` becomes its ID here, so that a later rename doesn't change what the silence means. */
 export function readSilence(
   body: unknown,
   wallMs: number,
   firing: () => readonly Matched[],
+  tasks: readonly NamedTask[] = [],
 ): Result<NewSilence, string> {
   const problem = request(body, 'silence');
   if (problem !== null) return err(problem);
@@ -76,8 +79,10 @@ export function readSilence(
   // The check above guarantees the type.
   const given = body as SilenceRequest;
   const { topic, id, task, tags, 'tags-in': among, 'tags-not-in': except } = given.match;
+  const taskId = resolveTaskName(task ?? '', tasks);
+  if (!taskId.ok) return err(`silence.match: ${taskId.error}`);
   const lists = { 'tags-in': among ?? {}, 'tags-not-in': except ?? {} };
-  const match = { topic: topic ?? '', id: id ?? '', task: task ?? '', tags: tags ?? {}, ...lists };
+  const match = { topic: topic ?? '', id: id ?? '', task: taskId.value, tags: tags ?? {}, ...lists };
   const unclear = matchProblem(match, firing);
   if (unclear !== undefined) return err(`silence.match: ${unclear}`);
   const schedule = scheduleOf(given, wallMs);

@@ -1,6 +1,7 @@
 /** Shows the rules that Chronograf has made by their names, wherever a text has their IDs. */
 import { useCallback, useMemo, type ReactElement } from 'react';
-import { mentionsRule, withRuleNames } from '../../../member/base/rule-name.ts';
+import type { Result } from '../../../member/base/result.ts';
+import { mentionsRule, withRuleNames, namedTask, resolveTaskName } from '../../../member/base/rule-name.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useWorldParts } from '../app/lab-context.tsx';
@@ -16,11 +17,27 @@ function byId<T extends { readonly id: string }>(tasks: readonly T[]): ReadonlyM
 }
 
 /** Only its script knows such a name. So the scripts of a server that is not surveyed are read, if `isNeeded`. */
-export function useRuleNames(isNeeded: boolean): (text: string) => string {
+function useTaskLists(isNeeded: boolean) {
   const surveyed = useWorldParts(({ host }) => host?.members.flatMap(({ name, survey }) => (survey ? name : [])) ?? []);
   const surveys = useWorldParts(({ host }) => (isNeeded && host?.members.flatMap(({ survey }) => survey ?? [])) || []);
   const catalogs = useCatalogs(useAnswering().filter((name) => isNeeded && !surveyed.includes(name)));
   const lists = useMemo(() => [...catalogs.values()].map(({ tasks }) => tasks), [catalogs]);
+  return { lists, surveys };
+}
+
+/** The ID of the task that has exactly this name. Any other text stays as it is, and an ambiguous name is an error. */
+export function useResolvedTask(text: string): Result<string, string> {
+  const { lists, surveys } = useTaskLists(text !== '' && !text.includes('*'));
+  const tasks = useMemo(
+    () => [...lists.flat().map(namedTask), ...surveys.flatMap((survey) => survey.tasks)],
+    [lists, surveys],
+  );
+  return resolveTaskName(text, tasks);
+}
+
+/** Returns a function that replaces the IDs in a text with names. */
+export function useRuleNames(isNeeded: boolean): (text: string) => string {
+  const { lists, surveys } = useTaskLists(isNeeded);
   return useCallback(
     (text) =>
       withRuleNames(text, (id) => {

@@ -137,7 +137,7 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   };
   const run = await ProjectRun.start(project, startMs, witness, content.zone);
   const { lone } = run;
-  const silenced = await addSilences(test, run, startMs);
+  const silenced = await addSilences(test, project, run, startMs);
   if (!silenced.ok) return silenced;
   let endMs = writes.value.at(-1)?.atMs ?? startMs;
   for (const { task, query, stopMs, batch } of answers.value)
@@ -168,11 +168,17 @@ export async function playProject(test: ProjectTest, content: ProjectTestContent
   return unreadable === undefined ? ok({ run, sent, seen, writes: writes.value, raising, fields }) : err(unreadable);
 }
 
-async function addSilences(test: ProjectTest, { lone }: ProjectRun, startMs: number): Promise<Result<void, string>> {
+async function addSilences(
+  test: ProjectTest,
+  { names }: RunnableProject,
+  { lone }: ProjectRun,
+  startMs: number,
+): Promise<Result<void, string>> {
   for (const given of test.silences) {
     const typed = requestOfTyped(given);
     if (!typed.ok) return typed;
-    const read = readSilence({ reason: 'declared in the test', author: 'the test', ...typed.value }, startMs, () => []);
+    const request = { reason: 'declared in the test', author: 'the test', ...typed.value };
+    const read = readSilence(request, startMs, () => [], names);
     if (!read.ok) return read;
     const made = await lone.finish(
       lone.member.silences.add(read.value.silence, { login: '', author: read.value.author }),

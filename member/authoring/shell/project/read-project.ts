@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import { posix } from 'node:path';
 import type { IgnoredFile, Project, ProjectFile, ProjectRequest } from '../../../api/project.ts';
+import { namedTask } from '../../../base/rule-name.ts';
 import { conflictIn } from '../../../base/text-checks.ts';
 import type { CheckOptions } from '../../../pipeline/check/finding.ts';
 import { isProjectTest, readProjectTest } from '../../script-tests/project-test.ts';
@@ -100,7 +101,7 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
       })
       .map((file) => withWrittenBackTraps(withSideloadTraps(dir, file))),
     ...handlers.map((file) => (isWanted(file) ? checkHandler(file) : file)),
-    ...of('silence').filter(isWanted).map(readSilenceFile),
+    ...readWindows(of('silence').filter(isWanted), scripts),
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
@@ -277,4 +278,9 @@ function withoutDuplicates(files: readonly CheckedFile[], includesScripts: boole
     const rival = earlier.find((other) => stemOf(other.path) !== stemOf(path) || isScript(other) === isScript(file));
     return rival === undefined ? file : broken(file, `${rival.path} already defines the ${kind} ${name.id}`);
   });
+}
+
+function readWindows(sources: readonly Source[], { tasks }: Scripts): readonly CheckedFile[] {
+  const names = tasks.map(({ path, text }) => namedTask({ id: idOf(path), script: text }));
+  return sources.map((source) => readSilenceFile(source, names));
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectFolder } from '../../../shell/testing/project-folder.ts';
 import { readProject } from './read-project.ts';
+import { runnableProject } from './runnable-project.ts';
 
 const head = 'match: { tags: { host: db-01 } }\nreason: backup\n';
 const weekly = 'weekly:\n  days: [fri-sun]\n  from: 22:00\n  to: 4:00\n  zone: Europe/Berlin\n';
@@ -73,4 +74,13 @@ test.each([
   ['2027-01-09T20:00Z', '2027-01-09T20:00'],
 ])('reads the start %j', (typed, start) => {
   expect(read(`${head}for: 2h\nstart: ${typed}`).silence.start).toBe(`${start}:00.000Z`);
+});
+
+test("keeps a rule's name for the plan, and resolves it for tests and backtests", () => {
+  const dir = projectFolder({
+    'tasks/chronograf-v1-a.tick': `dbrp "d"."r"\nvar name = 'Disk [prod]'\nstream|from()|alert().id(name).crit(lambda: TRUE)`,
+    'silences/backup.yaml': `match: { task: 'Disk [prod]' }\nreason: backup\n${weekly}`,
+  });
+  expect(readProject(dir).files.find(({ kind }) => kind === 'silence').silence.match.task).toBe('Disk [prod]');
+  expect(runnableProject(dir, {}).value.silences[0].silence.match.task).toBe('chronograf-v1-a');
 });

@@ -6,15 +6,17 @@ import type { Silence } from '../../../alerts/model/silence.ts';
 import type { ProjectSilence } from '../../../api/project.ts';
 import { isSilenceName, projectAuthor } from '../../../base/project-silence.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
+import type { NamedTask } from '../../../base/rule-name.ts';
 import { isObject } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import { readSilence, type NewSilence } from '../../../shell/silences/silence-request.ts';
 import { requestOfTyped } from '../../../shell/silences/typed-silence.ts';
 import { broken, documentOf, fileOf, idOf, skippedParts, type CheckedFile, type Source } from './source-file.ts';
 
-export function readSilenceFile(source: Source): CheckedFile {
+/** `tasks` are the project's own. The name of one may have characters that a pattern must not have. */
+export function readSilenceFile(source: Source, tasks: readonly NamedTask[]): CheckedFile {
   const [document, name] = [documentOf({ ...source, text: withQuotedMatch(source.text) }), idOf(source.path)];
-  const silence = document.ok ? silenceIn(plainJson(document.value), name) : document;
+  const silence = document.ok ? silenceIn(plainJson(document.value), name, tasks) : document;
   if (!silence.ok) return broken(source, silence.error);
   const isExpired = windowAt(silence.value, Date.now()) === null;
   return { ...fileOf(source, null, skippedParts(source)), silence: written(name, silence.value), isExpired };
@@ -37,18 +39,21 @@ function withQuotedMatch(text: string): string {
 }
 
 /** A file means the same whenever it is read, so one that has expired is still valid. */
-export function asSilence({ name, ...request }: ProjectSilence): Result<NewSilence, string> {
-  return read(request, name);
+export function asSilence(
+  { name, ...request }: ProjectSilence,
+  tasks: readonly NamedTask[],
+): Result<NewSilence, string> {
+  return read(request, name, tasks);
 }
 
-function read(request: object, name: string): Result<NewSilence, string> {
-  const silence = readSilence({ ...request, author: projectAuthor({ name }) }, 0, () => []);
+function read(request: object, name: string, tasks: readonly NamedTask[]): Result<NewSilence, string> {
+  const silence = readSilence({ ...request, author: projectAuthor({ name }) }, 0, () => [], tasks);
   return silence.ok
     ? silence
     : err(silence.error.replace(/^silence(?:\.|: )/, '').replace(', and no firing alert has it', ''));
 }
 
-function silenceIn(document: unknown, name: string): Result<Silence, string> {
+function silenceIn(document: unknown, name: string, tasks: readonly NamedTask[]): Result<Silence, string> {
   if (!isSilenceName(name)) return err("its name may have only letters, digits, '-', '_' and '.', and at most 100");
   if (!isObject(document)) return err('it must have match, reason, and either weekly or start and end');
   const foreign = ['author', 'replaces'].find((key) => Object.hasOwn(document, key));
@@ -57,8 +62,13 @@ function silenceIn(document: unknown, name: string): Result<Silence, string> {
   if (!has('start') && (has('for') || (has('end') && !has('weekly'))))
     return err('give start too, or the window would depend on when it is applied');
   const request = requestOfTyped(document);
-  const made = request.ok ? read(request.value, name) : request;
-  return made.ok ? ok(made.value.silence) : made;
+  const made = request.ok ? read(request.value, name, tasks) : request;
+  if (!made.ok) return made;
+
+  // The task stays as it is written, because a plan resolves its name among the cluster's tasks too.
+  const { silence } = made.value;
+  const task = isObject(document['match']) ? document['match']['task'] : undefined;
+  return ok(typeof task === 'string' ? { ...silence, match: { ...silence.match, task } } : silence);
 }
 
 function written(name: string, { match, startMs, endMs, weekly, reason }: Silence): ProjectSilence {

@@ -2,6 +2,7 @@
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { ProjectFile } from '../../../api/project.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
+import { namedTask, type NamedTask } from '../../../base/rule-name.ts';
 import { localZone } from '../../../base/time-zone.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import { definePipeline } from '../../../pipeline/define.ts';
@@ -28,6 +29,8 @@ export interface RunnableProject {
   readonly tasks: readonly RunnableTask[];
   /** The IDs of the others. */
   readonly disabled: readonly string[];
+  /** What people call each task, enabled or not. */
+  readonly names: readonly NamedTask[];
   /** `${NAME}` stays as it is written wherever a handler can have that. */
   readonly handlers: readonly HandlerSpec[];
   /** The same, with every `${NAME}`. */
@@ -86,11 +89,13 @@ export function runnableProject(
   });
   const writtenHandlers = bodies('handler') as readonly HandlerSpec[];
   const handlers = writtenHandlers.map(withExampleValues);
-  const windows = files.flatMap(({ silence }) => (silence === undefined ? [] : [asSilence(silence)]));
+  const names = (bodies('task') as readonly TaskBody[]).map(namedTask);
+  const windows = files.flatMap(({ silence }) => (silence === undefined ? [] : [asSilence(silence, names)]));
   const silences = windows.flatMap((read) => (read.ok ? [read.value] : []));
   return ok({
     tasks,
     disabled: [...new Set(disabled)],
+    names,
     handlers,
     writtenHandlers,
     silences,

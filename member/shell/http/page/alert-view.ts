@@ -187,12 +187,13 @@ function isSent({ kind, outcome }: HandlerResult): boolean {
   return outcome === 'accepted' && !forwardingKinds.has(kind);
 }
 
-function tagSection({ topic, id, task, tags }: AlertFacts): Html {
+function tagSection({ topic, id, task, taskName, tags }: AlertFacts): Html {
+  const shownTask = taskName === task ? task : `${taskName} (${task})`;
   const row = ([name, value]: readonly [string, string]): Html =>
     markup`<dt>${clipped(name, 80)}</dt><dd><code>${clipped(value, 400)}</code></dd>`;
   const rows = fitting(Object.entries(tags), mostBytes.tags, row, (count) => row(['…', `and ${count} more`]));
   return markup`${rows.length > 0 && markup`<dl class="card">${rows}</dl>`}
-    <dl class="card">${row(['ID', id])}${row(['Topic', topic])}${task !== '' && row(['Task', task])}</dl>`;
+    <dl class="card">${row(['ID', id])}${row(['Topic', topic])}${task !== '' && row(['Task', shownTask])}</dl>`;
 }
 
 function historySection(history: HistoryPage | null, nowMs: number): Part {

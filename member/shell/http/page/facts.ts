@@ -41,6 +41,8 @@ export interface GroupFacts {
 }
 
 export interface AlertFacts extends Matched {
+  /** What people call its task. */
+  readonly taskName: string;
   readonly firing: Firing | undefined;
   /** Undefined if only the history knows the alert, as when its task runs on other members. */
   readonly state: SeenState | undefined;
@@ -144,6 +146,7 @@ export async function alertFacts(
     : undefined;
   return {
     ...alert,
+    taskName: api.status.task(alert.task)?.name ?? alert.task,
     results,
     behind: own.length > 0 || changes.length === 0 ? handlersBehind(api, cluster, { ...alert, firing, results }) : [],
     outlooks: firing?.acknowledgement === undefined ? [] : api.topics.groupsOf([alert]),

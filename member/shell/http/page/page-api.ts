@@ -18,6 +18,7 @@ export interface PageApi {
       readonly handler: string;
     }): OperationError | null;
   };
+  readonly status: { task(id: string): { readonly name?: string } | undefined };
   clusterView(): ClusterView;
   /** Whether this member still has to find its cluster, or to catch up with it. */
   isBehind(): boolean;

@@ -15,6 +15,7 @@ import type { Sent } from '../../../api/routes/route.ts';
 import { historyOutcomes } from '../../../base/history-words.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { parseRfc3339 } from '../../../base/rfc3339.ts';
+import { resolveTaskName, unknownTaskWarnings, type NamedTask } from '../../../base/rule-name.ts';
 import { flag, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import type { Query } from '../../network/query.ts';
@@ -42,35 +43,42 @@ export interface HistoryRoutesApi {
 export function historyRoutes(
   api: HistoryRoutesApi,
   members: { events(fromMs: number, untilMs: number): MemberEvents },
+  listTasks: () => readonly NamedTask[],
 ): readonly Route[] {
+  const tasksFor = (query: Query) => (query.get('task') === '' ? [] : listTasks());
+
   return [
     {
       method: 'GET',
       pattern: basePath + historyPath,
       async handle({ query, hidesSecrets, hasLeft }) {
-        const search = readSearch(query, api.wallMs(), ofPage);
+        const tasks = tasksFor(query);
+        const search = readSearch(query, api.wallMs(), ofPage, tasks);
         if (!search.ok) return failure(400, search.error);
         const page = await api.page(search.value, hasLeft);
         if (page === null) return failure(408, 'the client has closed the connection');
-        return quickJson(hidesSecrets === true ? withoutSecrets(page) : page);
+        const answer = withTaskWarning(page, search.value, tasks);
+        return quickJson(hidesSecrets === true ? withoutSecrets(answer) : answer);
       },
     },
     {
       method: 'GET',
       pattern: basePath + summaryPath,
       async handle({ query, hasLeft }) {
-        const search = readSearch(query, api.wallMs(), ofSummary);
+        const tasks = tasksFor(query);
+        const search = readSearch(query, api.wallMs(), ofSummary, tasks);
         if (!search.ok) return failure(400, search.error);
         const focus = { handler: query.get('handler') || undefined, by: query.get('by') || undefined };
         const summary = await api.summary(search.value, hasLeft, focus);
-        return summary === null ? failure(408, 'the client has closed the connection') : quickJson(summary);
+        if (summary === null) return failure(408, 'the client has closed the connection');
+        return quickJson(withTaskWarning(summary, search.value, tasks));
       },
     },
     {
       method: 'GET',
       pattern: basePath + eventsPath,
       handle({ query, hidesSecrets }) {
-        const search = readSearch(query, api.wallMs(), ofEvents);
+        const search = readSearch(query, api.wallMs(), ofEvents, []);
         if (!search.ok) return failure(400, search.error);
         const page = members.events(search.value.fromMs, search.value.before.ms);
         return quickJson(hidesSecrets === true ? { ...page, changes: page.changes.map(withoutUsers) } : page);
@@ -78,6 +86,15 @@ export function historyRoutes(
     },
     { method: 'POST', pattern: basePath + sendAgainPath, handle: (exchange) => sendAgain(exchange, api) },
   ];
+}
+
+function withTaskWarning<T extends HistoryPage | HistorySummary>(
+  answer: T,
+  { match }: Search,
+  tasks: readonly NamedTask[],
+): T {
+  const warnings = unknownTaskWarnings(match.task, tasks);
+  return warnings.length === 0 ? answer : { ...answer, warnings };
 }
 
 /** The names of users need the permission that the log needs. */
@@ -111,7 +128,7 @@ const ofSummary: Form = {
 };
 
 /** A filter that is ignored would give an answer that looks right, so anything doubtful is refused. */
-function readSearch(query: Query, wallMs: number, form: Form): Result<Search, string> {
+function readSearch(query: Query, wallMs: number, form: Form, tasks: readonly NamedTask[]): Result<Search, string> {
   for (const [name] of query.entries()) {
     if (!form.filters.includes(name) && !form.others.includes(name))
       return err(`unknown parameter ${JSON.stringify(name)}; the filters are ${form.filters.join(', ')}`);
@@ -131,7 +148,9 @@ function readSearch(query: Query, wallMs: number, form: Form): Result<Search, st
   if (since.value >= until.value) return err('since must be earlier than until');
   const before = query.get('before') === '' ? startOf(until.value) : readPosition(query.get('before'));
   if (before === undefined) return err('invalid before: it must be the "next" of an earlier response');
-  const match = packMatch({ topic: query.get('topic'), id: query.get('id'), task: query.get('task'), ...tags.value });
+  const task = resolveTaskName(query.get('task'), tasks);
+  if (!task.ok) return task;
+  const match = packMatch({ topic: query.get('topic'), id: query.get('id'), task: task.value, ...tags.value });
   return ok({ kind: 'history', match, outcome, fromMs: since.value, before });
 }
 

@@ -6,8 +6,15 @@ import type { firingList, FiringAlert, RefusedRecoveries } from '../../../api/fi
 import type { OperationError } from '../../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../../api/paths.ts';
 import type { Sent } from '../../../api/routes/route.ts';
-import type { acknowledgementList, silenceList, GroupOutlook, SilenceView } from '../../../api/silences.ts';
+import type {
+  acknowledgementList,
+  savedSilence,
+  silenceList,
+  GroupOutlook,
+  SilenceView,
+} from '../../../api/silences.ts';
 import type { Result } from '../../../base/result.ts';
+import { unknownTaskWarnings, type NamedTask } from '../../../base/rule-name.ts';
 import { list, text } from '../../../base/shape.ts';
 import { plainJson } from '../../../base/wire-value.ts';
 import { authorCheck, exactly, lengthOf, optional, readSilence } from '../../silences/silence-request.ts';
@@ -33,7 +40,11 @@ export interface FiringRoutesApi {
   groupsOf(alerts: Alerts): readonly GroupOutlook[];
 }
 
-export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): readonly Route[] {
+export function silenceRoutes(
+  api: SilenceRoutesApi,
+  topics: FiringRoutesApi,
+  listTasks: () => readonly NamedTask[],
+): readonly Route[] {
   const ending = (path: string, kind: 'silence' | 'acknowledgement'): Route => ({
     method: 'DELETE',
     pattern: `${basePath}${path}/`,
@@ -58,7 +69,7 @@ export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): r
       pattern: basePath + silencesPath,
       handle: () => quickJson({ silences: api.list(), warnings: api.warnings() } satisfies Sent<typeof silenceList>),
     },
-    { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics) },
+    { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics, listTasks()) },
     ending(silencesPath, 'silence'),
     {
       method: 'POST',
@@ -69,17 +80,26 @@ export function silenceRoutes(api: SilenceRoutesApi, topics: FiringRoutesApi): r
   ];
 }
 
-async function add(exchange: Exchange, api: SilenceRoutesApi, topics: FiringRoutesApi): Promise<PlainReply> {
+async function add(
+  exchange: Exchange,
+  api: SilenceRoutesApi,
+  topics: FiringRoutesApi,
+  tasks: readonly NamedTask[],
+): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
   let alerts: readonly Matched[] | undefined;
   const matched = () =>
     (alerts ??= topics.firing().map(({ topic, id, task = '', tags = {} }) => ({ topic, id, task, tags })));
-  const read = readSilence(plainJson(body.value), api.wallMs(), matched);
+  const read = readSilence(plainJson(body.value), api.wallMs(), matched, tasks);
   if (!read.ok) return failure(400, read.error);
   return replyOf(
     await api.add(read.value.silence, { ...personOf(exchange), author: read.value.author }, read.value.replaces),
-    (made) => quickJson({ ...made, warnings: api.warnings() }),
+    (made) =>
+      quickJson({
+        ...made,
+        warnings: [...api.warnings(), ...unknownTaskWarnings(made.match.task, tasks)],
+      } satisfies Sent<typeof savedSilence>),
   );
 }
 

@@ -41,7 +41,7 @@ export type Search = readonly (readonly [name: string, value: string])[];
 
 const quotedPart = /"((?:[^"\\]|\\.)*)"?/gs;
 const termsOf = (text: string): readonly string[] => text.match(/(?:[^\s"]|"(?:[^"\\]|\\.)*"?)+/gs) ?? [];
-const unquoted = (term: string): string =>
+export const unquoted = (term: string): string =>
   term.replace(quotedPart, (_all, text: string) => text.replace(/\\(.)/gs, '$1'));
 
 /** The text that finds exactly this name. */

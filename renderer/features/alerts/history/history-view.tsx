@@ -3,6 +3,7 @@ import { History, SearchX, Send } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { memberOf } from '../../../../electron/contract/member-names.ts';
 import type { HostState } from '../../../../electron/contract/state.ts';
+import { sentenceOf } from '../../../../electron/contract/verdict/reported-problems.ts';
 import type { HistoryPage } from '../../../../member/api/history.ts';
 import { getHistory } from '../../../../member/api/routes/alerts.ts';
 import { RaiseAlert } from '../../../shared/alerts/raise-alert.tsx';
@@ -14,6 +15,7 @@ import { useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { useResolvedTask } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { viewOf } from '../../../state/selectors/sides.ts';
 import { dayAndTime, dayName, hourMinute } from '../../../state/selectors/words.ts';
@@ -23,7 +25,16 @@ import { wallNow } from '../../../ui/clock.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
-import { freshFilter, isNarrowed, searchOf, toQuery, wholeHistory, type HistoryFilter } from './history-filter.ts';
+import {
+  freshFilter,
+  isNarrowed,
+  searchOf,
+  toQuery,
+  wholeHistory,
+  quoted,
+  unquoted,
+  type HistoryFilter,
+} from './history-filter.ts';
 import { HistoryFilters } from './history-filters.tsx';
 import { HistoryList } from './history-list.tsx';
 import { MemberEntries } from './member-entries.tsx';
@@ -41,13 +52,22 @@ const everyMs = (path: string): number => (/since=\d+h/.test(path) && !path.incl
 
 const noHolding = { unseen: 0, setHolding: () => undefined, showNew: () => undefined };
 
+/** The filter as a search. The exact name of a rule finds that rule alone. */
+function useSearch(filter: HistoryFilter): ReturnType<typeof searchOf> {
+  const typed = unquoted(filter.task.trim());
+  const task = useResolvedTask(typed);
+  if (!task.ok) return task;
+
+  return searchOf(task.value === typed ? filter : { ...filter, task: quoted(task.value) });
+}
+
 export default function HistoryView(): ReactElement {
   const filter = useHistoryFilter();
   const cluster = useSession((state) => state.cluster);
   const [answering, areOriginals, isPast, isLab] = [useAnswering(), useLacks('alerts'), useIsPast(), useIsLab()];
   const [first, setFirst] = useState<string | null>(null);
   const members = answering.toSorted((a, b) => Number(b === first) - Number(a === first));
-  const search = searchOf(filter);
+  const search = useSearch(filter);
   const query = toQuery(search.ok ? search.value : []);
   const { path } = getHistory(query);
   const isAsking = search.ok && !areOriginals && !isPast && !filter.isSeen && !filter.isSummary;
@@ -97,6 +117,11 @@ export default function HistoryView(): ReactElement {
             </span>
           </TroubleLine>
         )}
+        {answer.page.warnings?.map((warning) => (
+          <TroubleLine key={warning} isBad={false}>
+            {sentenceOf(warning, answer.member)}
+          </TroubleLine>
+        ))}
         <MemberEntries
           key={`${cluster} ${path}`}
           answer={answer}

@@ -8,6 +8,7 @@ import type { SilenceView } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { capital, figure, weekStart } from '../../../state/selectors/words.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
@@ -108,7 +109,7 @@ export function MatchChips({ match }: { readonly match: Match }): ReactElement {
         <Chip key={at} tone="line" className="mono max-w-full">
           {name}{' '}
           <b title={value} className="truncate font-normal text-ink-1">
-            {value}
+            <Named text={value ?? ''} />
           </b>
         </Chip>
       ))}

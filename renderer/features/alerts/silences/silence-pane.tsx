@@ -9,6 +9,7 @@ import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/m
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../../shared/app/keys.ts';
 import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
+import { useResolvedTask } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { counted, dayAndTime } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -81,6 +82,17 @@ export function SilencePane(props: PaneProps): ReactElement {
   );
 }
 
+interface SavedNote {
+  readonly title: string;
+  readonly durationMs?: number;
+}
+
+function savedNote(answer: { readonly warnings: readonly string[] } | null): SavedNote {
+  const warnings = answer?.warnings ?? [];
+  if (warnings.length === 0) return { title: 'The silence is saved.' };
+  return { title: `The silence is saved, but ${warnings.join(', and ')}.`, durationMs: 15_000 };
+}
+
 function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
   const [api, author, address] = [useMemberApi(), useAuthor(), useAddress(member)];
   const [form, setForm] = useState(() => formOf(silence, Intl.DateTimeFormat().resolvedOptions().timeZone));
@@ -88,19 +100,23 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
   const [refusal, setRefusal] = useState<string | null>(null);
   const set = (part: Partial<SilenceForm>): void => setForm({ ...form, ...part });
   const replaces = silence.status === 'ended' ? undefined : silence.id;
-  const request = requestOf(form, author);
+  // The member refuses an ambiguous name, and lists its candidates.
+  const task = useResolvedTask(form.task.trim());
+  const taskId = task.ok ? task.value : form.task;
+  const resolved = useMemo(() => ({ ...form, task: taskId }), [form, taskId]);
+  const request = requestOf(resolved, author);
   const json = request.ok ? { ...request.value, replaces } : null;
   const command = json && kapacitorCommand(address, ...commandWords(json));
   const errors = wasTried && !request.ok ? request.error : {};
-  const send = async (change: ApiChange, title: string): Promise<void> => {
+  const send = async <T,>(change: ApiChange<T>, noteFor: (answer: T | null) => SavedNote): Promise<void> => {
     const answer = await api.change(member, change);
     if (!answer.ok) return setRefusal(isCancelled(answer) ? null : answer.error.message);
-    showNote({ title, icon: BellOff, durationMs: 4_000 });
+    showNote({ icon: BellOff, durationMs: 4_000, ...noteFor(answer.value) });
     onClose();
   };
   const save = async (): Promise<void> => {
     setTried(true);
-    if (command !== null && json !== null) await send({ ...createSilence(json), command }, 'The silence is saved.');
+    if (command !== null && json !== null) await send({ ...createSilence(json), command }, savedNote);
   };
   const end = (id: string): Promise<void> =>
     send(
@@ -108,7 +124,7 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
         ...endSilence(id, author),
         command: kapacitorCommand(address, 'silence', 'end', id),
       },
-      'The silence has ended.',
+      () => ({ title: 'The silence has ended.' }),
     );
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key.toLowerCase() !== 's' || !hasMod(event) || event.repeat) return;
@@ -123,7 +139,7 @@ function Form({ silence, alerts, member, onClose }: PaneProps): ReactElement {
     <div className="flex min-h-0 flex-1 flex-col" onKeyDown={onKeyDown}>
       <div className="grid min-h-0 flex-1 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4">
         <MatchFields form={form} errors={errors} alerts={alerts} onChange={set} isFirst={silence.match === undefined} />
-        <Preview form={form} alerts={alerts} />
+        <Preview form={resolved} alerts={alerts} />
         <div className="mt-1 flex items-center justify-between">
           <h3 className="font-semibold">When</h3>
           <Segmented

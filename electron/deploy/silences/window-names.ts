@@ -1,0 +1,34 @@
+/** Turns the names of rules in maintenance windows into IDs. Members store IDs, so only those can be compared. */
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { namedTask, resolveTaskName, type NamedTask } from '../../../member/base/rule-name.ts';
+import { tasksAfter } from '../checks/stranded.ts';
+import type { PlanSource } from '../folder/project-plan.ts';
+import type { Plan } from '../plan.ts';
+
+type Project = PlanSource['project'];
+
+/** Resolves each window's task among those that the members have after the plan. An ambiguous name is an error. */
+export function resolveWindowNames(project: Project, plan: Pick<Plan, 'members' | 'changes'>): Result<Project, string> {
+  const tasks = listTasksAfter(plan);
+  const files: Project['files'][number][] = [];
+
+  for (const file of project.files) {
+    const { silence, isExpired = false } = file;
+    const task = resolveTaskName(silence?.match.task ?? '', tasks);
+    if (!task.ok && !isExpired) return err(`${file.path}: ${task.error}`);
+
+    if (silence === undefined || !task.ok) files.push(file);
+    else files.push({ ...file, silence: { ...silence, match: { ...silence.match, task: task.value } } });
+  }
+
+  return ok({ ...project, files });
+}
+
+function listTasksAfter({ members, changes }: Pick<Plan, 'members' | 'changes'>): readonly NamedTask[] {
+  const steps = changes.flatMap((change) => change.steps);
+
+  return members.flatMap(({ name, before }) => {
+    const memberSteps = steps.filter(({ member }) => member === name);
+    return tasksAfter(before, memberSteps).map(namedTask);
+  });
+}
