@@ -103,7 +103,8 @@ function describeFields(points: readonly Point[]): readonly RealField[] {
 
   return Array.from(histories, ([name, { type, values, from, to }]) => {
     const steps = type === 'string' ? [] : differences(values.map(Number));
-    const isCounter = steps.every((step) => step >= 0) && steps.filter((step) => step > 0).length >= counterRises;
+    const onlyRises = steps.every((step) => step >= 0) && steps.filter((step) => step > 0).length >= counterRises;
+    const isCounter = onlyRises && !(isPercentage(name) && Number(values.at(-1)) <= 100);
 
     const value = values.at(-1) ?? 0;
     const perSecond = isCounter ? (Number(value) - Number(values[0])) / Math.max(1, to - from) : 0;

@@ -11,6 +11,7 @@ for (let ago = 1_800; ago > 0; ago -= 10) {
     points.push(`load,host=${host},dc=x v=20`, `login,host=${host} failures=0`, `quorum,host=${host} members=3`);
     points.push(`room,host=${host} v=${host === 'a' ? 99 : 20}`);
   }
+  points.push(`disk,host=a used_percent=${80 - ago / 100}`);
   if (ago % 600 === 0) points.push('deploy,host=a n=1', 'crash,host=b n=1');
   if (ago % 60 === 0)
     points.push('job,name=backup,result=ok took=5', `pod,app=shop,pod=p${Math.floor(ago / 600)} v=20`);
@@ -51,6 +52,7 @@ test.for([
   [query('max(v)', ".cron('0 * * * *')") + high, /^shown: goes CRITICAL when "v" is 91/],
   [`${hosts}|stateDuration(lambda: "v" > 90).unit(1m)${alert('"state_duration" > 180')}`, works],
   [query('mean(v)', '.period(1h).every(10s)') + high, works],
+  [`${from('disk')}|window().period(1h).every(1m)|max('used_percent').as('v')${high}`, /^shown: .* is 91 /],
   [from('room', "'host'") + high, /^shown: .* for host=b/],
   [`${hosts}|deadman(0.0, 1m)`, /^shown: .*the points of dc=x,host=a stop/],
   [`${from('load')}${minute}|mean('v').as('v')${high}`, /^shown: .*91 for every series/],
