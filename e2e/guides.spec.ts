@@ -178,7 +178,10 @@ test('on-call.md prints what it shows', async ({ shell, member }) => {
 });
 
 test('moving.md prints what it shows', async ({ shell, member }) => {
-  const [old, next] = await Promise.all([member(), member({ environment: { KAPACITOR_CLUSTER_SHARE_TASKS: 'true' } })]);
+  const [old, next] = await Promise.all([
+    member(),
+    member({ environment: { KAPACITOR_CLUSTER_SHARE_TASKS: 'true', KAPACITOR_CLUSTER_SHARE_SERVICES: 'true' } }),
+  ]);
   shell.variables['KAPACITOR_URL'] = old.api;
   // This member stands for an original Kapacitor.
   await deployRules(shell, old.api, { hasGroups: false });

@@ -23,3 +23,10 @@ export function isPattern(value: unknown): value is string {
 export function isMeantToDiffer(intended: readonly string[], section: string, option: string): boolean {
   return matchesAny(intended, [section, `${section}.${option}`]);
 }
+
+/** Whether each member has its own value of a service's option, even if the service is shared. */
+export function isPerMemberOption(intended: readonly string[], section: string, option: string): boolean {
+  // A broker disconnects a client when another one connects with the same ID.
+  const isClientId = section === 'mqtt' && option === 'client-id';
+  return isClientId || isMeantToDiffer(intended, section, option);
+}

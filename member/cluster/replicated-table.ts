@@ -5,6 +5,7 @@
 import { digest } from '../base/digest.ts';
 import {
   isLaterEntry,
+  isCatalogEntry,
   isTaskKey,
   isTombstone,
   type HandlerDefinition,
@@ -216,9 +217,9 @@ export class ReplicatedTable {
   }
 }
 
-/** A member that is catching up must stop what was deleted, and know the handlers and templates, before it starts tasks. */
+/** A member that is catching up must stop what was deleted, and know the handlers, services and templates, before it starts tasks. */
 function turnOf(entry: TableEntry): number {
-  if (!isTaskKey(entry.key) || isTombstone(entry)) return 0;
+  if (!isCatalogEntry(entry) || isTombstone(entry)) return 0;
   return entry.key.startsWith('/templates/') ? 1 : 2;
 }
 

@@ -55,16 +55,26 @@ export function settingsWarnings(members: readonly MemberRecord[]): readonly War
   });
 }
 
-/** A member whose setup is unknown causes no warning. For one that is too old, the others have `sharing-waits`. */
+const sharingOptions = [
+  { what: 'tasks', flag: 'sharesTasks', firstVersion: since.sharedTasks, condition: '' },
+  { what: 'services', flag: 'sharesServices', firstVersion: since.sharedServices, condition: ' and allow overrides' },
+] as const;
+
+/** A member whose setup is unknown causes no warning. For one that is too old, the others warn that sharing waits. */
 export function aboutSharing(
   members: readonly { readonly api: string; readonly setup: Setup | null; readonly version?: number }[],
 ): readonly Warning[] {
-  if (members.some(({ version = ownVersion }) => version < since.sharedTasks)) return [];
-  const lacking = members.flatMap(({ api, setup }) => (setup === null || setup.sharesTasks === true ? [] : api));
-  if (lacking.length === 0 || !members.some(({ setup }) => setup?.sharesTasks === true)) return [];
-  const summary = `members differ in share-tasks, so saved tasks don't reach ${lacking.sort().join(', ')}`;
-  const effect = 'Members without the option keep their own versions of tasks.';
-  const remedy = 'Set [cluster] share-tasks on every member, and restart them one by one.';
-  const advice = ': set [cluster] share-tasks on every member';
-  return [{ ...warning('settings-differ', ['share-tasks'], summary, advice), effect, remedy }];
+  return sharingOptions.flatMap(({ what, flag, firstVersion, condition }) => {
+    if (members.some(({ version = ownVersion }) => version < firstVersion)) return [];
+
+    const lacking = members.flatMap(({ api, setup }) => (setup === null || setup[flag] === true ? [] : api));
+    if (lacking.length === 0 || !members.some(({ setup }) => setup?.[flag] === true)) return [];
+
+    const option = `share-${what}`;
+    const summary = `members differ in ${option}, so saved ${what} don't reach ${lacking.sort().join(', ')}`;
+    const effect = `Members without the option keep their own versions of ${what}.`;
+    const remedy = `Set [cluster] ${option}${condition} on every member, and restart them one by one.`;
+    const advice = `: set [cluster] ${option}${condition} on every member`;
+    return [{ ...warning('settings-differ', [option], summary, advice), effect, remedy }];
+  });
 }

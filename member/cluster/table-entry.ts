@@ -20,7 +20,7 @@ export interface HandlerDefinition {
 /** In characters. A message between members holds 16 MB, and a character takes up to three bytes. */
 export const longestRow = 4_000_000;
 
-/** One save of a shared task or template (rule D46). This core only stores and spreads it. */
+/** One save of a shared task, template or service, or of a member's covers (rules D46 and D48). This core only stores and spreads it. */
 export interface TaskSave {
   /** Its row in the store, as JSON. Empty if the save has deleted it. */
   readonly row: string;
@@ -39,7 +39,7 @@ export interface TaskSave {
  * same key, the one with the later stamp wins.
  */
 export interface TableEntry {
-  /** `topic/id` for a handler, and otherwise `/tasks/id` or `/templates/id`. */
+  /** `topic/id` for a handler, and otherwise `/tasks/id`, `/templates/id`, `/services/section/element` or `/covers/member`. */
   readonly key: string;
   readonly stamp: Stamp;
   /** Null unless the entry is a handler that exists. */
@@ -73,7 +73,17 @@ export function splitHandlerKey(key: string): { readonly topic: string; readonly
   return { topic: key.slice(0, slash), handler: key.slice(slash + 1) };
 }
 
-/** No handler has such a key, because its topic is never empty. */
+/** The keys of shared alert services begin with this (rule D48). */
+export const servicesPrefix = '/services/';
+/** Under this prefix, each member lists what its `[load]` files cover (rule D46). */
+export const coversPrefix = '/covers/';
+
+/** Whether the entry is a task or a template. */
+export function isCatalogEntry({ key }: Pick<TableEntry, 'key'>): boolean {
+  return key.startsWith('/tasks/') || key.startsWith('/templates/');
+}
+
+/** Whether the key is that of a `TaskSave`. No handler has such a key, because its topic is never empty. */
 export function isTaskKey(key: string): boolean {
   return key.startsWith('/');
 }

@@ -7,6 +7,9 @@ export interface TaskChange {
   readonly atMs: number;
 }
 
+/** Whether the tasks are live in the cluster's table, or else whether any others are (rule D46). */
+export type TaskSharingState = 'shared' | 'beside-shared' | 'none-shared';
+
 /** A longer command could not be read. `align` shows its changes before it makes them. */
 const mostListed = 3;
 
@@ -22,12 +25,28 @@ export function adviceForVersions(tasks: readonly string[], latest: TaskChange |
   return `${advice}, or give each version a list of members`;
 }
 
-export function adviceForMissing(tasks: readonly string[], latest: TaskChange | null): string {
+export function adviceForMissing(
+  tasks: readonly string[],
+  latest: TaskChange | null,
+  sharing: TaskSharingState,
+): string {
+  if (sharing === 'shared') {
+    return 'the cluster still shares each task, so save it on a member that has the right version, or correct what keeps it from running';
+  }
+
+  // `--prune` would also delete, on all members, every shared task that the named member lacks.
+  const mayPrune = sharing === 'none-shared';
+  const deletion = 'delete it with kapacitor delete tasks, or remove its [load] file';
+  if (latest?.kind === 'deleted' && !mayPrune) {
+    return `the latest change is that each task was deleted on ${latest.api}; to do the same on the other members, ${deletion}`;
+  }
   if (latest !== null && latest.kind !== 'saved') return repeat(latest, tasks);
+
+  const ifDeleted = mayPrune ? 'align like a member that lacks it, with --prune' : deletion;
   // A member forgets its deletions when it restarts, so a save may only seem to be the latest change.
   return (
     `copy each task there with ${alignCommand(latest?.api ?? 'MEMBER', tasks)}, or give it a list of members; ` +
-    'if it was deleted on purpose, align like a member that lacks it, with --prune'
+    `if it was deleted on purpose, ${ifDeleted}`
   );
 }
 

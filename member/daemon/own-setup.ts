@@ -4,10 +4,11 @@ import type { HandlerSpec } from '../alerts/model/event.ts';
 import { isMeantToDiffer, matchesAny } from '../base/placement.ts';
 import { remembered } from '../base/remembered.ts';
 import { ruleNameOf } from '../base/rule-name.ts';
-import { isObject } from '../base/shape.ts';
+import { sortedJson } from '../base/sorted-json.ts';
 import type { ServiceUse } from '../cluster/differences.ts';
 import type { Setup, SetupOption, SetupTask, StoppedTask } from '../cluster/setup.ts';
-import { elementsOf, isSectionName, type MemberConfig } from '../config/config.ts';
+import { elementsOf, type MemberConfig } from '../config/config.ts';
+import { sharesServices } from '../config/overrides/shared-overrides.ts';
 import { alertServices, handlerKind } from '../handlers/registry.ts';
 import { folderDigest } from '../shell/sideload/file-digests.ts';
 import type { SideloadSources } from '../shell/sideload/sideload-sources.ts';
@@ -51,7 +52,7 @@ export function setupSource(
       const inline = tasks.sendingInline().filter((id) => (tasks.catalog().tasks.get(id)?.members ?? []).length === 0);
       const loaded = matchesAny(config().cluster['intended-differences'], ['sideload']) ? [] : folders.loaded();
       const sideloads = loaded.map(({ source, files }) => ({ source, digest: folderDigest(files) }));
-      const inputs = [config(), tasks.catalog(), inline.join(), textOf(sideloads), runs.length, ...runs];
+      const inputs = [config(), tasks.catalog(), inline.join(), sortedJson(sideloads), runs.length, ...runs];
       if (last?.inputs.every((input, index) => input === inputs[index]) === true) return last.setup;
       const setup = {
         tasks: runs.map(setupOf),
@@ -60,6 +61,7 @@ export function setupSource(
         sideloads,
         stopped: stoppedOf(tasks),
         sharesTasks: config().cluster['share-tasks'],
+        sharesServices: sharesServices(config()),
       };
       const text = JSON.stringify(setup);
       last = { inputs, text, setup: last?.text === text ? last.setup : setup };
@@ -111,11 +113,7 @@ export function taskDigest(task: Task): string {
 function optionsOf(config: MemberConfig): readonly SetupOption[] {
   const intended = config.cluster['intended-differences'];
   return [...alertServices].flatMap(([section, { section: schema }]) => {
-    const elements: readonly Element[] = isSectionName(section) ? elementsOf(config, section) : [];
-    const named = new Map(elements.map((one) => [nameIn(one[schema.elementKey ?? '']), one]));
-    const usual = elements.findLast((one) => one['default'] === true) ?? named.get('') ?? elements[0];
-    if (usual !== undefined && 'default' in schema.fields) named.set('', usual);
-    return [...named].flatMap(([element, values]) => {
+    return [...namedElements(config, section)].flatMap(([element, values]) => {
       const compared = values['enabled'] === false ? { enabled: false } : { enabled: true, ...values };
       return Object.entries(compared)
         .filter(([option]) => option !== schema.elementKey && !ignoredOptions.includes(option))
@@ -125,6 +123,23 @@ function optionsOf(config: MemberConfig): readonly SetupOption[] {
         });
     });
   });
+}
+
+/** A service's elements by name. The empty name has the element that a handler gets if it names none. */
+function namedElements(config: MemberConfig, section: string): ReadonlyMap<string, Element> {
+  const elementKey = alertServices.get(section)?.section.elementKey ?? '';
+  const elements = elementsOf(config, section);
+  const named = new Map(elements.map((element) => [nameIn(element[elementKey]), element]));
+
+  const usual = elements.findLast((element) => element['default'] === true) ?? named.get('') ?? elements[0];
+  if (usual !== undefined && 'default' in usual) named.set('', usual);
+  return named;
+}
+
+/** The settings with which a handler sends. Undefined if it reads none, or if its element is missing. */
+export function handlerSettings(config: MemberConfig, handler: HandlerSpec): Element | undefined {
+  const service = serviceOf(handler);
+  return service === null ? undefined : namedElements(config, service.section).get(service.element);
 }
 
 function serviceOf({ kind, options }: HandlerSpec): Omit<ServiceUse, 'owners'> | null {
@@ -144,13 +159,5 @@ function nameIn(value: unknown): string {
 }
 
 function digestOf(value: unknown): string {
-  return createHash('sha256').update(textOf(value)).digest('hex');
-}
-
-/** The order of an object's keys makes no difference. */
-function textOf(value: unknown): string {
-  return JSON.stringify([value], (_key, one: unknown) => {
-    if (typeof one === 'bigint') return String(one);
-    return isObject(one) ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1))) : one;
-  });
+  return createHash('sha256').update(sortedJson(value)).digest('hex');
 }

@@ -71,7 +71,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
       nowMs: systemClock.nowMs,
     }),
     ...ownClusterRoutes(parts, changes),
-    ...configRoutes(live),
+    ...configRoutes(live, parts.sharedServices),
     ...userRoutes(parts.access),
     ...storageRoutes(options.store),
     ...ownServiceTestRoutes(parts),

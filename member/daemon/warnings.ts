@@ -34,6 +34,7 @@ interface WarningParts {
   readonly keepers: InfluxKeepers;
   readonly load: LoadService | null;
   readonly sharing: { warnings(): readonly Warning[] };
+  readonly sharedServices: { warnings(): readonly Warning[] };
   readonly access: Readonly<Record<'logins' | 'copy', { warnings(): readonly Warning[] }>>;
 }
 
@@ -78,6 +79,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...parts.access.copy.warnings(),
     ...(load?.warnings() ?? []),
     ...parts.sharing.warnings(),
+    ...parts.sharedServices.warnings(),
     ...growthWarnings(
       tasks.view.runner.growing().map((id) => ({ id })),
       (id) => tasks.view.runner.growth(id),

@@ -13,8 +13,9 @@ import {
   type Catalog,
   type CatalogChange,
   type ChangeContext,
+  type Planned,
 } from '../tasks/catalog.ts';
-import { replaceTask } from '../tasks/change-task.ts';
+import { deleteTask, replaceTask } from '../tasks/change-task.ts';
 import { varCompiler } from '../tasks/json-vars.ts';
 import { taskTable, templateTable } from '../tasks/task.ts';
 import { source, type SimTasks } from './sim-tasks.ts';
@@ -26,6 +27,8 @@ export interface CatalogWitness {
   onStarted(id: string, script: string): void;
 }
 
+const loadedTable = 'loaded-files';
+
 export class SimCatalog implements CatalogPort {
   readonly shared: SharedTasks;
   readonly #target: SimMember;
@@ -33,6 +36,9 @@ export class SimCatalog implements CatalogPort {
   readonly #store: StorePort;
   readonly #witness: CatalogWitness;
   readonly #queue: (() => void)[] = [];
+  /** The tasks that come from files. */
+  readonly #loaded: Set<string>;
+  #loading: Promise<void> = Promise.resolve();
   #catalog: Catalog;
   #ids = 0;
 
@@ -42,6 +48,7 @@ export class SimCatalog implements CatalogPort {
     this.#witness = witness;
     this.#store = target.store.port(target.process);
     this.#catalog = loadCatalog(this.#store.rows(taskTable), this.#store.rows(templateTable)).catalog;
+    this.#loaded = new Set(Array.from(this.#store.rows(loadedTable), ([id]) => id));
     this.shared = new SharedTasks({
       member: present(target.member, 'a running member'),
       tasks: this,
@@ -73,8 +80,53 @@ export class SimCatalog implements CatalogPort {
     return this.#catalog;
   }
 
-  isLoaded(): boolean {
-    return false;
+  isLoaded(kind: string, id: string): boolean {
+    return kind === 'tasks' && this.#loaded.has(id);
+  }
+
+  /** Follows a `[load]` folder that has these scripts, by ID. */
+  load(files: ReadonlyMap<string, string>): Promise<void> {
+    this.#loading = this.#loading.then(async () => {
+      for (const [id, script] of files) await this.#loadFile(id, script);
+      for (const id of this.#loaded) if (!files.has(id)) await this.#removeFile(id);
+      this.shared.noteLoaded();
+    });
+    return this.#loading;
+  }
+
+  async #loadFile(id: string, script: string): Promise<void> {
+    if (this.#loaded.has(id) && this.#catalog.tasks.get(id)?.script === script) return;
+
+    this.#loaded.add(id);
+    await this.#storeLoaded(id, true);
+    await this.#changeLocally(() =>
+      replaceTask(this.#catalog, id, { script, dbrps: [source], status: 'enabled' }, this.#context()),
+    );
+  }
+
+  async #removeFile(id: string): Promise<void> {
+    this.#loaded.delete(id);
+    const uncovered = await this.shared.uncover('tasks', id);
+    // The member is stopping, and tries again at its next start.
+    if (!uncovered.ok) return;
+
+    if (!uncovered.value) await this.#changeLocally(() => ok(deleteTask(this.#catalog, id)));
+    await this.#storeLoaded(id, null);
+  }
+
+  #storeLoaded(key: string, value: true | null): Promise<unknown> {
+    const writes = [{ table: loadedTable, key, value }];
+    return new Promise((resolve) => this.#store.commit({ durability: 'sync', writes }, resolve));
+  }
+
+  async #changeLocally(plan: () => Planned): Promise<void> {
+    function* steps(): Generator<void, Planned> {
+      yield;
+      return plan();
+    }
+
+    const result = await new Promise<Result<string, ApiError>>((resolve) => this.change(steps, resolve));
+    if (!result.ok) throw new Error(result.error.message);
   }
 
   change(...[plan, done]: Parameters<CatalogPort['change']>): void {

@@ -1,7 +1,7 @@
-/** Names the file in `removed/` that keeps a version of a task or template which a shared save has displaced (rule D46). */
+/** Names the file in `removed/` that keeps a version of a task, template or service which a shared save has displaced (rules D46 and D48). */
 
 export interface SetAsideVersion {
-  readonly kind: 'task' | 'template';
+  readonly kind: 'task' | 'template' | 'service';
   readonly id: string;
   readonly atWallMs: number;
   /** It tells apart IDs that are cut short, or that differ only in case. */
@@ -17,6 +17,6 @@ export function setAsideName({ kind, id, atWallMs, digest }: SetAsideVersion): s
 
 /** When the version was set aside. Undefined for any other file. */
 export function setAsideTime(file: string): number | undefined {
-  const time = /^(?:task|template)\..+\.(\d+)\.[\da-f]+\.json$/.exec(file)?.[1];
+  const time = /^(?:task|template|service)\..+\.(\d+)\.[\da-f]+\.json$/.exec(file)?.[1];
   return time === undefined ? undefined : Number(time);
 }

@@ -26,7 +26,7 @@ const harmless = [
   /^(deadman|stats|config-override)\./,
   /^alert\.(persist-topics|redundancy|delay-per-member|full-sync-interval|handler-retry-for|keep-recovered|handler-concurrency(\.\w+)?)$/,
   /^alert\.(share-script-handlers|per-member-handlers)$/,
-  /^cluster\.(roles|share-tasks|gossip-.*)$/,
+  /^cluster\.(roles|share-tasks|share-services|gossip-.*)$/,
   /^(default-retention-policy|logging\.level|http\.log-enabled|task\.snapshot-interval)$/,
 ];
 

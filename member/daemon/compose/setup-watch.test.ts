@@ -28,6 +28,7 @@ function cluster(setups, { isQuick = false } = {}) {
       ownersOf: () => [],
       onScripts: () => undefined,
       scriptTopics: () => undefined,
+      sharedTasks: () => new Set(),
       scriptHandlers: () => [],
       observe: ({ kind }) => world.observed.push(`${self} ${kind}`),
       call(to, request, done) {

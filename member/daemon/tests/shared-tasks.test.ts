@@ -159,6 +159,54 @@ test('loaded tasks stay local, and -disable-tasks stops a shared one until it is
   expect((await two.get('/cluster/shared-tasks')).loaded.tasks).toEqual(['a']);
 });
 
+test("a template's file only covers the shared template and its tasks", async () => {
+  const { apis, folders, processes } = await cluster();
+  const [one, two] = apis;
+  await one.post('/templates', { id: 'base', script: script(1) });
+  await one.post('/tasks', { id: 'a', 'template-id': 'base', dbrps, status: 'enabled' });
+  await processes[1].end('SIGTERM');
+
+  const load = join(folders[1].dir, 'load');
+  mkdirSync(join(load, 'templates'), { recursive: true });
+  writeFileSync(join(load, 'templates/base.tick'), script(2));
+  const loading = { ...on, KAPACITOR_LOAD_ENABLED: 'true', KAPACITOR_LOAD_DIR: load };
+  const covering = await members.start(folders[1], [], loading);
+  await one.patch('/templates/base', { script: script(3) });
+  expect(await running(two, 'a')).toBe(2);
+
+  await covering.end('SIGTERM');
+  rmSync(join(load, 'templates/base.tick'));
+  await members.start(folders[1], [], loading);
+  expect(await running(two, 'a')).toBe(3);
+  expect((await two.get('/cluster/shared-tasks')).shared).toEqual({ tasks: ['a'], templates: ['base'] });
+  expect(await two.get('/cluster/removed')).toEqual({ removed: [] });
+});
+
+test('changes from a time without the option are kept and named, until somebody saves again', async () => {
+  const { apis, folders, processes } = await cluster();
+  const [one, two] = apis;
+  for (const id of ['a', 'b', 'c']) await one.define({ id, script: script(1) });
+  await allHave(apis, 'c', '1');
+  await processes[1].end('SIGTERM');
+
+  const without = await members.start(folders[1]);
+  await two.delete('/tasks/a');
+  await two.patch('/tasks/b', { status: 'disabled' });
+  await two.patch('/tasks/c', { script: script(2) });
+  await without.end('SIGTERM');
+  await members.start(folders[1], [], on);
+  await warns(two, 'changed or missing on this member: task/a, task/b');
+  expect([await stored(two, 'a'), await stored(two, 'b'), await stored(two, 'c')]).toEqual(['none', '1 off', '2']);
+
+  await one.patch('/tasks/a', {});
+  await two.patch('/tasks/b', { status: 'disabled' });
+  await two.patch('/tasks/c', {});
+  await allHave(apis, 'a', '1');
+  await allHave(apis, 'b', '1 off');
+  await allHave(apis, 'c', '2');
+  expect((await two.get('/cluster')).warnings.join()).not.toContain('changed or missing');
+});
+
 test('a member that finds nobody keeps the points of its wait, and then runs what it has stored', async () => {
   const waiting = { ...on, KAPACITOR_ALERT_DELAY_PER_MEMBER: '4s' };
   const { apis, folders, processes } = await cluster([waiting, waiting]);

@@ -5,11 +5,11 @@ const compared = { scope: 'cluster', needsComparison: true } as const;
 
 export const differenceWarningKinds = {
   'settings-differ': {
-    meaning: 'Members differ in redundancy, delay-per-member or share-tasks.',
+    meaning: 'Members differ in redundancy, delay-per-member, share-tasks or share-services.',
     id: (setting) =>
-      `members differ in ${setting}${setting === 'share-tasks' ? '' : ', and the largest value applies'}`,
+      `members differ in ${setting}${setting === 'share-tasks' || setting === 'share-services' ? '' : ', and the largest value applies'}`,
     impact: 'none',
-    effect: 'The largest value applies. Without share-tasks, a member keeps its own tasks.',
+    effect: 'The largest value applies. A member that does not share keeps its own tasks or services.',
     remedy: 'Give the option the same value everywhere, and restart.',
     ...compared,
   },
@@ -52,6 +52,56 @@ export const differenceWarningKinds = {
     impact: 'none',
     effect: 'A save reaches only the member that takes it.',
     remedy: 'Upgrade or remove that member. Until then, save each task on every member.',
+    scope: 'cluster',
+  },
+  'tasks-changed-here': {
+    meaning:
+      'This member lacks a shared task or template, or has another version or status, and no [load] file covers it.',
+    id: (name) => `changed here: ${name}`,
+    impact: 'risks',
+    effect: "Members may disagree about its alerts, and a new member gets the cluster's version.",
+    remedy: "Save it on a member that has the cluster's version, or repeat the change on this member.",
+    listsSubjects: true,
+  },
+  'services-unshared': {
+    meaning: 'With share-services, this member has overrides of alert services that have not been saved since.',
+    id: (name) => `service not shared: ${name}`,
+    impact: 'none',
+    effect: "Other members may lack them, and a new member doesn't get them.",
+    remedy: 'Save each service once, on the member whose settings are right.',
+    severity: 'none',
+    listsSubjects: true,
+  },
+  'services-changed-here': {
+    meaning: 'A shared service was changed on this member while it lacked share-services.',
+    id: (name) => `service changed here: ${name}`,
+    impact: 'risks',
+    effect: 'This member sends with its own settings.',
+    remedy: 'Save the service once, on the member whose settings are right.',
+    listsSubjects: true,
+  },
+  'shared-service-unusable': {
+    meaning: "This member can't use the settings of a shared service.",
+    id: (name) => `shared service unusable: ${name}`,
+    impact: 'risks',
+    effect: 'It keeps the settings that it had, which may include a retired key.',
+    remedy: 'Give it the same kapacitor.conf, templates and certificates as the other members.',
+    listsSubjects: true,
+  },
+  'services-set-aside': {
+    meaning: "In the last day, a shared save has replaced settings of a service that its member didn't know.",
+    id: () => 'shared saves have displaced settings of services',
+    impact: 'none',
+    effect: 'Those settings no longer apply. They are in a file in removed/, with their secrets.',
+    remedy: 'If they were right, save them again. Deleting the file ends the warning.',
+    listsSubjects: true,
+  },
+  'service-sharing-waits': {
+    meaning: 'This member has share-services, but another one is too old for it.',
+    id: () => 'saved services stay on this member, because another one is too old for [cluster] share-services',
+    impact: 'none',
+    effect: 'A save reaches only the member that takes it.',
+    remedy: 'Upgrade or remove that member. Until then, save each service on every member.',
     scope: 'cluster',
   },
   'services-differ': {

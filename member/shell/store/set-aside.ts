@@ -1,7 +1,8 @@
 /**
  * Saves data that a member can no longer use. The files go to `removed/` in its data folder. There are three cases: a
  * joining member's handlers whose IDs the cluster already uses (rule D9), a removed member's copy of the shared data
- * (rule D11), and a task that a shared save has displaced (rule D46). The member continues only after the data is on disk.
+ * (rule D11), and a task or service that a shared save has displaced (rules D46 and D48).
+ * The member continues only after the data is on disk.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -9,6 +10,7 @@ import { join } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { fewNames } from '../../base/few-names.ts';
 import { formatVersions } from '../../base/format-version.ts';
+import { grouped } from '../../base/grouped.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
@@ -50,7 +52,7 @@ export async function listSetAside(dataDir: string): Promise<readonly string[]> 
   }
 }
 
-/** Returns a function that warns of the tasks and templates that were set aside in the last day, while their files exist. */
+/** Returns a function that warns of the tasks, templates and services that were set aside in the last day, while their files exist. */
 export function setAsideWarnings(dataDir: string): (wallMs: number) => readonly Warning[] {
   const folder = join(dataDir, 'removed');
   let listed: { readonly changedMs: number; readonly files: readonly string[] } = { changedMs: 0, files: [] };
@@ -64,8 +66,8 @@ export function setAsideWarnings(dataDir: string): (wallMs: number) => readonly 
       // The folder can't be read just now, so the last listing stands.
     }
     const files = listed.files.filter((file) => (setAsideTime(file) ?? -Infinity) > wallMs - warnForMs);
-    if (files.length === 0) return [];
+    const groups = grouped(files, (file) => (file.startsWith('service.') ? 'services-set-aside' : 'tasks-set-aside'));
     const summary = "shared saves have displaced this member's own versions, which are kept";
-    return [warning('tasks-set-aside', files, summary, ` in ${folder}: ${fewNames(files)}`)];
+    return Array.from(groups, ([code, names]) => warning(code, names, summary, ` in ${folder}: ${fewNames(names)}`));
   };
 }

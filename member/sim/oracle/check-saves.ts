@@ -1,8 +1,11 @@
 /** Checks what became of the tasks in a cluster with `share-tasks` (rule D46). */
 import type { CatalogEvent, HeldTask } from '../task-cluster.ts';
+import { checkServices } from './check-services.ts';
+import { checkFiles } from './load-files.ts';
 import { outages, type Plan } from './plan.ts';
 import type { SaveRequest } from './saver.ts';
 import { isKept } from './saves.ts';
+import type { ServicesOutcome } from './service-saves.ts';
 
 export interface SavesOutcome {
   readonly requests: readonly SaveRequest[];
@@ -11,6 +14,8 @@ export interface SavesOutcome {
   readonly held: readonly (readonly HeldTask[])[];
   /** The text of all files in `removed/`. */
   readonly setAside: string;
+  /** Null without `share-services`. */
+  readonly services: ServicesOutcome | null;
 }
 
 /** How long members may still take each other for dead after a fault. */
@@ -20,6 +25,8 @@ export function checkSaves(plan: Plan, outcome: SavesOutcome): readonly string[]
   const kept = outcome.requests.filter(({ answer, member, at }) => answer?.error === null && isKept(plan, member, at));
   const serious = [
     ...differences(outcome),
+    ...checkFiles(plan, outcome),
+    ...checkServices(plan, outcome),
     ...kept.flatMap((one) => [lossOf(one, outcome), returnOf(one, outcome), missedReload(one, outcome)]),
     ...kept.map((one) => runAfterDeletion(plan, one, outcome)),
   ].flatMap((text) => (text === undefined ? [] : `saves: ${text} (serious)`));

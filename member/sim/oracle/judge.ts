@@ -57,7 +57,7 @@ export function runOracle(seed: number): Promise<TaskRunReport> {
 export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
   const cluster = await play(drawn, 'cluster');
   const plan = { ...drawn, actions: new Map([...drawn.actions].filter(([at]) => !cluster.refused.includes(at))) };
-  const run = { plan, cluster, reference: await play(plan, 'reference') };
+  const run = { plan, cluster, reference: await play(plan, 'reference', cluster.pausesMs) };
   const violations = storiesOf(run).flatMap((story) => {
     const faultLevel = isRefilled(story, plan) || isRevived(story, plan) ? 'any-fault' : plan.faultLevel;
     const problem = problemOf(

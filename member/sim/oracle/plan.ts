@@ -1,6 +1,8 @@
 /** Draws everything that happens in one of the oracle's runs, so that a cluster and a standalone member can both play it. */
 import { present } from '../../base/assert.ts';
 import { Dice } from '../dice.ts';
+import type { FileChange } from './load-files.ts';
+import type { ServiceSave } from './service-saves.ts';
 import type { SpareSave } from './saves.ts';
 import type { ScriptHandlers } from './script-handlers.ts';
 import { commonTasks, hosts, longestWindow, taskNames, type Host, type TaskName } from './scripts.ts';
@@ -113,6 +115,9 @@ export interface Plan {
   readonly scripts?: ScriptHandlers | undefined;
   /** If it is set, all members have `share-tasks`. */
   readonly saves?: readonly SpareSave[] | undefined;
+  /** If it is set, they have `share-services` too. */
+  readonly serviceSaves?: readonly ServiceSave[] | undefined;
+  readonly files?: readonly FileChange[] | undefined;
 }
 
 /** Values change, faults occur and people act only during the storm. Afterwards, the longest window fills again. */
@@ -174,6 +179,9 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
 export function* planCuts(current: () => Plan): Iterable<Partial<Plan>> {
   const { tasks, faults, actions } = current();
   yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }, { timeouts: [] }];
+  if (current().files !== undefined) yield { files: undefined };
+  for (const save of current().serviceSaves ?? [])
+    yield { serviceSaves: current().serviceSaves?.filter((other) => other !== save) };
   for (const task of tasks) yield { tasks: current().tasks.filter((other) => other !== task) };
   for (const save of current().saves ?? []) yield { saves: current().saves?.filter((other) => other !== save) };
   for (const fault of faults) yield { faults: current().faults.filter((other) => other !== fault) };

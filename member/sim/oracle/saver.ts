@@ -38,6 +38,12 @@ export class Saver {
       });
   }
 
+  /** How long it took from the first call of the reload in this second to the second call. */
+  pauseMs(task: string, at: number): number | undefined {
+    const [disabling, enabling] = this.requests.filter((request) => request.task === task && request.at === at);
+    return disabling && enabling && enabling.askedMs - disabling.askedMs;
+  }
+
   /** A member that is down or frozen refuses the connection. */
   ask(save: SpareSave, script = spareScript(`${save.at}.${save.member}`), onRefused = (): void => undefined): void {
     const cluster = this.#cluster;

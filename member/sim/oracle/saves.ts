@@ -1,8 +1,10 @@
 /** Draws saves, reloads and deletions that each reach one member of a cluster with `share-tasks` (rule D46). */
 import { Dice } from '../dice.ts';
 import { drawFleetPlan } from './fleet.ts';
+import { drawFileChanges } from './load-files.ts';
 import { outages, storm, type Action, type Fault, type Plan } from './plan.ts';
 import { drawScriptPlan } from './script-handlers.ts';
+import { drawServiceSaves } from './service-saves.ts';
 
 /**
  * A request about a task that has no alerts, and that the reference doesn't know. So it may go to any member at any time.
@@ -27,8 +29,14 @@ const draws = {
   switches: ['disable', 'enable', 'enable', 'delete', 'replace'],
 } as const satisfies Record<string, readonly SpareSave['kind'][]>;
 
-/** Thirty seeds in a row have each draw at each fault level, with and without handlers in the scripts. */
+/** Adds changes of services and of `[load]` files to the saves of tasks. */
 export function drawSavePlan(seed: number): Plan {
+  const plan = drawTaskSavePlan(seed);
+  return { ...plan, serviceSaves: drawServiceSaves(plan), files: drawFileChanges(plan) };
+}
+
+/** Thirty seeds in a row have each draw at each fault level, with and without handlers in the scripts. */
+export function drawTaskSavePlan(seed: number): Plan {
   // A multiple of five shares its handlers, and ten times a seed has the same fault level.
   const plan = seed % 2 === 0 ? drawScriptPlan(10 * seed) : drawFleetPlan(seed);
   const dice = new Dice(seed + 31 * 2 ** 24);

@@ -4,7 +4,7 @@ import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';
 import { drawInfluxPlan } from '../oracle/influx-outages.ts';
 import { drawPlan, type Plan } from '../oracle/plan.ts';
-import { drawSavePlan } from '../oracle/saves.ts';
+import { drawSavePlan, drawTaskSavePlan } from '../oracle/saves.ts';
 import { drawScriptPlan } from '../oracle/script-handlers.ts';
 import { drawRunPlan } from '../run-plan.ts';
 import { inRound, parsePlan, violationsOf } from '../saved-plans.ts';
@@ -20,7 +20,8 @@ export const finders = {
   "a fleet's oracle": (seed) => judged(drawFleetPlan(seed)),
   'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
   'the oracle of clocks': (seed) => judged(drawClockPlan(seed)),
-  'the oracle of saves': (seed) => judged(drawSavePlan(seed)),
+  'the oracle of saves': (seed) => judged(drawTaskSavePlan(seed)),
+  'the oracle of services and files': (seed) => judged(drawSavePlan(seed)),
   'the oracle of InfluxDB': (seed) => judged(drawInfluxPlan(seed)),
   'the check of groups': async (seed) => (await runGroups(seed)).violations,
 } satisfies Record<string, Finder>;

@@ -17,7 +17,7 @@ import {
   type PlantedBug,
 } from './planted-bugs.ts';
 import { influxBugs } from './influx-bugs.ts';
-import { saveBugs } from './save-bugs.ts';
+import { saveBugs, serviceAndFileBugs } from './save-bugs.ts';
 import { scriptBugs } from './script-bugs.ts';
 
 type Finders = typeof finders;
@@ -40,6 +40,7 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy('the oracle of scripts', scriptBugs, 5),
   ...soughtBy('the oracle of clocks', clockBugs, 7),
   ...soughtBy('the oracle of saves', saveBugs, 5),
+  ...soughtBy('the oracle of services and files', serviceAndFileBugs, 1),
   ...soughtBy('the oracle of InfluxDB', influxBugs, 4),
   ...soughtBy('the check of groups', groupBugs),
 ];

@@ -14,7 +14,7 @@ export const saveBugs: readonly PlantedBug[] = [
     file: 'daemon/compose/sharing/plan-taking.ts',
     right: "!isKnown || run !== (source?.run ?? '')",
     wrong: '!isKnown',
-    seed: 1,
+    seed: 36,
   },
   {
     name: 'a tombstone is dropped once all members have it, so a backup brings its task back (rule D46)',
@@ -43,5 +43,37 @@ export const saveBugs: readonly PlantedBug[] = [
     right: '2 * reached >= all ? clock.next',
     wrong: 'true ? clock.next',
     seed: 369,
+  },
+];
+
+/** Every seed draws services and files. */
+export const serviceAndFileBugs: readonly PlantedBug[] = [
+  {
+    name: 'a member keeps a key that was deleted on another member (rule D48)',
+    file: 'config/overrides/shared-overrides.ts',
+    right: '!unset.includes(name)',
+    wrong: 'true',
+    seed: 1,
+  },
+  {
+    name: 'a key that loses against a simultaneous save is not set aside (rule D48)',
+    file: 'daemon/compose/sharing/plan-service-taking.ts',
+    right: 'isDisplaced ? held : undefined',
+    wrong: 'undefined',
+    seed: 1,
+  },
+  {
+    name: 'removing a file deletes the shared task that it has covered (rule D46)',
+    file: 'daemon/compose/sharing/shared-tasks.ts',
+    right: 'entry.key === uncovered && !isTombstone(entry)',
+    wrong: 'false',
+    seed: 1,
+  },
+  {
+    name: 'a shared task returns when the files that have replaced it on all members are removed (rule D46)',
+    file: 'daemon/compose/sharing/file-covers.ts',
+    right: 'otherCovers.every((covers) => covers.has(name))',
+    wrong: 'false',
+    seed: 1,
   },
 ];

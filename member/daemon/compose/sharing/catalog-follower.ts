@@ -139,9 +139,13 @@ export class CatalogFollower implements TableFollower {
     if (this.#state === 'idle') this.#state = 'busy';
 
     const attempt: Attempt = { batch, kept, unkept: [] };
-    this.#options.tasks.change(
-      (catalog, context) => this.#plan(attempt, catalog, context),
-      (result) => this.#finishAttempt(attempt, result),
+    const { table, tasks } = this.#options;
+    // A task looks up its endpoints and the global services when it starts.
+    table.whenServicesApplied(() =>
+      tasks.change(
+        (catalog, context) => this.#plan(attempt, catalog, context),
+        (result) => this.#finishAttempt(attempt, result),
+      ),
     );
   }
 
@@ -207,7 +211,7 @@ export class CatalogFollower implements TableFollower {
       return [name, { by: by.stamp.by, atWallMs, [kind]: sharedRow(item) }];
     });
 
-    this.#options.table.setAside(new Map(documents), done);
+    this.#options.table.commit([], new Map(documents), done);
   }
 
   /** Calls back all who wait, and leaves the batches in the queue. */

@@ -1,8 +1,8 @@
 /** Turns a change of the catalog into saves for the cluster's table (rule D46). */
 import type { TasksChange } from '../../../cluster/cluster-io.ts';
-import { compareStamps, type Stamp } from '../../../cluster/hybrid-clock.ts';
 import type { CatalogChange } from '../../../tasks/catalog.ts';
 import {
+  addAncestor,
   itemDigest,
   isLocal,
   itemKey,
@@ -12,12 +12,6 @@ import {
   type CatalogItem,
   type ItemKind,
 } from './versions.ts';
-
-/**
- * How many earlier saves a save names. Replaced machines would otherwise add up. Beyond this, a member may set a
- * version aside needlessly.
- */
-const mostAncestors = 32;
 
 interface SaveRequest {
   /** A new token, which makes every member restart the tasks that this change starts. */
@@ -81,10 +75,4 @@ function staysLocal(holdings: Holdings, change: CatalogChange, kind: ItemKind): 
     if (item && isLocal(holdings, item)) return true;
   }
   return false;
-}
-
-/** Adds a save to a list that has only each member's latest one. */
-function addAncestor(after: readonly Stamp[], stamp: Stamp): readonly Stamp[] {
-  const ancestors = [stamp, ...after.filter(({ by }) => by !== stamp.by)];
-  return ancestors.sort((a, b) => compareStamps(b, a)).slice(0, mostAncestors);
 }

@@ -1,10 +1,11 @@
-/** What saving and taking shared tasks have in common: their keys, their digests, and what stays local (rule D46). */
+/** What saving and taking shared tasks have in common: their keys, digests and ancestors, and what stays local (rule D46). */
 import { digest } from '../../../base/digest.ts';
 import { remembered } from '../../../base/remembered.ts';
 import type { JsonValue } from '../../../base/store.ts';
-import type { Stamp } from '../../../cluster/hybrid-clock.ts';
+import { compareStamps, type Stamp } from '../../../cluster/hybrid-clock.ts';
+import type { TaskSave } from '../../../cluster/table-entry.ts';
 import type { Catalog } from '../../../tasks/catalog.ts';
-import { rowOfTask, rowOfTemplate, type Task, type Template } from '../../../tasks/task.ts';
+import { rowOfTask, rowOfTemplate, taskOfRow, templateOfRow, type Task, type Template } from '../../../tasks/task.ts';
 import { rowOfVars } from '../../../tasks/task-vars.ts';
 
 /** `tasks` or `templates`. */
@@ -87,4 +88,38 @@ export function findSourceEntry({ catalog, lastTaken }: Holdings, kind: ItemKind
   const taken = lastTaken(itemKey(kind, id));
   const presentDigest = itemDigest(catalog[kind].get(id));
   return taken?.digest === presentDigest ? taken : undefined;
+}
+
+/** Reads the row of a save. Null for a deletion, and undefined if the row is unreadable or has another ID. */
+export function parseItem(kind: ItemKind, id: string, row: string): CatalogItem | null | undefined {
+  if (row === '') return null;
+
+  try {
+    const json: JsonValue = JSON.parse(row);
+    const item = kind === 'tasks' ? taskOfRow(json) : templateOfRow(json);
+    return item?.id === id ? item : undefined;
+  } catch {
+    // The caller reports it.
+    return undefined;
+  }
+}
+
+/** A save that deletes, and knows of no earlier version. */
+export const bareSave: TaskSave = { row: '', run: '', replaces: '', after: [], renamedTo: '' };
+
+/**
+ * How many earlier saves a save names. Replaced machines would otherwise add up. Beyond this, a member may set a
+ * version aside needlessly.
+ */
+const mostAncestors = 32;
+
+/** Adds a save to a list that has only each member's latest one. */
+export function addAncestor(after: readonly Stamp[], stamp: Stamp): readonly Stamp[] {
+  const ancestors = [stamp, ...after.filter(({ by }) => by !== stamp.by)];
+  return ancestors.sort((a, b) => compareStamps(b, a)).slice(0, mostAncestors);
+}
+
+/** Whether a save with these ancestors was made in the knowledge of the save with this stamp. */
+export function hasAncestor(after: readonly Stamp[], stamp: Stamp): boolean {
+  return after.some((ancestor) => ancestor.by === stamp.by && compareStamps(ancestor, stamp) >= 0);
 }

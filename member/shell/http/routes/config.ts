@@ -1,11 +1,13 @@
 /** `/config`: changes sections of the configuration at run time (http-api.md#configuration-overrides). */
-import type { EffectiveConfig } from '../../../api/effective-config.ts';
+import type { EffectiveConfig, SharedSections } from '../../../api/effective-config.ts';
 import { basePath, effectiveConfigPath } from '../../../api/paths.ts';
 import type { configBody, configElement, configSection } from '../../../api/routes/config.ts';
 import type { SentFields } from '../../../api/routes/route.ts';
-import { overridableSections } from '../../../config/overrides/config-overrides.ts';
+import type { Result } from '../../../base/result.ts';
+import type { WireValue } from '../../../base/wire-value.ts';
+import { overridableSections, type ConfigPath, type UpdateError } from '../../../config/overrides/config-overrides.ts';
 import { fixedOptions } from '../../../config/overrides/fixed-options.ts';
-import type { ConfigElement, ConfigPath, LiveConfig } from '../../config/live-config.ts';
+import type { ConfigElement, LiveConfig } from '../../config/live-config.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
@@ -14,16 +16,26 @@ import { type Linked, selfLink } from './task-view.ts';
 
 const configPath = `${basePath}/config`;
 
-export function configRoutes(config: LiveConfig): readonly Route[] {
+/** Saves changes on this member, or on all if their section is shared. */
+interface ConfigSaver {
+  update(path: ConfigPath, body: WireValue): Promise<Result<void, UpdateError>>;
+  sharedSections(): SharedSections;
+}
+
+export function configRoutes(config: LiveConfig, saver: ConfigSaver): readonly Route[] {
   const ifEnabled =
     (handle: Handler): Handler =>
     (exchange) =>
       config.isEnabled ? handle(exchange) : failure(403, 'config override service is not enabled');
   return [
     { method: 'GET', pattern: configPath, handle: ifEnabled(() => allSections(config)) },
-    { method: 'GET', pattern: basePath + effectiveConfigPath, handle: ifEnabled(() => compact(effective(config))) },
+    {
+      method: 'GET',
+      pattern: basePath + effectiveConfigPath,
+      handle: ifEnabled(() => compact(effective(config, saver))),
+    },
     { method: 'GET', pattern: `${configPath}/`, handle: ifEnabled((exchange) => get(exchange, config)) },
-    { method: 'POST', pattern: `${configPath}/`, handle: ifEnabled((exchange) => post(exchange, config)) },
+    { method: 'POST', pattern: `${configPath}/`, handle: ifEnabled((exchange) => post(exchange, saver)) },
   ];
 }
 
@@ -36,12 +48,13 @@ function allSections(config: LiveConfig): PlainReply {
   return compact({ link: selfLink(configPath), sections: shown } satisfies Linked<SentFields<typeof configBody>>);
 }
 
-function effective(config: LiveConfig): EffectiveConfig {
+function effective(config: LiveConfig, saver: ConfigSaver): EffectiveConfig {
   const current = config.current();
   return {
     options: fixedOptions(current),
     'intended-differences': current.cluster['intended-differences'],
     overrides: config.overridden(),
+    'shared-services': saver.sharedSections(),
   };
 }
 
@@ -61,10 +74,10 @@ function get(exchange: Exchange, config: LiveConfig): PlainReply {
     : compact(elementJson(section, found));
 }
 
-async function post(exchange: Exchange, config: LiveConfig): Promise<PlainReply> {
+async function post(exchange: Exchange, saver: ConfigSaver): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `failed to decode JSON: ${body.error}`);
-  return replyOf(await config.update(pathOf(exchange), body.value));
+  return replyOf(await saver.update(pathOf(exchange), body.value));
 }
 
 function pathOf(exchange: Exchange): ConfigPath {

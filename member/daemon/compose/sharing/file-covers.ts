@@ -1,0 +1,97 @@
+/**
+ * Tells the other members which shared tasks and templates this member's `[load]` files cover. An entry that every
+ * member covers belongs to the files, and is deleted from the table. Otherwise it would return when they go (rule D46).
+ */
+import { since } from '../../../base/cluster-version.ts';
+import { coversPrefix, isTombstone, type TableEntry } from '../../../cluster/table-entry.ts';
+import type { Member } from '../member.ts';
+import type { Timer } from '../ports.ts';
+import { bareSave, splitItemKey, type Holdings } from './versions.ts';
+
+type CoveringMember = Pick<Member, 'taskTable' | 'clusterVersion' | 'clusterView'>;
+
+const retryMs = 1_000;
+
+export class FileCovers {
+  readonly #member: CoveringMember;
+  readonly #isLoaded: Holdings['isLoaded'];
+  /** Until the folder has been read, `isLoaded` describes the files of the member's last run. */
+  #state: 'loading' | 'loaded' | 'stopped' = 'loading';
+  #isSaving = false;
+  #timer: Timer | undefined;
+
+  constructor(member: CoveringMember, isLoaded: Holdings['isLoaded']) {
+    this.#member = member;
+    this.#isLoaded = isLoaded;
+    member.taskTable.watch(() => this.#reviewIn(0));
+  }
+
+  /** Call this after each load of the folder. A member without a folder calls it once. */
+  noteLoaded(): void {
+    if (this.#state === 'loading') this.#state = 'loaded';
+    this.#reviewIn(0);
+  }
+
+  stop(): void {
+    this.#state = 'stopped';
+    this.#timer?.cancel();
+  }
+
+  #reviewIn(delayMs: number): void {
+    if (this.#state !== 'loaded' || this.#isSaving) return;
+
+    this.#timer?.cancel();
+    this.#timer = this.#member.taskTable.clock.startTimer(delayMs, () => this.#review());
+  }
+
+  #review(): void {
+    if (this.#member.clusterVersion() < since.sharedServices) return;
+
+    const saves = Array.from(this.#planRows(), ([key, row]) => ({ key, save: { ...bareSave, row } }));
+    if (saves.length === 0) return;
+
+    this.#isSaving = true;
+    this.#member.taskTable.startSave({ kind: 'tasks', saves, isEnabling: false }, (saved) => {
+      this.#isSaving = false;
+      this.#reviewIn(saved.ok ? 0 : retryMs);
+    });
+  }
+
+  /** The rows to write, by key. An empty row deletes its entry. */
+  #planRows(): ReadonlyMap<string, string> {
+    const { taskTable } = this.#member;
+    const { members, 'member-id': self } = this.#member.clusterView();
+    const lists = taskTable.entriesUnder(coversPrefix);
+    const listedBy = (id: string): string => lists.get(id)?.save?.row ?? '';
+    const rows = new Map<string, string>();
+
+    // A member that is out of reach may have lost its file, and run the shared version again.
+    const others = members.filter(({ id }) => id !== self);
+    const otherCovers = others.map(({ id, status }) => new Set(status === 'alive' ? listedBy(id).split(' ') : []));
+
+    const covered: string[] = [];
+    for (const entry of taskTable.entries()) {
+      const { kind, id } = splitItemKey(entry.key);
+      if (isTombstone(entry) || !this.#isLoaded(kind, id)) continue;
+
+      const name = coverName(entry);
+      if (otherCovers.every((covers) => covers.has(name))) rows.set(entry.key, '');
+      else covered.push(name);
+    }
+
+    const list = covered.sort().join(' ');
+    if (list !== listedBy(self)) rows.set(coversPrefix + self, list);
+
+    for (const id of lists.keys()) {
+      const isRemoved = id !== self && !others.some((member) => member.id === id);
+      if (isRemoved) rows.set(coversPrefix + id, '');
+    }
+
+    return rows;
+  }
+}
+
+/** Names one version of an entry, so that an outdated list can't retire a later save. This is a stored format. */
+function coverName({ key, stamp }: TableEntry): string {
+  return `${key}@${stamp.ms}.${stamp.counter}`;
+}
