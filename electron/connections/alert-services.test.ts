@@ -2,6 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { aConnection } from '../contract/testing/states.ts';
 import { retryingClient } from '../watch/api-transport.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
+import { stubClient } from '../deploy/testing/stub-client.ts';
 import { contentsOf } from '../host/copy-to-lab.ts';
 import { copyService, usedIn } from './alert-services.ts';
 import { readConnection } from './read-connection.ts';
@@ -72,4 +73,28 @@ it.each([
   const { services } = await memberWith({ smtp: [{ enabled: true, host: 'mail' }] });
   const lab = await memberWith({ smtp: [smtp] });
   expect(await Promise.all(services.map((service) => copyService(service, [lab])))).toMatchObject([{ outcome }]);
+});
+
+it.for([
+  ['once in each cluster', '', ['a', 'c'], 'copied'],
+  ["nowhere in a cluster if it would replace a member's own key", 'b', ['c'], 'failed'],
+])('saves a shared service %s', async ([, configured, written, outcome]) => {
+  const posts = [];
+  const targets = Object.entries({ a: 'x', b: 'x', c: 'y' }).map(([name, cluster]) => {
+    const api = stubClient(({ method, path }) => {
+      if (method === 'POST') posts.push(name);
+      if (path === '/config')
+        return { sections: { smtp: { elements: [{ options: { enabled: name === configured } }] } } };
+      return {
+        options: {},
+        'intended-differences': [],
+        'shared-services': { 'cluster-id': cluster, sections: ['smtp'] },
+      };
+    });
+    return { name, api };
+  });
+
+  const service = { id: 'smtp', section: 'smtp', element: { key: null, name: '' }, options: { enabled: true } };
+  expect((await copyService(service, targets)).outcome).toBe(outcome);
+  expect(posts).toEqual(written);
 });

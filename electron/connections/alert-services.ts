@@ -4,7 +4,13 @@
  * named, because the InfluxDB, scraper and autoscaling settings would connect the target to production.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { getConfig, updateConfigElement, updateConfigSection } from '../../member/api/routes/config.ts';
+import { saveReaches, type EffectiveConfig } from '../../member/api/effective-config.ts';
+import {
+  getConfig,
+  getEffectiveConfig,
+  updateConfigElement,
+  updateConfigSection,
+} from '../../member/api/routes/config.ts';
 import { secretNames } from '../../member/base/secret-names.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
@@ -172,30 +178,61 @@ function cleanValue(value: WireValue): WireValue {
   return cleanText(value).replaceAll(redacted, placeholder);
 }
 
-/** Configures the service on each member. If a member already uses the service, its settings are not overwritten. */
-export async function copyService(service: AlertService, targets: readonly CopyTarget[]): Promise<Copied> {
-  const copies = targets.map(async ({ name, api }) => {
-    const copied = await copyTo(api, service);
-    return { ...copied, target: name };
-  });
-  return combineCopies(await Promise.all(copies));
+/** What a target has before a service is copied. */
+interface ServiceTarget extends CopyTarget {
+  /** Undefined if the server doesn't say what it shares. It then gets a request of its own. */
+  readonly effective: EffectiveConfig | undefined;
+  readonly hasElement: boolean;
+  /** The outcome, if nothing may be written to the target. */
+  readonly settled: Copied | undefined;
 }
 
-async function copyTo(api: ApiClient, { id, section, element, options }: AlertService): Promise<Copied> {
-  const present = await readServices(api);
-  if (!present.ok) return failedCopy(present.error);
+/**
+ * Configures the service on each member, and only once for those that share it. If a member already uses the service,
+ * its settings are not overwritten.
+ */
+export async function copyService(service: AlertService, targets: readonly CopyTarget[]): Promise<Copied> {
+  const inspected = await Promise.all(targets.map((target) => inspectTarget(target, service)));
+  const copies = new Map<ServiceTarget, Copied>();
 
-  const old = present.value.alertServices.find((service) => service.id === id);
-  if (old?.isUsed === true) {
-    const shown = cleanOptions(section, Object.entries(options), false).options;
-    const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });
-    return isSame
-      ? { outcome: 'unchanged', reason: null }
-      : failedCopy('the target has other settings for it, and keeps them');
+  for (const target of inspected) {
+    const reaches = (other: ServiceTarget, options: readonly string[]): boolean =>
+      saveReaches(other.effective, target.effective, service.section, options);
+
+    // A shared save would replace that member's secrets with placeholders.
+    const keeper = inspected.find((other) => other.settled !== undefined && reaches(other, []));
+    const refusal = keeper && failedCopy(`it shares the service with ${keeper.name}, which keeps its own settings`);
+    const [, sharedCopy] = [...copies].find(([other]) => reaches(other, Object.keys(service.options))) ?? [];
+
+    const known = target.settled ?? refusal ?? sharedCopy;
+    copies.set(target, known ?? (await writeService(target, service)));
   }
 
+  return combineCopies(Array.from(copies, ([{ name }, copied]) => ({ ...copied, target: name })));
+}
+
+async function inspectTarget(target: CopyTarget, { id, section, options }: AlertService): Promise<ServiceTarget> {
+  const [present, answer] = await Promise.all([readServices(target.api), target.api.send(getEffectiveConfig)]);
+  const effective = answer.ok ? answer.value : undefined;
+  if (!present.ok) return { ...target, effective, hasElement: false, settled: failedCopy(present.error) };
+
+  const old = present.value.alertServices.find((service) => service.id === id);
+  if (old?.isUsed !== true) return { ...target, effective, hasElement: old !== undefined, settled: undefined };
+
+  const shown = cleanOptions(section, Object.entries(options), false).options;
+  const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });
+  const settled: Copied = isSame
+    ? { outcome: 'unchanged', reason: null }
+    : failedCopy('the target has other settings for it, and keeps them');
+  return { ...target, effective, hasElement: true, settled };
+}
+
+async function writeService(
+  { api, hasElement }: ServiceTarget,
+  { section, element, options }: AlertService,
+): Promise<Copied> {
   const request =
-    old === undefined && element.key !== null
+    !hasElement && element.key !== null
       ? updateConfigSection(section, { add: { ...options, [element.key]: element.name } })
       : updateConfigElement(section, element.name, { set: options });
   const answer = await api.send(request);

@@ -1,6 +1,7 @@
 /** Takes a change to one member, offers a test there, and then takes it to the rest. A wrong key on all would lose every page. */
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { saveReaches } from '../../../member/api/effective-config.ts';
 import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
 import { useMemberApi } from '../api/member-api.ts';
 import { useEachLive } from '../api/use-live.ts';
@@ -28,17 +29,20 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
   const [outcomes, setOutcomes] = useState<Outcomes>({});
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
   const [hasTestFailed, setTestFailed] = useState(false);
-  const others = useOthers(first.name, change);
+  const otherMembers = useOthers(first.name, change);
+  const others = otherMembers.filter(({ isReached }) => !isReached);
+  const sharers = otherMembers.filter(({ isReached }) => isReached).map(({ member }) => member.name);
   const isTried = outcomes[first.name] === null;
   const rest = others.flatMap(({ member, change: own }) =>
     own === null || ticks[member.name] === false || outcomes[member.name] === null ? [] : { member, change: own },
   );
   const isDone = isTried && rest.length === 0;
   const send = async (): Promise<void> => {
-    const sent = await sendChanges(api, isTried ? rest : [{ member: first, change }]);
+    const sent = await sendChanges(api, isTried ? rest : [{ member: first, change }], isTried ? first : undefined);
     setOutcomes((before) => ({ ...before, ...sent }));
   };
-  const next = isTried ? `${counted(rest.length, 'other member')}${hasTestFailed ? ' anyway' : ''}` : first.name;
+  const firstStep = sharers.length === 0 ? first.name : counted(sharers.length + 1, 'member');
+  const next = isTried ? `${counted(rest.length, 'other member')}${hasTestFailed ? ' anyway' : ''}` : firstStep;
   return (
     <Dialog
       label={`${verbs[change.kind]} ${titleOf(change)}`}
@@ -67,6 +71,12 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
         <div className="grid gap-1.5">
           <h3 className="text-xs font-medium text-ink-3">First</h3>
           <MemberOutcome name={first.name} outcome={outcomes[first.name]} note="" />
+          {sharers.length > 0 && (
+            <p className="text-ink-2">
+              It shares this service with {listed(sharers)}, so the change applies there at once, before you can test
+              it.
+            </p>
+          )}
           {isTried && change.kind !== 'remove' && (
             <ServiceTest member={first} entry={change} onFailed={setTestFailed} />
           )}
@@ -92,7 +102,8 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
 function useOthers(first: string, change: ServiceChange) {
   const members = useHost((host) => host.members);
   const declared = useEachLive(useMemberNames(), getEffectiveConfig, { everyMs: 10_000 });
-  const intendedOf = (name: string) => declared.get(name)?.value?.['intended-differences'];
+  const configOf = (name: string) => declared.get(name)?.value ?? undefined;
+  const intendedOf = (name: string) => configOf(name)?.['intended-differences'];
   return members
     .filter(({ name }) => name !== first)
     .map((member) => {
@@ -103,7 +114,10 @@ function useOthers(first: string, change: ServiceChange) {
         member.process === 'running' ? 'It does not say what is meant to differ there.' : 'It is not responding.';
       const note =
         skipped.length > 0 ? `It keeps its own ${listed(skipped)}, as declared.` : isRead && !own ? doubt : '';
-      return { member, change: left, note, isRead };
+      const reaches = (options: readonly string[]): boolean =>
+        saveReaches(configOf(first), configOf(member.name), change.section, options);
+      const isReached = change.kind === 'edit' ? Object.keys(change.values).some((key) => reaches([key])) : reaches([]);
+      return { member, change: left, note, isRead, isReached };
     });
 }
 

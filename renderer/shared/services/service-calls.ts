@@ -1,46 +1,97 @@
 /** Sends a service's change to members, and its test message. Each result is an error message, or null for success. */
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { testService } from '../../../member/api/routes/config.ts';
+import { saveReaches, type EffectiveConfig } from '../../../member/api/effective-config.ts';
+import { getEffectiveConfig, testService } from '../../../member/api/routes/config.ts';
 import type { ChangeRequest, ResponseTo } from '../../../member/api/routes/route.ts';
 import { listHandlers, testHandler } from '../../../member/api/routes/topics.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
-import { err } from '../../../member/base/result.ts';
+import { err, type Result } from '../../../member/base/result.ts';
 import { sections } from '../../../member/config/schema.ts';
-import type { MemberApi } from '../api/member-api.ts';
+import type { ApiChange, MemberApi } from '../api/member-api.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
-import { isEntry, listEntries, titleOf, type EntryName } from './entries.ts';
-import { maskedAnswer, requestFor, type ServiceChange } from './service-change.ts';
+import { isEntry, listEntries, titleOf, type Entry, type EntryName } from './entries.ts';
+import { asAddition, maskedAnswer, requestFor, type ServiceChange } from './service-change.ts';
 
 type Member = Pick<LabMember, 'name' | 'api'>;
 export type Outcomes = Readonly<Record<string, string | null>>;
 
-/** All requests are made before the first is sent, so that a production cluster asks only once. */
-export async function sendChanges(
-  api: MemberApi,
-  orders: readonly { readonly member: Member; readonly change: ServiceChange }[],
-): Promise<Outcomes> {
-  const entriesOf = ({ name }: Member) => api.read(name, listEntries);
-  const prepared = await Promise.all(
-    orders.map(async ({ member, change }) => {
-      const held = await entriesOf(member);
-      return { member, change, request: held.ok ? requestFor(change, held.value, member) : err(held.error.message) };
-    }),
+interface Order {
+  readonly member: Member;
+  readonly change: ServiceChange;
+}
+
+/** What a member has before the change. */
+interface MemberServices {
+  readonly entries: Result<readonly Entry[], { readonly message: string }>;
+  /** Undefined if the member doesn't say what it shares. It then gets a request of its own. */
+  readonly effective: EffectiveConfig | undefined;
+}
+
+/**
+ * Members that share the service get one request between them. A member that lacks an edited entry gets a copy from
+ * `model`, or from another member. All requests are sent together, so that a production cluster asks only once.
+ */
+export async function sendChanges(api: MemberApi, orders: readonly Order[], model?: Member): Promise<Outcomes> {
+  const targets = await Promise.all(
+    orders.map(async (order) => ({ ...order, ...(await readMemberServices(api, order.member)) })),
   );
-  const send = async ({ member, change, request }: (typeof prepared)[number]): Promise<string | null> => {
-    if (!request.ok) return request.error;
-    const answer = await api.change(member.name, request.value);
-    if (!answer.ok) return maskedAnswer(answer.error.message, change);
-    if (change.kind !== 'remove') return null;
-    // A member also reports success for an entry that it can't remove.
-    const left = await entriesOf(member);
-    if (!left.ok) return left.error.message;
-    return left.value.some(isEntry(change))
-      ? 'the entry is in its kapacitor.conf, and now has the values from there'
-      : null;
+  const models = model === undefined ? targets : [await readMemberServices(api, model), ...targets];
+  const sent: { readonly effective: EffectiveConfig | undefined; readonly outcome: Promise<string | null> }[] = [];
+
+  const save = (target: Order & MemberServices): Promise<string | null> => {
+    const { section, values } = target.change;
+    const shared = sent.find(({ effective }) => saveReaches(effective, target.effective, section, Object.keys(values)));
+    if (shared !== undefined) return shared.outcome;
+
+    const request = prepareRequest(target, models);
+    if (!request.ok) return Promise.resolve(request.error);
+
+    const outcome = sendRequest(api, target, request.value);
+    sent.push({ effective: target.effective, outcome });
+    return outcome;
   };
-  return Object.fromEntries(
-    await Promise.all(prepared.map(async (one) => [one.member.name, await send(one)] as const)),
-  );
+
+  const outcomes = targets.map(async (target) => {
+    const error = (await save(target)) ?? (await checkRemoval(api, target));
+    return [target.member.name, error] as const;
+  });
+  return Object.fromEntries(await Promise.all(outcomes));
+}
+
+async function readMemberServices(api: MemberApi, { name }: Member): Promise<MemberServices> {
+  const [entries, effective] = await Promise.all([api.read(name, listEntries), api.read(name, getEffectiveConfig)]);
+  return { entries, effective: effective.ok ? effective.value : undefined };
+}
+
+function prepareRequest(
+  { member, change, entries }: Order & MemberServices,
+  models: readonly MemberServices[],
+): Result<ApiChange, string> {
+  if (!entries.ok) return err(entries.error.message);
+
+  const isMissing = change.kind === 'edit' && sections[change.section].repeats && !entries.value.some(isEntry(change));
+  const model = models.flatMap((other) => (other.entries.ok ? other.entries.value : [])).find(isEntry(change));
+  if (!isMissing || model === undefined) return requestFor(change, entries.value, member);
+
+  const intended = models.flatMap(({ effective }) => effective?.['intended-differences'] ?? []);
+  const addition = asAddition(change, model, intended);
+  return addition.ok ? requestFor(addition.value, entries.value, member) : addition;
+}
+
+async function sendRequest(api: MemberApi, { member, change }: Order, request: ApiChange): Promise<string | null> {
+  const answer = await api.change(member.name, request);
+  return answer.ok ? null : maskedAnswer(answer.error.message, change);
+}
+
+/** A member also reports success for an entry that it can't remove. */
+async function checkRemoval(api: MemberApi, { member, change }: Order): Promise<string | null> {
+  if (change.kind !== 'remove') return null;
+
+  const left = await api.read(member.name, listEntries);
+  if (!left.ok) return left.error.message;
+  return left.value.some(isEntry(change))
+    ? 'the entry is in its kapacitor.conf, and now has the values from there'
+    : null;
 }
 
 /** The service test of these sections ignores the entry or needs a topic, so a handler that uses the entry is tested. */

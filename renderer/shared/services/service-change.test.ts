@@ -56,6 +56,45 @@ test('a member that is down, or that keeps a removed entry, is named', async () 
   });
 });
 
+/** Sends an edit of `ops` to members that each have `entries`, and share Slack if they have a `cluster`. */
+async function editOn(members, entered) {
+  const sent = [];
+  const read = async (name, { path }) => {
+    const { entries = [ops], cluster } = members[name];
+    const shared = { 'cluster-id': cluster, sections: cluster ? ['slack'] : [] };
+    return ok(path === '/config' ? entries : { 'intended-differences': [], 'shared-services': shared });
+  };
+  const api = { read, change: async (name, { json }) => ok(sent.push([name, json])) };
+  const orders = Object.keys(members).map((name) => ({
+    member: { ...member, name },
+    change: { ...ops, kind: 'edit', values: entered },
+  }));
+  return { outcomes: await sendChanges(api, orders), sent };
+}
+
+test('a shared service is saved once in each cluster', async () => {
+  const { outcomes, sent } = await editOn(
+    { a: { cluster: 'x' }, b: { cluster: 'x' }, c: { cluster: 'y' }, d: {} },
+    values,
+  );
+  expect(sent.map(([name]) => name)).toEqual(['a', 'c', 'd']);
+  expect(outcomes).toEqual({ a: null, b: null, c: null, d: null });
+});
+
+test('an edited entry is added where it is missing, unless its secret is unknown', async () => {
+  const members = {
+    a: { entries: [{ ...ops, options: { enabled: true, url: true, channel: '#old' } }] },
+    b: { entries: [] },
+  };
+  expect((await editOn(members, values)).sent[1]).toEqual([
+    'b',
+    { add: { workspace: 'ops', enabled: true, ...values } },
+  ]);
+  expect((await editOn(members, { channel: '#ops' })).outcomes.b).toBe(
+    'it has no slack ops. To add it there, enter its url too',
+  );
+});
+
 test('an endpoint is tested through a handler that uses it', async () => {
   const handlers = [{ id: 'hook', kind: 'post', options: { endpoint: 'ops' } }];
   const api = { read: async () => ok({ handlers }), change: async (_name, { json }) => ok({ error: json.handler }) };

@@ -3,7 +3,7 @@ import type { LabMember } from '../../../electron/contract/state.ts';
 import { updateConfigElement, updateConfigSection } from '../../../member/api/routes/config.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { hideSecrets, possibleKeysIn } from '../../../member/base/hide-secrets.ts';
-import { isMeantToDiffer } from '../../../member/base/placement.ts';
+import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/placement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSecretName } from '../../../member/base/secret-names.ts';
 import { isObject } from '../../../member/base/shape.ts';
@@ -29,6 +29,28 @@ export function withoutIntended(
   const rest = Object.entries(values).filter(([key]) => !skipped.includes(key));
   const isEmpty = kind === 'edit' && rest.length === 0;
   return { change: isEmpty ? null : { ...change, values: Object.fromEntries(rest) }, skipped };
+}
+
+/** Turns an edit into an addition, for a member that lacks the entry. `model` is the entry of another member. */
+export function asAddition(
+  change: ServiceChange,
+  model: Entry,
+  intended: readonly string[],
+): Result<ServiceChange, string> {
+  const { section } = change;
+  const values: Record<string, unknown> = {};
+
+  for (const [key, field] of Object.entries(fieldsOf(section))) {
+    const value = model.options[key] ?? null;
+    if (value === null || Object.hasOwn(change.values, key) || isPerMemberOption(intended, section, key)) continue;
+
+    // The API shows only whether a secret is set.
+    if (field.secret && value !== false)
+      return err(`it has no ${titleOf(change)}. To add it there, enter its ${key} too`);
+    if (!field.secret) values[key] = value;
+  }
+
+  return ok({ ...change, kind: 'add', values: { ...values, ...change.values } });
 }
 
 /** `entries` are those that the member has now. */
