@@ -17,6 +17,8 @@ import type { SimMember, SimWorld } from './sim-world.ts';
 
 export class SimConfig implements ConfigPort {
   readonly shared: SharedServices;
+  /** Every configuration that has taken effect since the start, in order. */
+  readonly adopted: MemberConfig[] = [];
   readonly #world: SimWorld;
   readonly #store: StorePort;
   #state: ConfigState;
@@ -44,6 +46,7 @@ export class SimConfig implements ConfigPort {
   }
 
   adopt(_section: string, { config, overrides }: OverridePlan): void {
+    this.adopted.push(config);
     this.#state = { ...this.#state, current: config, overrides };
   }
 

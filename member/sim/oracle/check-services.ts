@@ -20,7 +20,7 @@ export function checkServices(plan: Plan, { services, setAside }: SavesOutcome):
     if (before !== '' && keys[service] === before && !isSavedAgain)
       problems.push(`the key from before ${name} has returned`);
 
-    const isReplaced = later.some((request) => request.kind !== 'edit' && request.before === after);
+    const isReplaced = later.some((request) => request.kind !== 'edit' && request.replaced === after);
     const isFindable = keys[service] === after || setAside.includes(JSON.stringify(after));
     if (after !== '' && !isReplaced && !isFindable) problems.push(`${name} is lost`);
   }

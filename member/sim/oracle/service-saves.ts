@@ -2,6 +2,7 @@
 import { sortedJson } from '../../base/sorted-json.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import type { ConfigPath } from '../../config/overrides/config-overrides.ts';
+import type { MemberConfig } from '../../config/schema.ts';
 import { Dice } from '../dice.ts';
 import type { TaskCluster } from '../task-cluster.ts';
 import { storm, type Plan } from './plan.ts';
@@ -22,6 +23,8 @@ export interface ServiceRequest extends ServiceSave {
   /** The member's key when it was asked, and the key that the request leaves. Empty if there is none. */
   readonly before: string;
   readonly after: string;
+  /** The key that the member had just before it applied the request. It may have come while the request was queued. */
+  replaced: string;
   isAccepted: boolean;
 }
 
@@ -68,31 +71,32 @@ export class ServiceSaver {
     if (cluster.member(save.member).clusterView().members.length === 1) return;
 
     const config = cluster.config(save.member);
-    const before = this.#readKeys(save.member)[save.service];
+    const before = readKeys(config.state().current)[save.service];
     const value = `http://${save.kind}/${save.at}.${save.member}`;
     const after = { key: value, edit: before, remove: '' }[save.kind];
-    const request = { ...save, before, after, isAccepted: false };
+    const request = { ...save, before, after, replaced: before, isAccepted: false };
     this.#requests.push(request);
 
     const { path, body } = buildRequest(save, value, config.state().overrides.has('slack/ops'));
+    const adoptedCount = config.adopted.length;
     cluster.world.track(config.shared.update(path, body), (result) => {
       request.isAccepted = result.ok;
+
+      const keys = config.adopted.slice(adoptedCount).map((adopted) => readKeys(adopted)[save.service]);
+      request.replaced = keys[keys.indexOf(after) - 1] ?? before;
     });
   }
 
   outcome(members: readonly number[]): ServicesOutcome {
     const configs = members.map((member) => this.#cluster.config(member).state().current);
     const settings = configs.map((config) => sortedJson(services.map((service) => config[service])));
-    return { requests: this.#requests, settings, keys: this.#readKeys(0) };
+    return { requests: this.#requests, settings, keys: readKeys(this.#cluster.config(0).state().current) };
   }
+}
 
-  #readKeys(member: number): ServicesOutcome['keys'] {
-    const { pagerduty2, slack } = this.#cluster.config(member).state().current;
-    return {
-      pagerduty2: pagerduty2['routing-key'],
-      slack: slack.find(({ workspace }) => workspace === 'ops')?.url ?? '',
-    };
-  }
+function readKeys({ pagerduty2, slack }: MemberConfig): ServicesOutcome['keys'] {
+  const workspace = slack.find((element) => element.workspace === 'ops');
+  return { pagerduty2: pagerduty2['routing-key'], slack: workspace?.url ?? '' };
 }
 
 function buildRequest(
