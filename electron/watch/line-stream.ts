@@ -75,7 +75,7 @@ export class LineStream {
     response.on('data', (chunk: Buffer) => {
       text += decoder.write(chunk);
       // Servers often send each line as a separate chunk. Node emits chunks that arrive together back to back, so
-      // deferring `take` to a microtask lets it process all of them in one call.
+      // deferring `emitLines` to a microtask lets it process all of them in one call.
       if (!isEmitQueued) queueMicrotask(emitLines);
       isEmitQueued = true;
     });

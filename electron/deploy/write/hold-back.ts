@@ -14,7 +14,7 @@ import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts
 /** For each change, the new and changed handlers that its alerts reach. */
 export type Needs = ReadonlyMap<Change, readonly Change[]>;
 
-/** Finds for each change the changes of handlers that must be made before it. */
+/** Finds for each change the changes of handlers that must be made before it. It compiles scripts, and sends no requests. */
 export async function handlerNeeds(changes: readonly Change[], members: readonly Member[]): Promise<Needs> {
   const steps = changes.flatMap((change) => change.steps);
   const restarted = members.flatMap((member) => restartedTasks(member, steps));
