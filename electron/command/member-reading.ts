@@ -9,6 +9,7 @@ import type { RemoteCluster } from '../connections/remote-cluster.ts';
 import { losses, type ChangeLine } from '../contract/change-lines.ts';
 import type { LabMember } from '../contract/state.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
+import { readWithRetry } from '../watch/api-transport.ts';
 
 /** Sends a request that only reads to the member with this name. */
 export type ReadMember = <T>(member: string, request: ReadRequest<T>) => Promise<ApiResult<T>>;
@@ -26,7 +27,7 @@ export function clusterReader(remote: Pick<RemoteCluster, 'endpoint'>): ReadMemb
   return async (member, request) => {
     const client = remote.endpoint(member)?.api;
     if (!client) return unreachable('it is not watched');
-    return client.send(request, { timeoutMs: 20_000 });
+    return readWithRetry(() => client.send(request, { timeoutMs: 20_000 }));
   };
 }
 

@@ -2,7 +2,7 @@
 import { getMemberAddresses } from '../../member/api/routes/cluster.ts';
 import type { ResponseTo } from '../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Audit } from '../../member/api/client.ts';
+import type { ApiClient, Audit } from '../../member/api/client.ts';
 import { failureCause } from '../deploy/server/read-failure.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { realNetwork } from './probe/probe-network.ts';
@@ -61,7 +61,8 @@ export async function reachAllMembers(
     return err(lines.join('\n'));
   }
 
-  const checked = await checkMemberLists(reached, silent);
+  const originals = named.filter(({ name }) => cluster.isForeign(name)).map(({ api }) => api);
+  const checked = await checkMemberLists(reached, silent, originals);
   if (!checked.ok) {
     cluster.close();
     return checked;
@@ -78,13 +79,14 @@ function withoutScheme(url: string): string {
 async function checkMemberLists(
   reached: readonly ReachedMember[],
   away: AllMembers['away'],
+  originals: readonly ApiClient[],
 ): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits'>, string>> {
   const lists: ResponseTo<typeof getMemberAddresses>[] = [];
   for (const { name, api } of reached) {
     const list = await api.send(getMemberAddresses);
     if (list.ok) lists.push(list.value);
     else if (list.error.code === 'unreachable') return err(list.error.message);
-    else if (list.error.code !== 'not-found')
+    else if (list.error.code !== 'not-found' || !originals.includes(api))
       return err(`${name} does not list its cluster's members: ${failureCause(list.error)}`);
   }
 

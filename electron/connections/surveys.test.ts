@@ -167,6 +167,7 @@ const always = (status: number) => Array.from({ length: 1_000 }, () => status);
 
 test.for([
   ['/cluster', always(502), 'it does not say whether it is in a cluster: HTTP status 502'],
+  ['/config', always(502), 'its alert services are unknown: HTTP status 502'],
   ['/alerts/topics/ops/handlers', always(502), 'the handlers of ops are unknown: HTTP status 502'],
 ])('a failed read of %s leaves it unknown whether a server may stop', async ([path, statuses, error]) => {
   const { members } = await surveyed({ failures: { [path]: statuses } });
@@ -179,10 +180,21 @@ test.for([
 test.for([
   ['/cluster', 'fails once', [502]],
   ['/cluster', 'is blocked', always(403)],
+  ['/config', 'fails throughout the first round', [502, 502]],
+  ['/config', 'is blocked', always(403)],
   ['/alerts/topics/ops/handlers', 'fails once in each round', [502, 404, 502]],
   ['/alerts/topics/ops/handlers', 'is blocked', always(403)],
 ])('a survey is complete although %s %s', async ([path, , statuses]) => {
   const { members } = await surveyed({ failures: { [path]: statuses } });
 
   expect(members[1].survey).toMatchObject({ isOriginal: true, error: null });
+});
+
+test.for([
+  ['three times', [502, 502, 502], null],
+  ['always', always(502), 'it is unknown which InfluxDB the server uses: HTTP status 502'],
+])('asks again which InfluxDB a server uses, if that fails %s', async ([, statuses, influxError]) => {
+  const { members } = await surveyed({ failures: { '/config/influxdb': statuses } });
+
+  expect(members[1].survey).toMatchObject({ error: null, influxError });
 });

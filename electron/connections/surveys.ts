@@ -8,6 +8,7 @@ import { maskedText } from '../../member/base/find-secrets.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabMember } from '../contract/state.ts';
 import type { InfluxAccess } from '../deploy/server/influx-access.ts';
+import { isTransientError, readWithRetry } from '../watch/api-transport.ts';
 import { reportedWarning } from '../watch/member-reports.ts';
 import { memberState, updateMember } from '../watch/member-state.ts';
 import type { StateStore } from '../watch/state-store.ts';
@@ -138,7 +139,7 @@ export class Surveys {
   }
 
   async #runRound(name: string, server: SurveyedServer, budget: ReadBudget | null): Promise<void> {
-    const ask = this.#makeReader(name, budget);
+    const ask = withRetries(this.#makeReader(name, budget));
     const startedAt = Date.now();
     const isOnce = this.#timer === undefined;
     server.dueAt = Infinity;
@@ -166,11 +167,16 @@ export class Surveys {
     if (server.influx === null || Date.now() - server.influx.at > configEveryMs) {
       const section = await ask(getInfluxConfig);
       const api = memberState(this.#options, name)?.api ?? '';
-      server.influx = { used: section.ok ? usedInflux(section.value.body, api) : null, at: Date.now() };
+
+      if (section.ok || !isTransientError(section.error)) {
+        server.influx = { used: section.ok ? usedInflux(section.value.body, api) : null, at: Date.now() };
+      } else if (server.influx === null && influxAccess().address === undefined) {
+        return err(`it is unknown which InfluxDB the server uses: ${section.error.message}`);
+      }
     }
 
     return readFromInflux(
-      server.influx.used,
+      server.influx?.used ?? null,
       influxAccess(),
       (url) => cluster.detourTo(url),
       (influx) => server.subscriptions.read(influx),
@@ -241,6 +247,19 @@ export class Surveys {
       return ok({ body: body.value, bytes: sentBytes, serverAt });
     };
   }
+}
+
+/** Retries the failed reads of one round. Once a retry has failed too, more of them would only delay the round. */
+function withRetries(ask: SurveyReader): SurveyReader {
+  let mayRetry = true;
+
+  return async (request) => {
+    if (!mayRetry) return ask(request);
+
+    const result = await readWithRetry(() => ask(request));
+    if (!result.ok && isTransientError(result.error)) mayRetry = false;
+    return result;
+  };
 }
 
 const judgesItself = ({ report }: LabMember): boolean => report?.tasks?.states !== undefined;

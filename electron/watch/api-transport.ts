@@ -1,6 +1,13 @@
 /** Connects the API's client to a server over HTTP. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { ApiClient, type ApiError, type Audit, type RawResponse, type Transport } from '../../member/api/client.ts';
+import {
+  ApiClient,
+  type ApiError,
+  type ApiResult,
+  type Audit,
+  type RawResponse,
+  type Transport,
+} from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access, type HttpCall } from './http-call.ts';
@@ -77,6 +84,15 @@ function retryingTransport(server: URL, access: ApiAccess): Transport {
 
     return response.ok ? response : err(`cannot reach ${withoutCredentials(server)}: ${response.error}`);
   };
+}
+
+/** Repeats a read once after a transient error. It is for reads that don't go through a `retryingClient`. */
+export async function readWithRetry<T>(read: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
+  const result = await read();
+  if (result.ok || !isTransientError(result.error)) return result;
+
+  await pause(retryPausesMs[0]);
+  return read();
 }
 
 /** Whether the network, a proxy or an overload may have caused the error. It then says nothing about the route. */

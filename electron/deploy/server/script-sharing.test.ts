@@ -28,3 +28,11 @@ test('a plan names the members that differ from what the project declares', asyn
   expect(await checkDeclaredSharing(true, members)).toEqual([expect.stringContaining('not in force on m2.')]);
   expect(await checkDeclaredSharing(false, members)).toEqual([expect.stringContaining('is set on m0, m1.')]);
 });
+
+test('a forbidden question is reported as unchecked', async () => {
+  const members = [{ name: 'm0', api: stubClient(() => 403) }];
+  const doubt = 'could not check whether the handlers in scripts are shared on http://stub: HTTP status 403';
+
+  expect(pagesText((await readSharing(members)).value, ['cpu'])).toContain(doubt);
+  expect(await checkDeclaredSharing(true, members)).toEqual([`The plan ${doubt}`]);
+});

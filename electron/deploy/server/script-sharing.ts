@@ -13,6 +13,8 @@ export interface HandlerSharing {
   readonly pages: number;
   /** The kinds of handlers that each member runs although it shares the others. */
   readonly perMember: readonly string[];
+  /** What could not be checked, for each member that forbids the question. Such a member counts as alone. */
+  readonly unchecked: readonly { readonly member: string; readonly text: string }[];
 }
 
 export async function readSharing(members: readonly ReachedMember[]): Promise<Result<HandlerSharing, string>> {
@@ -22,9 +24,13 @@ export async function readSharing(members: readonly ReachedMember[]): Promise<Re
 
   const alone: string[] = [];
   const perMember = new Set<string>();
+  const unchecked: { member: string; text: string }[] = [];
   for (const { name, api, cluster } of answers) {
-    if (!cluster.ok && !isUnavailable(cluster.error))
-      return err(couldNotCheck('whether the handlers in scripts are shared', api, cluster.error));
+    if (!cluster.ok) {
+      const text = couldNotCheck('whether the handlers in scripts are shared', api, cluster.error);
+      if (!isUnavailable(cluster.error)) return err(text);
+      if (cluster.error.code === 'forbidden') unchecked.push({ member: name, text });
+    }
 
     const sharing = cluster.ok ? cluster.value['shared-script-handlers'] : undefined;
     if (sharing === undefined) alone.push(name);
@@ -40,7 +46,7 @@ export async function readSharing(members: readonly ReachedMember[]): Promise<Re
     pages += Math.max(0, unasked);
   }
 
-  return ok({ alone, pages, perMember: [...perMember] });
+  return ok({ alone, pages, perMember: [...perMember], unchecked });
 }
 
 /** Finds out how a plan must check the scripts: for the members as they are, whatever the project says. */
@@ -57,8 +63,14 @@ export async function fetchCheckTarget(
 }
 
 /** Says how often each alert will page. `tasks` are those that have handlers in their scripts. */
-export function pagesText({ alone, pages, perMember }: HandlerSharing, tasks: readonly string[]): string {
+export function pagesText({ alone, pages, perMember, unchecked }: HandlerSharing, tasks: readonly string[]): string {
   if (tasks.length === 0) return 'Each alert will page once.';
+
+  if (unchecked.length > 0) {
+    const causes = unchecked.map(({ text }) => `The import ${text}`).join('\n');
+    return `${causes}\nThese tasks have such handlers, so each member may send their alerts:\n  ${tasks.join(' ')}`;
+  }
+
   if (pages === 1 && alone.length > 0)
     return `Each alert will page once. Before you add members, set ${sharingOption}, or each member will send those of handlers in scripts.`;
 
@@ -84,14 +96,17 @@ export async function checkDeclaredSharing(
   const sharing = await readSharing(members);
   if (!sharing.ok) return [`The plan ${sharing.error}`];
 
-  const { alone } = sharing.value;
+  const { alone, unchecked } = sharing.value;
+  const doubts = unchecked.map(({ text }) => `The plan ${text}`);
   const others = members
     .map(({ name }) => name)
+    .filter((name) => unchecked.every(({ member }) => member !== name))
     .filter((name) => alone.includes(name) === isDeclared)
     .join(', ');
-  if (others === '') return [];
+  if (others === '') return doubts;
 
   return [
+    ...doubts,
     isDeclared
       ? `the project expects ${sharingOption}, but that is not in force on ${others}. Each such member sends the alerts of handlers in scripts itself.`
       : `the project has share-script-handlers: false, but the option is set on ${others}.`,

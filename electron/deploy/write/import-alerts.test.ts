@@ -2,7 +2,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { OpenAlerts } from '../checks/open-alerts.ts';
 import { fakeKapacitor } from '../testing/fake-kapacitor.ts';
-import { carryAlerts } from './import-alerts.ts';
+import { stubClient } from '../testing/stub-client.ts';
+import { carriedText, carryAlerts } from './import-alerts.ts';
 
 const state = (level) => ({ level, message: 'm', time: '2026-01-01T00:00:00Z', duration: '1m0s' });
 
@@ -31,4 +32,21 @@ test("a topic that can't be read does not pass for one without alerts", async ()
   fake.onRequest = (_method, path) => (path.endsWith('/events') ? 'busy' : null);
   expect((await carry()).error).toContain('did not list /alerts/topics/disk/events: busy');
   expect(await plan()).toMatchObject({ isComplete: false, failure: expect.stringContaining('busy') });
+});
+
+test.for([
+  [403, true],
+  [404, false],
+])('status %i for the unsent alerts is mentioned: %s', async ([status, isMentioned]) => {
+  const answers = {
+    topics: [{ id: 'disk', collected: 1 }],
+    events: [{ id: 'web', state: state('CRITICAL') }],
+    running: [],
+  };
+  const api = stubClient(({ path }) => (path.startsWith('/alerts/firing') ? status : answers));
+
+  const text = carriedText((await carryAlerts(api, api, ['disk'])).value);
+
+  expect(text).toContain('Carried 1 open alert');
+  expect(text.includes('could not check which alerts are still unsent')).toBe(isMentioned);
 });

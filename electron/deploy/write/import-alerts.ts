@@ -1,12 +1,12 @@
 /** The part of `kapacitor-lab import --to` that carries the open alerts across, so that they don't page again. */
-import { isUnavailable, type ApiClient } from '../../../member/api/client.ts';
+import type { ApiClient } from '../../../member/api/client.ts';
 import { listFiring } from '../../../member/api/routes/alerts.ts';
 import { putCarriedAlerts } from '../../../member/api/routes/cluster.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { fetchOpenEvents } from '../server/open-events.ts';
-import { didNotList, failureCause } from '../server/read-failure.ts';
+import { couldNotCheck, didNotList, failureCause } from '../server/read-failure.ts';
 
 /** What has become of the source's open alerts. */
 export interface Carried {
@@ -18,6 +18,12 @@ export interface Carried {
   readonly running: readonly string[];
   /** The tasks that have handlers in their scripts. */
   readonly inline: readonly string[];
+  /** What could not be checked, because the source forbids the question. */
+  readonly unchecked: string | null;
+}
+
+interface UntoldAlerts extends Pick<Carried, 'unchecked'> {
+  readonly keys: ReadonlySet<string>;
 }
 
 /** Lists the running tasks that have handlers in their scripts, or get them from a service with `global = true`. */
@@ -40,12 +46,13 @@ export async function carryAlerts(
 
   const untold = await fetchUntoldAlerts(from);
   if (!untold.ok) return untold;
+  const { keys: untoldKeys, unchecked } = untold.value;
 
   // The target fills its script topics from the tasks' own topics.
   const withOwnTopic = new Set(events.value.topics.filter((id) => id.startsWith('main:')).map(taskOfTopic));
   const scriptTopics = new Set(Array.from(withOwnTopic, (task) => `script:${task}`));
   const alerts = events.value.open.filter(
-    (alert) => !scriptTopics.has(alert.topic) && !untold.value.has(alertKey(alert)),
+    (alert) => !scriptTopics.has(alert.topic) && !untoldKeys.has(alertKey(alert)),
   );
   const inline = tasks.filter((id) => withOwnTopic.has(id));
 
@@ -53,25 +60,27 @@ export async function carryAlerts(
   if (answer.ok) {
     const { running } = answer.value;
     const open = running.length === tasks.length ? 0 : alerts.length;
-    return ok({ open, inline, isTaken: true, running });
+    return ok({ open, inline, isTaken: true, running, unchecked });
   }
 
   const { error } = answer;
-  if (error.code === 'not-found') return ok({ open: alerts.length, inline, isTaken: false, running: [] });
+  if (error.code === 'not-found') return ok({ open: alerts.length, inline, isTaken: false, running: [], unchecked });
   if (error.code === 'unreachable') return err(error.message);
   return err(`${to.shown} refused them: ${failureCause(error)}`);
 }
 
 /** The keys of the alerts that nobody may have been told of, and that must still page. An original has no such list. */
-async function fetchUntoldAlerts(from: ApiClient): Promise<Result<ReadonlySet<string>, string>> {
+async function fetchUntoldAlerts(from: ApiClient): Promise<Result<UntoldAlerts, string>> {
   const firing = await from.send(listFiring);
-  if (!firing.ok && isUnavailable(firing.error)) return ok(new Set());
+  if (!firing.ok && firing.error.code === 'not-found') return ok({ keys: new Set(), unchecked: null });
+  if (!firing.ok && firing.error.code === 'forbidden')
+    return ok({ keys: new Set(), unchecked: couldNotCheck('which alerts are still unsent', from, firing.error) });
   if (!firing.ok) return err(didNotList(listFiring.path, from, firing.error));
 
   const untold = firing.value.alerts.filter(
     ({ delivery, silence }) => silence !== undefined || delivery === 'waiting' || delivery === 'failing',
   );
-  return ok(new Set(untold.map(alertKey)));
+  return ok({ keys: new Set(untold.map(alertKey)), unchecked: null });
 }
 
 /** Identifies an alert. A task's own topics have the same alerts as its script topic, so they get the same keys. */
@@ -81,11 +90,13 @@ function alertKey({ topic, id }: { readonly topic: string; readonly id: string }
 }
 
 /** Tells the user the outcome. Empty if there is nothing to say. */
-export function carriedText({ open, isTaken, running }: Carried): string {
+export function carriedText({ open, isTaken, running, unchecked }: Carried): string {
   const alerts = open === 1 ? '1 open alert' : `${open} open alerts`;
   const paragraphs: string[] = [];
 
   if (open > 0 && isTaken) paragraphs.push(`Carried ${alerts}. Enable the tasks within ten minutes, or import again.`);
+  if (open > 0 && isTaken && unchecked !== null)
+    paragraphs.push(`The import ${unchecked}\nThe target treats all carried alerts as sent.`);
   if (open > 0 && !isTaken)
     paragraphs.push(
       `The target can't take over the ${alerts}. Each will page again, and one that ends meanwhile gets no OK.`,

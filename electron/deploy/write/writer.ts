@@ -70,7 +70,7 @@ export async function probeReplacement(api: ApiClient, step: Step): Promise<Resu
 export interface Undone {
   /** The steps whose definitions somebody else has changed since. They stay as they are. */
   readonly kept: readonly Step[];
-  /** The steps that were taken back although their definitions could not be read first. */
+  /** The steps that were taken back although a failed read has left it unknown whether somebody has changed them. */
   readonly unread: readonly Step[];
   /** The steps that could not be taken back, and why. */
   readonly stuck: readonly Step[];
@@ -232,22 +232,24 @@ export class Writer {
       }
 
       const isNeeded = isTemplateStep(step) && templatesInUse.has(nameOfStep(step).id);
-      if (isNeeded || !this.mayHaveWritten(step, current)) {
+      const isOwn = this.isOwnVersion(step, current);
+      const mayBeOwn = isOwn || this.unconfirmed.has(step);
+      if (isNeeded || !mayBeOwn) {
         kept.push(step);
         if (isTask(current)) templatesInUse.add(current['template-id']);
         continue;
       }
 
       reversals.set({ ...step, had: withSecretOptions(current, step), wanted: step.had }, step);
-      if (!fetched.ok) unread.push(step);
+      if (!fetched.ok || !isOwn) unread.push(step);
     }
 
     return { reversals, kept, unread };
   }
 
-  private mayHaveWritten(step: Step, current: Definition | null): boolean {
+  private isOwnVersion(step: Step, current: Definition | null): boolean {
     const versions = this.written.get(step) ?? [];
-    return this.unconfirmed.has(step) || versions.some((version) => isSameDefinition(version, current));
+    return versions.some((version) => isSameDefinition(version, current));
   }
 }
 
@@ -265,10 +267,14 @@ async function fetchForUndo(api: ApiClient, step: Step, failedReads: Map<ApiClie
   }
   if (fetched.value !== null || !isTask(step.wanted)) return fetched;
 
-  // The 404 may be a proxy's, so the list must agree that the task is gone.
-  const list = await api.send(listTasks({ fields: ['id'], pattern: name.id }));
-  const isGone = list.ok && list.value.tasks.every(({ id }) => id !== name.id);
+  const isGone = await isTaskGone(api, name.id);
   return isGone ? fetched : err({ text: 'the task is not shown', refused: name.id });
+}
+
+/** Whether the list agrees that a task is gone. A 404 alone may be a proxy's. */
+async function isTaskGone(api: ApiClient, id: string): Promise<boolean> {
+  const list = await api.send(listTasks({ fields: ['id'], pattern: id }));
+  return list.ok && list.value.tasks.every((task) => task.id !== id);
 }
 
 async function sendRequest(api: ApiClient, request: OrderedRequest): Promise<Result<void, DefinitionFailure>> {
@@ -278,10 +284,15 @@ async function sendRequest(api: ApiClient, request: OrderedRequest): Promise<Res
 
   const { status, message } = answer.error;
   if (status === null) return err({ text: message });
-  if (method === 'DELETE' && status === 404) return ok(undefined);
+
+  const { kind, id } = nameOfStep(step);
+  if (method === 'DELETE' && status === 404) {
+    const isGone = kind !== 'task' || (await isTaskGone(api, id));
+    if (isGone) return ok(undefined);
+  }
 
   const isNotCreated = method === 'POST' && (status < 500 || status === 503 || message.includes('already exists'));
-  return err({ text: message, refused: nameOfStep(step).id, isStored: command[0] === 'enable', isNotCreated });
+  return err({ text: message, refused: id, isStored: command[0] === 'enable', isNotCreated });
 }
 
 const isTemplateStep = (step: Step): boolean => nameOfStep(step).kind === 'template';

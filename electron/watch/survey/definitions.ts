@@ -58,7 +58,8 @@ export class DefinitionCache {
   readonly #changed = { topics: new Set<string>(), tasks: new Set<string>() };
   #config: { readonly sections: unknown; readonly services: Services } | null = null;
   #rounds = 0;
-  #doubt: string | null = null;
+  #servicesDoubt: string | null = null;
+  #handlersDoubt: string | null = null;
 
   get(id: string): SurveyedScript | undefined {
     return this.#tasks.get(id);
@@ -81,7 +82,7 @@ export class DefinitionCache {
    * reason.
    */
   get doubt(): string | null {
-    return this.#doubt;
+    return this.#handlersDoubt ?? this.#servicesDoubt;
   }
 
   /** Reads what has changed or is due. `isOnce` is for a command, which has no later rounds. */
@@ -93,7 +94,7 @@ export class DefinitionCache {
       this.#routed.delete(id);
     }
 
-    if (this.#rounds % roundsPerPage === 0) await this.#readServices(ask);
+    if (this.#rounds % roundsPerPage === 0 || this.#servicesDoubt !== null) await this.#readServices(ask);
     this.#rounds++;
 
     // This is a whole number only once in `roundsPerPage` rounds. In the others, no page is due.
@@ -148,7 +149,11 @@ export class DefinitionCache {
   async #readServices(ask: SurveyReader): Promise<void> {
     const read = await ask(getConfig);
     // A failed read must not end the warnings about services that are off.
-    if (!read.ok && isTransientError(read.error)) return;
+    if (!read.ok && isTransientError(read.error)) {
+      this.#servicesDoubt = `its alert services are unknown: ${read.error.message}`;
+      return;
+    }
+    this.#servicesDoubt = null;
 
     const sections = read.ok ? read.value.body.sections : undefined;
     if (isDeepStrictEqual(sections, this.#config?.sections)) return;
@@ -168,7 +173,7 @@ export class DefinitionCache {
   async #readHandlers(ask: SurveyReader, isOnce: boolean): Promise<void> {
     const limit = isOnce ? topicsPerRound.once : topicsPerRound.fresh + topicsPerRound.again;
     const asked = new Set<string>();
-    this.#doubt = null;
+    this.#handlersDoubt = null;
     let again = [...this.#handlers.keys()].slice(0, topicsPerRound.again);
 
     for (;;) {
@@ -191,13 +196,9 @@ export class DefinitionCache {
   }
 
   async #readTopic(topic: string, ask: SurveyReader): Promise<void> {
-    let listed = await ask(listHandlers(topic));
-
-    // Once a retry has failed in this round, more of them would only delay it.
-    const mayRetry = this.#doubt === null;
-    if (!listed.ok && isTransientError(listed.error) && mayRetry) listed = await ask(listHandlers(topic));
+    const listed = await ask(listHandlers(topic));
     if (!listed.ok && isTransientError(listed.error)) {
-      this.#doubt ??= `the handlers of ${topic} are unknown: ${listed.error.message}`;
+      this.#handlersDoubt ??= `the handlers of ${topic} are unknown: ${listed.error.message}`;
     }
 
     const handlers = listed.ok ? listed.value.body.handlers.map((handler) => ({ ...handler, topic })) : undefined;
