@@ -78,13 +78,17 @@ it.each([
 it.for([
   ['once in each cluster', '', ['a', 'c'], 'copied'],
   ["nowhere in a cluster if it would replace a member's own key", 'b', ['c'], 'failed'],
-])('saves a shared service %s', async ([, configured, written, outcome]) => {
+  ['nowhere if the member with its own key fails to say what it shares', 'b', [], 'failed', { b: 502 }],
+  ['nowhere if the member without a key fails to say what it shares', 'b', [], 'failed', { a: 502 }],
+  ['also on a server that is too old to share', '', ['a', 'b', 'c'], 'copied', { b: 404 }],
+])('saves a shared service %s', async ([, configured, written, outcome, statuses = {}]) => {
   const posts = [];
   const targets = Object.entries({ a: 'x', b: 'x', c: 'y' }).map(([name, cluster]) => {
     const api = stubClient(({ method, path }) => {
       if (method === 'POST') posts.push(name);
       if (path === '/config')
         return { sections: { smtp: { elements: [{ options: { enabled: name === configured } }] } } };
+      if (path === '/config/effective' && name in statuses) return statuses[name];
       return {
         options: {},
         'intended-differences': [],

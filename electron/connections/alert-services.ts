@@ -4,7 +4,7 @@
  * named, because the InfluxDB, scraper and autoscaling settings would connect the target to production.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { saveReaches, type EffectiveConfig } from '../../member/api/effective-config.ts';
+import { saveReaches, sharingCluster, type EffectiveConfig } from '../../member/api/effective-config.ts';
 import {
   getConfig,
   getEffectiveConfig,
@@ -23,7 +23,7 @@ import {
   sections,
   type ShownSections,
 } from '../../member/config/config.ts';
-import type { ApiClient } from '../../member/api/client.ts';
+import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
 import { placeholder } from '../../member/base/find-secrets.ts';
 import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
 import { namesFile, optionsBySection } from '../deploy/server/overrides.ts';
@@ -182,6 +182,8 @@ function cleanValue(value: WireValue): WireValue {
 interface ServiceTarget extends CopyTarget {
   /** Undefined if the server doesn't say what it shares. It then gets a request of its own. */
   readonly effective: EffectiveConfig | undefined;
+  /** True if a read has failed, so that the target may share the service without saying so. */
+  readonly isSharingUnknown: boolean;
   readonly hasElement: boolean;
   /** The outcome, if nothing may be written to the target. */
   readonly settled: Copied | undefined;
@@ -196,35 +198,50 @@ export async function copyService(service: AlertService, targets: readonly CopyT
   const copies = new Map<ServiceTarget, Copied>();
 
   for (const target of inspected) {
-    const reaches = (other: ServiceTarget, options: readonly string[]): boolean =>
-      saveReaches(other.effective, target.effective, service.section, options);
+    const reachesTarget = (other: ServiceTarget): boolean =>
+      saveReaches(other.effective, target.effective, service.section, Object.keys(service.options));
+    const [, sharedCopy] = [...copies].find(([other]) => reachesTarget(other)) ?? [];
 
-    // A shared save would replace that member's secrets with placeholders.
-    const keeper = inspected.find((other) => other.settled !== undefined && reaches(other, []));
-    const refusal = keeper && failedCopy(`it shares the service with ${keeper.name}, which keeps its own settings`);
-    const [, sharedCopy] = [...copies].find(([other]) => reaches(other, Object.keys(service.options))) ?? [];
-
-    const known = target.settled ?? refusal ?? sharedCopy;
+    const known = target.settled ?? refuseSharedSave(target, inspected, service.section) ?? sharedCopy;
     copies.set(target, known ?? (await writeService(target, service)));
   }
 
   return combineCopies(Array.from(copies, ([{ name }, copied]) => ({ ...copied, target: name })));
 }
 
+/** Refuses a save that could replace another member's secrets with placeholders. */
+function refuseSharedSave(target: ServiceTarget, all: readonly ServiceTarget[], section: string): Copied | undefined {
+  const cluster = sharingCluster(target.effective, section);
+  if (cluster === undefined) return undefined;
+
+  const unread = all.find(({ isSharingUnknown }) => isSharingUnknown);
+  if (unread !== undefined) return failedCopy(`it may share the service with ${unread.name}, which could not be read`);
+
+  const keeper = all.find(
+    (other) => other.settled !== undefined && sharingCluster(other.effective, section) === cluster,
+  );
+  return keeper && failedCopy(`it shares the service with ${keeper.name}, which keeps its own settings`);
+}
+
 async function inspectTarget(target: CopyTarget, { id, section, options }: AlertService): Promise<ServiceTarget> {
   const [present, answer] = await Promise.all([readServices(target.api), target.api.send(getEffectiveConfig)]);
   const effective = answer.ok ? answer.value : undefined;
-  if (!present.ok) return { ...target, effective, hasElement: false, settled: failedCopy(present.error) };
+  const unread = { ...target, effective, isSharingUnknown: !answer.ok, hasElement: false };
+  if (!present.ok) return { ...unread, settled: failedCopy(present.error) };
+  if (!answer.ok && !isUnavailable(answer.error)) {
+    return { ...unread, settled: failedCopy(`it is unknown whether it shares the service: ${answer.error.message}`) };
+  }
 
   const old = present.value.alertServices.find((service) => service.id === id);
-  if (old?.isUsed !== true) return { ...target, effective, hasElement: old !== undefined, settled: undefined };
+  const inspected = { ...target, effective, isSharingUnknown: false, hasElement: old !== undefined };
+  if (old?.isUsed !== true) return { ...inspected, settled: undefined };
 
   const shown = cleanOptions(section, Object.entries(options), false).options;
   const isSame = isDeepStrictEqual(old.options, { ...old.options, ...shown });
   const settled: Copied = isSame
     ? { outcome: 'unchanged', reason: null }
     : failedCopy('the target has other settings for it, and keeps them');
-  return { ...target, effective, hasElement: true, settled };
+  return { ...inspected, settled };
 }
 
 async function writeService(
