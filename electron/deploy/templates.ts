@@ -1,4 +1,5 @@
 /** Keeps a template and its tasks consistent within a set of changes. This module has no side effects. */
+import { fewNames } from '../../member/base/few-names.ts';
 import { isSameName, type DefinitionName, type RolloutCheck } from '../contract/connections.ts';
 import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
 import { isTask, keyOfName, findDefinition, nameOfDefinition, type Definition } from './definition.ts';
@@ -31,6 +32,8 @@ export function differsFromTemplate(task: TaskDefinition, { templates }: Definit
   const template = templates.find(({ id }) => id === task['template-id']);
   return template?.script !== task.script;
 }
+
+const mostNamedTasks = 20;
 
 type ChangesByName = ReadonlyMap<string, Change>;
 
@@ -85,9 +88,10 @@ function templateChecks(
   const unchangedUsers = users.filter((task) => findStep(changes, nameOfDefinition(task), member) === undefined);
   if (unchangedUsers.length === 0) return notes;
 
-  const ids = unchangedUsers.map(({ id }) => id).join(', ');
-  if (step.wanted === null) return [errorCheck(`These tasks still use it: ${ids}. Delete or change them first.`)];
-  return [...notes, noteCheck(`This also changes the tasks that use it: ${ids}.`)];
+  const ids = unchangedUsers.map(({ id }) => id);
+  const listed = fewNames(ids, mostNamedTasks);
+  if (step.wanted === null) return [errorCheck(`These tasks still use it: ${listed}. Delete or change them first.`)];
+  return [...notes, noteCheck(`This also changes the tasks that use it: ${listed}.`)];
 }
 
 /** Groups each changed template with its changed tasks. They have only been tested together, so they go out together. */

@@ -154,6 +154,12 @@ describe('templates', () => {
     ]);
   });
 
+  it('name only 20 of their tasks', () => {
+    const users = Array.from({ length: 25 }, (_, index) => ({ ...user, id: `t${10 + index}` }));
+    const [change] = compare([template], [edited(template)], [template, ...users]);
+    expect(change.checks[0].text).toMatch(/use it: t10, .*, t29 and 5 more.$/);
+  });
+
   it('can be assigned to a task and removed from it', () => {
     expect(result([template, task()], old, [template, task()])).toEqual([[user]]);
     expect(result(old, [template, edited(task())], old)).toEqual([[edited(task())]]);

@@ -3,13 +3,13 @@ import { resolveWindowNames } from './window-names.ts';
 
 const rule = (id: string) => ({
   id,
-  script: "var name = 'Disk full'",
+  script: "var name = 'Disk, root'",
   'template-id': '',
   vars: {},
   dbrps: [],
   status: 'enabled',
 });
-const project = { files: [{ path: 'silences/disks.yaml', silence: { match: { task: 'Disk full' } } }] };
+const project = { files: [{ path: 'silences/disks.yaml', silence: { match: { task: 'Disk, root' } } }] };
 const old = rule('chronograf-v1-a');
 const added = { member: 'm', had: null, wanted: rule('chronograf-v1-b') };
 
@@ -23,4 +23,8 @@ test('resolves a name among the tasks that exist after the plan', () => {
   expect(resolve([])).toBe('chronograf-v1-a');
   expect(resolve([added, { member: 'm', had: old, wanted: null }])).toBe('chronograf-v1-b');
   expect(resolve([added])).toMatch(/^silences.disks.yaml: 2 tasks .*: chronograf-v1-a, chronograf-v1-b$/);
+});
+
+test('refuses a list of tasks that is the name of no rule', () => {
+  expect(resolve([{ member: 'm', had: old, wanted: null }])).toMatch(/taken literally, and no rule has that name/);
 });

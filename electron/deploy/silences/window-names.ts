@@ -1,4 +1,5 @@
 /** Turns the names of rules in maintenance windows into IDs. Members store IDs, so only those can be compared. */
+import { findOddSyntax } from '../../../member/base/pattern-syntax.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { namedTask, resolveTaskName, type NamedTask } from '../../../member/base/rule-name.ts';
 import { tasksAfter } from '../checks/stranded.ts';
@@ -14,7 +15,7 @@ export function resolveWindowNames(project: Project, plan: Pick<Plan, 'members' 
 
   for (const file of project.files) {
     const { silence, isExpired = false } = file;
-    const task = resolveTaskName(silence?.match.task ?? '', tasks);
+    const task = resolveTask(silence?.match.task ?? '', tasks);
     if (!task.ok && !isExpired) return err(`${file.path}: ${task.error}`);
 
     if (silence === undefined || !task.ok) files.push(file);
@@ -22,6 +23,16 @@ export function resolveWindowNames(project: Project, plan: Pick<Plan, 'members' 
   }
 
   return ok({ ...project, files });
+}
+
+/** A text that names no rule must be valid as a pattern. */
+function resolveTask(text: string, tasks: readonly NamedTask[]): Result<string, string> {
+  const task = resolveTaskName(text, tasks);
+  if (!task.ok || findOddSyntax(task.value) === undefined) return task;
+
+  return err(
+    `the task ${JSON.stringify(text)} would be taken literally, and no rule has that name. Only * is special. For several tasks, add one window for each`,
+  );
 }
 
 function listTasksAfter({ members, changes }: Pick<Plan, 'members' | 'changes'>): readonly NamedTask[] {

@@ -10,6 +10,7 @@ import { callsAny, type AlertPath } from './alert-path.ts';
 import { proposeIncidents, type Incident } from './incidents.ts';
 import { Player, type Played } from './player.ts';
 import type { RealSeries } from './real-series.ts';
+import { nodeDelaySeconds } from './timing.ts';
 
 export interface FiredDrill {
   readonly kind: 'fired';
@@ -32,7 +33,16 @@ export type DrillResult =
   | FiredDrill
   | { readonly kind: 'silent'; readonly endsAt: PipelineNode | undefined }
   | { readonly kind: 'failing' | 'unplayable'; readonly error: string }
-  | { readonly kind: 'no-condition' | 'no-data' | 'always-firing' | 'clock' | 'over-budget' };
+  | {
+      readonly kind:
+        | 'no-condition'
+        | 'no-data'
+        | 'no-interval'
+        | 'always-firing'
+        | 'flapping'
+        | 'clock'
+        | 'over-budget';
+    };
 
 export interface DrillOrder {
   readonly script: PreparedScript;
@@ -64,9 +74,22 @@ const mostNeighbours = 4;
 export const ticksForSigma = 50;
 
 export function runDrill(order: DrillOrder): DrillResult {
-  const { script, path, sources, budget } = order;
+  const { path, sources } = order;
   if (path.topLevel === 0) return { kind: 'no-condition' };
   if (sources.length === 0 || sources.some(({ length }) => length === 0)) return { kind: 'no-data' };
+
+  // What a deadman, a window or a query sees depends on how often points come.
+  const needsInterval = path.nodes.some((node) => nodeDelaySeconds(node) > 0);
+  const usable = needsInterval
+    ? sources.map((all) => all.filter(({ isIntervalGuessed }) => isIntervalGuessed !== true))
+    : sources;
+  if (usable.some(({ length }) => length === 0)) return { kind: 'no-interval' };
+
+  return drillSources({ ...order, sources: usable });
+}
+
+function drillSources(order: DrillOrder): DrillResult {
+  const { script, path, budget } = order;
 
   try {
     const result = drillWith(new Player(script, path, budget), order);
@@ -121,6 +144,10 @@ function drillWith(player: Player, order: DrillOrder): DrillResult {
     const repeated = earlier === undefined ? [] : [retarget(earlier.incident, series)];
     const found = findIncident(player, series, [...repeated, ...proposeIncidents(path, series, 'narrow')]);
     if (found !== undefined) {
+      // The calm phase can't tell this, because a correct rule may fire once while its first window fills.
+      const control = player.play(series, { targets: [], changes: [] });
+      if (control.level > 0) return { kind: 'flapping' };
+
       const hasMoved = repeated.some((incident) => {
         const { level } = incident === found.incident ? found.played : player.play(series, incident);
         return level < (earlier?.level ?? 0);

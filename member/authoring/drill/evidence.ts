@@ -89,6 +89,10 @@ function silenceReason(drill: Exclude<DrillResult, FiredDrill>): string {
       return 'has no recent series to continue';
     case 'always-firing':
       return 'already fires on the latest values of the series that were tried';
+    case 'flapping':
+      return 'also fires without an incident, on the latest values of the series that was tried';
+    case 'no-interval':
+      return 'depends on how often points come, and its series have too few recent points to tell';
     case 'clock':
       return 'depends on the time, and no tried value makes it fire now';
     case 'over-budget':

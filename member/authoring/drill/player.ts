@@ -70,7 +70,7 @@ export class Player {
 
   /** @throws `PreviewEnded` if the budget is used up, and another error if the script can't run here. */
   play(series: readonly RealSeries[], incident?: Incident, { before = 1, after = 0 }: CalmPhases = {}): Played {
-    const slowest = Math.max(...series.map(({ everySeconds }) => everySeconds));
+    const slowest = Math.max(...series.flatMap(partsOfSeries).map(({ everySeconds }) => everySeconds));
     const length = phaseSeconds(this.path, slowest, this.#spareTicks);
     const begin = Math.max(...series.map(({ last }) => last.seconds));
     const bad = begin + before * length;
@@ -123,12 +123,14 @@ export class Player {
   #makeUpPoints(cast: readonly RealSeries[], incident: Incident | undefined, phases: Phases, length: number) {
     const tagTable = new TagTable();
 
-    return cast.map((series) => {
-      const step = stepSeconds(this.path, series.everySeconds, length);
-      this.#budget.spend((cost.point * (phases.end - phases.begin)) / step);
-
+    return cast.flatMap((series) => {
       const changes = incident?.targets.includes(series) ? incident.changes : undefined;
-      return continueSeries(series, changes, phases, step, tagTable);
+
+      return partsOfSeries(series).map((own) => {
+        const step = stepSeconds(this.path, own.everySeconds, length);
+        this.#budget.spend((cost.point * (phases.end - phases.begin)) / step);
+        return continueSeries(own, changes, phases, step, tagTable);
+      });
     });
   }
 
@@ -166,6 +168,8 @@ export class Player {
     };
   }
 }
+
+const partsOfSeries = (series: RealSeries): readonly RealSeries[] => series.parts ?? [series];
 
 /** Gives a run its input between two times, which are in seconds. */
 type Feed = (from: number, to: number) => void;

@@ -1,4 +1,5 @@
 /** Describes recent points as series that can go on as they are. */
+import { grouped } from '../../base/grouped.ts';
 import { hasValue, type Block, type FieldType, type FieldValue } from '../../influx/block.ts';
 import type { TableName } from '../select/table.ts';
 
@@ -16,7 +17,11 @@ export interface RealField {
 export interface RealSeries extends TableName {
   readonly tags: Tags;
   readonly everySeconds: number;
+  /** True if all its points are in the same second. */
+  readonly isIntervalGuessed?: boolean;
   readonly fields: readonly RealField[];
+  /** Set if no point has all the fields. Each part has those that come together, with their own timing. */
+  readonly parts?: readonly RealSeries[] | undefined;
   /** The time of its latest point. */
   readonly last: { readonly seconds: number; readonly nanos: number };
 }
@@ -65,10 +70,32 @@ export function describeSeries(blocks: readonly Block[]): readonly RealSeries[] 
   }
 
   const sorted = [...pointsByKey].sort(([a], [b]) => (a < b ? -1 : 1));
-  return sorted.flatMap(([, points]) => describePoints(points.reverse().sort((a, b) => a.seconds - b.seconds)) ?? []);
+  return sorted.flatMap(
+    ([, points]) => describeWithParts(points.reverse().sort((a, b) => a.seconds - b.seconds)) ?? [],
+  );
 }
 
-function describePoints(points: readonly Point[]): RealSeries | undefined {
+function describeWithParts(points: readonly Point[]): RealSeries | undefined {
+  const whole = describePoints(points, 1);
+  if (whole === undefined) return undefined;
+  if (points.some((point) => fieldNames(point).length === whole.fields.length)) return whole;
+
+  // A point that only lacks some fields of another belongs to that one's part.
+  const largestFirst = points.map(fieldNames).sort((a, b) => b.length - a.length);
+  const byPart = grouped(points, (point) => {
+    const own = fieldNames(point);
+    return largestFirst.findIndex((names) => own.every((name) => names.includes(name)));
+  });
+
+  const parts = [...byPart.values()].flatMap((own) => describePoints(own, whole.everySeconds) ?? []);
+  return { ...whole, parts };
+}
+
+function fieldNames({ block, row }: Point): readonly string[] {
+  return block.fields.filter(({ column }) => hasValue(column, row)).map(({ name }) => name);
+}
+
+function describePoints(points: readonly Point[], guessedSeconds: number): RealSeries | undefined {
   const latest = points.at(-1);
   if (latest === undefined) return undefined;
 
@@ -82,7 +109,8 @@ function describePoints(points: readonly Point[]): RealSeries | undefined {
     rp: block.retentionPolicy,
     name: block.name,
     tags: block.tagTable.at(block.tagIds[row] ?? 0).toRecord(),
-    everySeconds: gaps[(gaps.length - 1) >> 1] ?? 1,
+    everySeconds: gaps[(gaps.length - 1) >> 1] ?? guessedSeconds,
+    isIntervalGuessed: gaps.length === 0,
     fields: describeFields(points),
     last: { seconds, nanos: block.nanos[row] ?? 0 },
   };

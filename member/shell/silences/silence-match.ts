@@ -3,9 +3,7 @@ import { pattern, type Match, type Matched } from '../../alerts/matchers/matchin
 import { listsTag } from '../../alerts/matchers/packed-match.ts';
 import { tagTermsOf, type TagTerm } from '../../alerts/matchers/tag-terms.ts';
 import { ownOf } from '../../base/own-members.ts';
-
-/** What regular expressions and shells treat as special. `.*` counts only where no name has a dot, unlike in `10.0.*`. */
-const foreignSyntax = /[|?[{]|^[~=^!]|\$$|(?:^|[-_])\.[*+]|\\[d.w]/;
+import { findOddSyntax } from '../../base/pattern-syntax.ts';
 
 /** `firing` proves that an odd character is meant literally. It is called only for such a character. */
 export function matchProblem(match: Match, firing: () => readonly Matched[]): string | undefined {
@@ -14,12 +12,12 @@ export function matchProblem(match: Match, firing: () => readonly Matched[]): st
     return 'give a topic, an id, a task or tags; the id "*" matches every alert';
   const literalProblem = (what: string, value: string, read: (alert: Matched) => string): string | undefined => {
     // The default ID of an alert has commas between its tags.
-    const odd = foreignSyntax.exec(value) ?? (what === 'id' && value.includes('=') ? null : /,|^\s|\s$/.exec(value));
-    if (odd === null || firing().map(read).some(pattern(value))) return undefined;
+    const odd = findOddSyntax(value, what === 'id' && value.includes('='));
+    if (odd === undefined || firing().map(read).some(pattern(value))) return undefined;
     const several = what.startsWith('tag ') ? 'repeat the tag' : 'add one silence for each';
     return (
       `the ${what} ${JSON.stringify(value)} would be taken literally, and no firing alert has it. Only * is special. ` +
-      `For several values, ${several}. If ${JSON.stringify(odd[0])} is part of the value, write * in its place`
+      `For several values, ${several}. If ${JSON.stringify(odd)} is part of the value, write * in its place`
     );
   };
   return [

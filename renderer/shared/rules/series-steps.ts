@@ -14,7 +14,8 @@ export function realSeries(writes: readonly RecentWrite[]): readonly RealSeries[
     return body.value.blocks;
   });
 
-  return describeSeries(blocks);
+  // The lab writes all fields of a described series in one point.
+  return describeSeries(blocks).map((series) => ({ ...series, parts: undefined }));
 }
 
 /** The step in which a field stays as it is. */

@@ -10,7 +10,7 @@ import type { QueriedBatch } from '../../../influx/queried-batch.ts';
 import type { QueryPlan, QueryRange } from '../../../pipeline/definition.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
 import { streamQuery, sourcesIn, type StoredMeasurement } from '../../backtest/stream-query.ts';
-import { AnswerTooLarge, type RawAnswer, type InfluxReader } from './influx-reader.ts';
+import { AnswerTooLarge, QueryRejected, type RawAnswer, type InfluxReader } from './influx-reader.ts';
 
 export interface TimeRange {
   readonly fromMs: number;
@@ -159,7 +159,7 @@ export class BatchQueries {
       nowNs: nsOf(toMs),
       isLive: true,
     });
-    if (!plans.ok) throw new Error(plans.error);
+    if (!plans.ok) throw new QueryRejected(plans.error);
     this.influx = influx;
     this.db = dbrps[0]?.db ?? '';
     this.waiting = plans.value.map((plan) => {
@@ -234,7 +234,7 @@ function batchesOf({ plan, stopNs }: Asked, lines: readonly string[]): readonly 
   const reader = new AnswerReader(plan.isByMeasurement);
   const batches = lines.flatMap((line) => {
     const read = reader.read(line);
-    if (!read.ok) throw new Error(read.error.message);
+    if (!read.ok) throw new QueryRejected(read.error.message);
     return read.value;
   });
   return [...batches, ...reader.finish()].map((batch) =>

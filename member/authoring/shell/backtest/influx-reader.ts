@@ -17,6 +17,9 @@ export interface RawAnswer {
 /** The answer has exceeded its limit. A query for a shorter time may work. */
 export class AnswerTooLarge extends Error {}
 
+/** The fault is in the statement, and not in the connection or the login. */
+export class QueryRejected extends Error {}
+
 export class Unreachable extends Error {}
 
 export class LoginRefused extends Error {
@@ -81,6 +84,10 @@ export class InfluxReader {
   /** From now on, only this many statements are sent. Any further one fails. */
   limitQueries(count: number): void {
     this.queriesLeft = count;
+  }
+
+  get remainingQueries(): number {
+    return this.queriesLeft;
   }
 
   /** Whether a query has failed because of `limitQueries`. */
@@ -170,6 +177,7 @@ export class InfluxReader {
       .replace(/^\W*error\W*|["}\s]+$/g, '')
       .slice(0, 300);
     const refusal = `InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}`;
+    if (response.statusCode === 400) throw new QueryRejected(refusal);
     throw response.statusCode === 401 || response.statusCode === 403 ? new LoginRefused(refusal) : new Error(refusal);
   }
 

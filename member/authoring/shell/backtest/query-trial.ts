@@ -19,26 +19,42 @@ import { parseLambda } from '../../../tick/syntax/parser.ts';
 import { BatchQueries } from './data-pieces.ts';
 import { emptyFilterReason, passingSeries } from './empty-filter.ts';
 import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import { QueryRejected } from './influx-reader.ts';
 import type { RecentPoints } from './recent-points.ts';
 import { doubt, hasAlerts, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 import type { StartRun } from './stream-trial.ts';
 
 export async function tryQueries(
-  { draft, deployed }: TaskTrial,
+  { draft, deployed, template }: TaskTrial,
   start: StartRun,
   recent: RecentPoints,
 ): Promise<TriedTask> {
-  const fresh = await tried(draft, start, recent);
+  const fresh = await tried(draft, start, recent).catch((error: unknown) => {
+    // A task's own change counts as untried, which `trial: required` blocks in every project version.
+    if (error instanceof QueryRejected && template !== undefined) return error;
+    throw error;
+  });
+
   // An old version whose query fails says nothing about the new one.
   const before =
     deployed === null || deployed === 'hidden' ? null : await tried(deployed, start, recent).catch(() => null);
+
+  if (fresh instanceof QueryRejected) {
+    const isExcused = ignoredRules({ text: draft.script }).includes('untried');
+    if (isExcused || before === null || !works(before)) throw fresh;
+
+    const text = `Its query is rejected, although the old version's works: ${fresh.message}`;
+    return { result: { result: 'error', text, history: 'regression' } };
+  }
 
   const result = judgeQueries(draft, fresh, before);
   const isRegression = before !== null && works(before) && !works(fresh);
   return {
     result: isRegression && 'text' in result ? { ...result, history: 'regression' } : result,
-    draft: await observe(fresh, recent),
-    deployed: before && (await observe(before, recent)),
+    fetchRuns: async () => ({
+      draft: await observe(fresh, recent),
+      deployed: before && (await observe(before, recent)),
+    }),
   };
 }
 

@@ -15,6 +15,8 @@ for (let ago = 1_800; ago > 0; ago -= 10) {
   if (ago % 600 === 0) points.push('deploy,host=a n=1', 'crash,host=b n=1');
   if (ago % 60 === 0)
     points.push('job,name=backup,result=ok took=5', `pod,app=shop,pod=p${Math.floor(ago / 600)} v=20`);
+  points.push(ago % 20 === 0 ? 'split,host=a x=1' : 'split,host=a y=1');
+  if (ago === 900) points.push('daily,host=a v=1');
   if (ago <= 30) points.push(...Array.from({ length: 30 }, (_, index) => `m${index},host=a v=1`));
 
   lines.push(...points.map((point) => `${point} ${toMs - ago * 1_000}000000\n`));
@@ -63,6 +65,14 @@ test.for([
   [hosts + alert('"v" < 90'), /^not-shown: already fires/],
   [hosts + alert('"v" > 90 AND "v" < 80'), /^not-shown: fires for none/],
   [hosts + alert('"w" > 90', '.warn(lambda: "v" > 80)'), /^not-shown: fails in alert2: .*"w"/],
+  [hosts + alert('count() % 4 == 0 OR "v" > 90'), /^not-shown: also fires without an incident/],
+  [
+    `${from('split')}|default().field('x', 0.0).field('y', 0.0)${alert('"x" > 5 AND "y" > 5')}`,
+    /^not-shown: fires for none/,
+  ],
+  [`${from('split')}|where(lambda: isPresent("x"))${alert('"x" > 5')}`, /^shown/],
+  [`${from('daily')}|deadman(0.0, 1h)`, /^not-shown: depends on how often points come/],
+  [from('daily') + high, /^shown/],
   [`${hosts}|alert()`, /^not-shown: has no condition/],
   [`${hosts}|window().period(900d).every(1s)|count('v')${alert('"count" < 0')}`, /^not-shown: needs more work/],
   [query('holt_winters(mean(v), 2, 0)', ".cron('0 * * * *')") + high, /^not-shown: can't run on made-up points/],
@@ -96,6 +106,7 @@ test.for([
   [hosts + alert('"w" > 1'), hosts + high, 'regression'],
   [hosts + alert('"w" > 1'), hosts + alert('"w" > 2'), 'inherited'],
   [`${hosts}|where(lambda: "dc" == 'X')${high}`, hosts + high, 'regression'],
+  [`${hosts}${high}\n${hosts}|where(lambda: "dc" == 'X')${high}`, `${hosts}${high}\n${hosts}${high}`, 'regression'],
   [query('mean(w)') + high, query('mean(v)') + high, 'regression'],
   [query('mean(v)') + alert('"w" > 1'), query('mean(v)') + high, 'regression'],
   [query('mean(w)') + high, query('max(w)') + high, 'inherited'],
@@ -156,4 +167,41 @@ test("sends at most 100 queries for a template's tasks, whatever they read", asy
 
   expect(influx.statements.length - before).toBeLessThanOrEqual(100);
   expect([results[11], results[29]]).toMatchObject([{ result: 'good' }, { isOverBudget: true }]);
+});
+
+test("a template's rejected query is a regression if the old one works", async () => {
+  const rejected = version(query('maen(v)') + high);
+  const working = version(query('mean(v)') + high);
+  const results = await tryAll([
+    { draft: rejected, deployed: working, template: 'limit' },
+    { draft: rejected, deployed: rejected, template: 'limit' },
+    { draft: rejected, deployed: working },
+  ]);
+
+  const skipped = { cause: expect.stringContaining('maen') };
+  expect(results).toMatchObject([{ result: 'error', history: 'regression' }, skipped, skipped]);
+});
+
+const newQueryTask = (name: string) => ({
+  draft: version(query('max(v)').replace('load', name) + high),
+  deployed: null,
+});
+
+test("keeps a task's result if no query is left for its drill", async () => {
+  const before = influx.statements.length;
+  const tasks = Array.from({ length: 30 }, (_, index) => ({ ...newQueryTask(`m${index}`), template: 'limit' }));
+  const [first] = await tryAll(tasks);
+
+  expect(influx.statements.length - before).toBeLessThanOrEqual(100);
+  expect(first).toMatchObject({ result: 'good', alerts: [{ text: expect.stringContaining('too many queries') }] });
+});
+
+test('reads for templates and drills last, so that their timeouts cost no changed task its trial', async () => {
+  const before = influx.statements.length;
+  await tryAll([{ ...newQueryTask('m0'), template: 'limit' }, newQueryTask('m1'), newQueryTask('m2')]);
+
+  const purposes = influx.statements
+    .slice(before)
+    .map((text) => (text.endsWith('LIMIT 12') ? 'drill' : /m\d/.exec(text)[0]));
+  expect(purposes.filter((purpose, index) => purpose !== purposes[index - 1])).toEqual(['m1', 'm2', 'm0', 'drill']);
 });

@@ -30,7 +30,7 @@ export async function tryStream(
   const before = old === 'hidden' ? null : old;
 
   const result = await judgeStream(draft, fresh, old, recent);
-  return { result, draft: fresh, deployed: before };
+  return { result, runs: { draft: fresh, deployed: before } };
 }
 
 async function judgeStream(
@@ -40,7 +40,7 @@ async function judgeStream(
   recent: RecentPoints,
 ): Promise<TrialResult> {
   const before = old === 'hidden' ? null : old;
-  const history = before !== null && works(before) && !works(fresh) ? 'regression' : undefined;
+  const history = before !== null && isRegression(fresh, before) ? 'regression' : undefined;
 
   const counts = `It has ${fresh.errors} errors for ${fresh.offered} recent points: ${fresh.lastError}`;
   // Only a task that can't work at all is blocked. Failing on some points may be intended.
@@ -83,10 +83,22 @@ async function judgeStream(
   };
 }
 
+function isRegression(fresh: Tried, before: Tried): boolean {
+  if (!works(before)) return false;
+  if (!works(fresh)) return true;
+
+  const hasNewMiss = fresh.misses.some((text) => !before.misses.includes(text));
+  return hasNewMiss && countReachedAlerts(fresh) < countReachedAlerts(before);
+}
+
 /** Whether points get through without failing. A filter on a field may rightly stop them all, unlike one on tags. */
-function works({ isBroken, input, misses, shown }: Tried): boolean {
-  const reachesAlert = shown.nodes.some(({ kind, stats }) => kind === 'alert' && (stats['collected'] ?? 0) > 0);
-  return !isBroken && input > 0 && (misses.length === 0 || reachesAlert);
+function works(version: Tried): boolean {
+  const { isBroken, input, misses } = version;
+  return !isBroken && input > 0 && (misses.length === 0 || countReachedAlerts(version) > 0);
+}
+
+function countReachedAlerts({ shown }: Tried): number {
+  return shown.nodes.filter(({ kind, stats }) => kind === 'alert' && (stats['collected'] ?? 0) > 0).length;
 }
 
 interface Sample {

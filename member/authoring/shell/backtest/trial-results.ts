@@ -6,6 +6,12 @@ import type { ObservedRun } from '../../drill/alert-facts.ts';
 /** A task's result on real points, and the runs that its drills start from. */
 export interface TriedTask {
   readonly result: TrialResult;
+  readonly runs?: ObservedRuns;
+  /** Takes the place of `runs` if the drills need queries of their own. */
+  readonly fetchRuns?: () => Promise<ObservedRuns>;
+}
+
+export interface ObservedRuns {
   readonly draft: ObservedRun;
   readonly deployed: ObservedRun | null;
 }

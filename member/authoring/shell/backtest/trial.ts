@@ -1,6 +1,6 @@
 /** Tries a plan's changes on the recent data in InfluxDB (deploy.md#the-trial). It only reads. */
 import type { ScriptVersion } from '../../../api/backtest.ts';
-import type { SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../api/trial.ts';
+import type { AlertEvidence, SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../api/trial.ts';
 import { errorText } from '../../../base/error-text.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { localZone } from '../../../base/time-zone.ts';
@@ -17,6 +17,7 @@ import { tryMatch } from './match-trial.ts';
 import { tryQueries } from './query-trial.ts';
 import { RecentPoints } from './recent-points.ts';
 import { tryStream, type StartRun } from './stream-trial.ts';
+import type { ObservedRuns, TriedTask } from './trial-results.ts';
 
 class CannotRun extends Error {}
 
@@ -27,6 +28,7 @@ const perTemplate = { queries: 95, points: 20_000, pieces: 3 };
 
 const overBudget: SkippedTrial = { cause: 'it needs too many queries', remedy: 'Give it a test.', isOverBudget: true };
 
+/** A timeout fails all later queries. So changed tasks and matches come first, then templates, and the drills' reads last. */
 export async function runTrials(
   job: TrialJob,
   influx: InfluxReader,
@@ -36,27 +38,35 @@ export async function runTrials(
   const changedTasks = job.tasks.filter(({ template }) => template === undefined).length;
   const recent = new RecentPoints(influx, job.toMs, Math.max(10_000, Math.min(100_000, 2e6 / changedTasks)));
   const trials = new TaskTrials(job, drillWork);
-  const results: TrialResult[] = [];
+  const byTemplate = grouped(job.tasks.entries(), ([, task]) => task.template);
 
-  for (const [template, tasks] of grouped(job.tasks.entries(), ([, task]) => task.template)) {
+  await trials.tryGroup(byTemplate.get(undefined) ?? [], recent, Infinity);
+
+  const matches: TrialResult[] = [];
+  for (const match of job.matches) matches.push(await tryMatch(match, job.places, recent).catch(skipped));
+
+  for (const [template, tasks] of byTemplate) {
+    if (template === undefined) continue;
+
     const { queries, points, pieces } = perTemplate;
-    const source = template === undefined ? recent : new RecentPoints(influx, job.toMs, points, pieces);
-    influx.limitQueries(template === undefined ? Infinity : queries);
-
-    for (const [index, task] of tasks) {
-      const result = await trials.run(task, source).catch(skipped);
-      results[index] = influx.isOverLimit ? overBudget : result;
-    }
+    await trials.tryGroup(tasks, new RecentPoints(influx, job.toMs, points, pieces), queries);
   }
 
-  influx.limitQueries(Infinity);
-  for (const match of job.matches) results.push(await tryMatch(match, job.places, recent).catch(skipped));
-  return results;
+  const results = await trials.finishDrills(influx);
+  return [...results, ...matches];
+}
+
+/** A group's drills that still need to read their series. */
+interface WaitingDrills {
+  readonly drills: readonly (() => Promise<void>)[];
+  readonly queriesLeft: number;
 }
 
 /** Tries one task after another, first on real points and then in a drill. */
 class TaskTrials {
   readonly #job: TrialJob;
+  readonly #results: TrialResult[] = [];
+  readonly #waiting: WaitingDrills[] = [];
   #workLeft: number;
 
   constructor(job: TrialJob, drillWork: number) {
@@ -64,7 +74,44 @@ class TaskTrials {
     this.#workLeft = drillWork;
   }
 
-  async run({ draft, deployed }: TaskTrial, recent: RecentPoints): Promise<TrialResult> {
+  /** Each task comes with its index in the job. The tasks and their drills share `mostQueries`. */
+  async tryGroup(tasks: readonly [number, TaskTrial][], recent: RecentPoints, mostQueries: number): Promise<void> {
+    const { influx } = recent;
+    const drills: (() => Promise<void>)[] = [];
+    influx.limitQueries(mostQueries);
+
+    for (const [index, task] of tasks) {
+      const tried = await this.#tryTask(task, recent).catch((error: unknown): TriedTask => ({
+        result: skipped(error),
+      }));
+      const result = influx.isOverLimit ? overBudget : tried.result;
+      this.#results[index] = result;
+      if ('cause' in result) continue;
+
+      const { runs, fetchRuns } = tried;
+      const addEvidence = (observed: ObservedRuns): void => {
+        this.#results[index] = { ...result, alerts: this.#gatherEvidence(observed) };
+      };
+      if (runs !== undefined) addEvidence(runs);
+      if (fetchRuns !== undefined) drills.push(() => fetchRuns().then(addEvidence));
+    }
+
+    this.#waiting.push({ drills, queriesLeft: influx.remainingQueries });
+  }
+
+  /** Returns the results of all tasks, in the order of the job. */
+  async finishDrills(influx: InfluxReader): Promise<readonly TrialResult[]> {
+    for (const { drills, queriesLeft } of this.#waiting) {
+      influx.limitQueries(queriesLeft);
+      for (const drill of drills) await drill();
+    }
+
+    influx.limitQueries(Infinity);
+    return this.#results;
+  }
+
+  async #tryTask(task: TaskTrial, recent: RecentPoints): Promise<TriedTask> {
+    const { draft, deployed } = task;
     const { type } = this.#start(draft, this.#job.toMs).definition;
 
     // An old version that can't run, or that is of the other type, says nothing about the new one.
@@ -72,12 +119,13 @@ class TaskTrials {
     const isComparable = old === null || (old.ok && old.value.definition.type === type);
 
     const tryVersions = type === 'stream' ? tryStream : tryQueries;
-    const tried = await tryVersions({ draft, deployed: isComparable ? deployed : null }, this.#start, recent);
-    if ('cause' in tried.result) return tried.result;
+    return tryVersions({ ...task, deployed: isComparable ? deployed : null }, this.#start, recent);
+  }
 
-    const before = tried.deployed === null ? [] : this.#drill(tried.deployed, []);
-    const after = this.#drill(tried.draft, before);
-    return { ...tried.result, alerts: after.map((facts) => ({ node: facts.path.alert.name, ...judgeAlert(facts) })) };
+  #gatherEvidence({ draft, deployed }: ObservedRuns): AlertEvidence[] {
+    const before = deployed === null ? [] : this.#drill(deployed, []);
+    const after = this.#drill(draft, before);
+    return after.map((facts) => ({ node: facts.path.alert.name, ...judgeAlert(facts) }));
   }
 
   readonly #start: StartRun = (version, startMs, onRows) => {

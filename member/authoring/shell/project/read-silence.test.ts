@@ -84,3 +84,9 @@ test("keeps a rule's name for the plan, and resolves it for tests and backtests"
   expect(readProject(dir).files.find(({ kind }) => kind === 'silence').silence.match.task).toBe('Disk [prod]');
   expect(runnableProject(dir, {}).value.silences[0].silence.match.task).toBe('chronograf-v1-a');
 });
+
+test('leaves the name of a rule that only the cluster has to the plan', () => {
+  const naming = (task: string) => read(`match: { task: '${task}' }\nreason: backup\n${weekly}`);
+  expect(naming('Disk, root')).toMatchObject({ error: null, silence: { match: { task: 'Disk, root' } } });
+  expect(naming('cpu|mem').error).toContain('taken literally');
+});

@@ -61,14 +61,23 @@ function silenceIn(document: unknown, name: string, tasks: readonly NamedTask[])
   const has = (key: string): boolean => (document[key] ?? null) !== null;
   if (!has('start') && (has('for') || (has('end') && !has('weekly'))))
     return err('give start too, or the window would depend on when it is applied');
+
+  const task = isObject(document['match']) ? document['match']['task'] : undefined;
   const request = requestOfTyped(document);
-  const made = request.ok ? read(request.value, name, tasks) : request;
+  const made = request.ok ? read(request.value, name, withClusterRule(tasks, task)) : request;
   if (!made.ok) return made;
 
   // The task stays as it is written, because a plan resolves its name among the cluster's tasks too.
   const { silence } = made.value;
-  const task = isObject(document['match']) ? document['match']['task'] : undefined;
   return ok(typeof task === 'string' ? { ...silence, match: { ...silence.match, task } } : silence);
+}
+
+/** Several words may name a rule that only the cluster has, so a plan judges them. `cpu|mem` is refused at once. */
+function withClusterRule(tasks: readonly NamedTask[], task: unknown): readonly NamedTask[] {
+  if (typeof task !== 'string' || !task.trim().includes(' ')) return tasks;
+  if (tasks.some(({ name }) => name === task)) return tasks;
+
+  return [...tasks, { id: 'unresolved', name: task }];
 }
 
 function written(name: string, { match, startMs, endMs, weekly, reason }: Silence): ProjectSilence {
