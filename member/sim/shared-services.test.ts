@@ -46,7 +46,7 @@ test.for([
   [{ unset: 'secret' }, "can't read their entries"],
   [{ section: 'influxdb' }, "can't read their entries"],
   [{ options: { enabled: 'secret' } }, 'not valid with its other settings'],
-])('an entry with %j changes nothing, and its warning quotes no value', async ([fields, reason]) => {
+] as const)('an entry with %j changes nothing, and its warning quotes no value', async ([fields, reason]) => {
   const { cluster, options } = await open();
   const saves = [
     { key: '/services/slack/ops', save: { ...bareSave, row: JSON.stringify({ ...validRow, ...fields }) } },

@@ -328,7 +328,7 @@ describe("a user's text", () => {
     fc.assert(property, { numRuns: 300 });
   });
 
-  test.for(["Clean up 'C:\\temp'", 'C:\\', "\\ ''" + "').exec('x"])('%s is a message', (message) => {
+  test.for(["Clean up 'C:\\temp'", 'C:\\', "\\ ''').exec('x"])('%s is a message', (message) => {
     expect(ruleOf(scriptOf({ ...cpu, message }), freshRule).message).toBe(message);
   });
 });
