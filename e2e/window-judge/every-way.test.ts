@@ -1,7 +1,9 @@
 /** Takes every combination of `every-way.ts` through the functions that the judge, `plan` and the app share. */
 import { expect, test } from 'vitest';
 import { shortfallsOf } from '../../member/health/routes/reach.ts';
+import { isSending } from '../../member/health/routes/route.ts';
 import { taskWarningKinds } from '../../member/health/tasks/causes.ts';
+import { findIncompleteReceiver } from '../../member/health/tasks/incomplete.ts';
 import { summarizeRoutes } from '../../member/health/tasks/receiver-status.ts';
 import { routesOf, wiringOf } from '../../member/handlers/routes/routes.ts';
 import { outlineOfTask } from '../../member/tasks/outline-task.ts';
@@ -51,6 +53,19 @@ test('a reader that ignores match fails the table', () => {
   expect(wrongCells(named('a match excludes CRITICAL'), { ...whole, handler })).toContain('plain, topic, none');
 });
 
+// Every trouble in the table of acts raises an alert. `handler-incomplete` must not, so it has this test instead.
+test('a pager without a key is found in every way to write a rule', () => {
+  const unmetNeed = ({ kind }) => (kind === 'pagerduty2' ? 'it has no routing key' : null);
+
+  for (const setting of settingsFor(named('its service is off'))) {
+    const services = { globals: globalsOf(setting), obstacle: () => null, unmetNeed };
+    const routes = routesOf(outlineIn(setting), wiringOf(setting.handlers, services));
+    const found = findIncompleteReceiver({ receivers: routes.filter(isSending).map((route) => ({ route })) });
+
+    expect([cellName(setting), found?.route.end.unmetNeed]).toEqual([cellName(setting), 'it has no routing key']);
+  }
+});
+
 /** No way to write a rule changes these, so `task-states.system.test.ts` and `rule-cases.ts` play them with one. */
 const playedOnce = [
   'data-awaited',
@@ -67,6 +82,7 @@ const playedOnce = [
 ];
 
 test('every warning about rules has a row in the table', () => {
-  const missing = Object.keys(taskWarningKinds).filter((code) => acts.every((act) => act.code !== code));
+  const played = new Set([...acts.map(({ code }) => code), 'handler-incomplete']);
+  const missing = Object.keys(taskWarningKinds).filter((code) => !played.has(code));
   expect(missing.sort()).toEqual(playedOnce);
 });
