@@ -17,6 +17,7 @@ import { ruleScript } from './other-rules.ts';
 import { deletePager, harmlessCases, otherRule, ruleFaults, running, writing } from './rule-cases.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 import { tellIntended } from '../../electron/deploy/server/intended.ts';
+import { ApiClient } from '../../member/api/client.ts';
 import { ok } from '../../member/base/result.ts';
 import { intendedRoute } from '../../member/shell/http/routes/intended.ts';
 
@@ -180,9 +181,9 @@ test('a rule that fails everywhere is only mentioned for a stop, unless it works
 function reached({ name, member: { status } }) {
   const route = intendedRoute((intended) => status.accept(intended));
   const post = async (json) => (await route.handle({ body: async () => Buffer.from(JSON.stringify(json)) })).value;
-  const call = async (method: string, _path: string, { json } = {}) =>
-    ok({ status: 200, body: ok(method === 'GET' ? { report: status.report() } : await post(json)) });
-  return { name, api: { call } };
+  const transport = async ({ method, json }) =>
+    ok({ status: 200, body: JSON.stringify(method === 'GET' ? { report: status.report() } : await post(json)) });
+  return { name, api: new ApiClient(name, transport) };
 }
 
 test('intended ends a cut, and so does an apply of 0.7.0, unless the cut is older', async () => {
