@@ -8,7 +8,7 @@ import { noOutbox } from './publishing/state.ts';
 import { noSilences } from './silences/state.ts';
 import type { AlertsOptions } from './step/alerts-io.ts';
 import { beforeFirstStep, type TimerTask } from './step/state.ts';
-import { Timers } from './step/timers.ts';
+import { Timers } from '../base/timers.ts';
 import { noSyncs, type SyncState } from './sync/state.ts';
 import { noTopics } from './topics/state.ts';
 

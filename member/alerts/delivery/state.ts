@@ -1,7 +1,7 @@
 /** The handlers and their queues. Only this folder changes them. */
 import type { JsonValue } from '../../base/store.ts';
 import type { StepState, TimerTask } from '../step/state.ts';
-import type { Timers } from '../step/timers.ts';
+import type { Timers } from '../../base/timers.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery.ts';
 import type { Destination } from './destinations.ts';
 

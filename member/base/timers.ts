@@ -1,4 +1,4 @@
-import { never, type Millis } from '../../base/deadline.ts';
+import { never, type Millis } from './deadline.ts';
 
 interface Entry<Task, Id = unknown> {
   readonly id: Id;
@@ -6,6 +6,9 @@ interface Entry<Task, Id = unknown> {
   readonly order: number;
   readonly task: Task;
 }
+
+/** How many outdated entries the heap may hold, beyond one for each timer. */
+const spareEntries = 1_000;
 
 /**
  * Named deadlines, sorted by time and then by the order in which they were set. Reusing a name reschedules its
@@ -24,6 +27,7 @@ export class Timers<Task, Id = string> {
     const entry: Entry<Task, Id> = { id, atMs, order: this.#order++, task };
     this.#current.set(id, entry);
     this.#push(entry);
+    if (this.#heap.length > 2 * this.size + spareEntries) this.#rebuild();
   }
 
   clear(id: Id): void {
@@ -54,6 +58,12 @@ export class Timers<Task, Id = string> {
     this.#pop();
     this.#current.delete(first.id);
     return first.task;
+  }
+
+  /** A distant deadline that moves with every point would otherwise fill the heap. */
+  #rebuild(): void {
+    this.#heap.length = 0;
+    for (const entry of this.#current.values()) this.#push(entry);
   }
 
   #dropCancelled(): void {
