@@ -48,12 +48,13 @@ interface MenuProps {
   readonly returnFocus?: HTMLElement | SVGElement | null;
 }
 
-const panel = 'rezoomed appear z-50 overflow-y-auto rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
+export const menuPanel =
+  'rezoomed appear z-50 overflow-y-auto rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
 /**
  * The menu's maximum height. Radix reports it in unzoomed pixels, but the menu is zoomed to match the text size
  * setting, so divide by the zoom factor.
  */
-const room = 'calc(var(--radix-dropdown-menu-content-available-height) / var(--zoom, 1))';
+export const menuHeight = 'calc(var(--radix-dropdown-menu-content-available-height) / var(--zoom, 1))';
 
 /** A context menu at a given point on the page. The map opens one on a right-click or when the user presses F. */
 export function PointMenu({
@@ -137,10 +138,10 @@ function MenuContent({
         onKeyDown={byKey}
         onKeyDownCapture={search?.onKey}
         onCloseAutoFocus={giveBack}
-        className={panel}
+        className={menuPanel}
         style={{
           width: search === null ? width : Math.max(width, 320),
-          maxHeight: isLong || search !== null ? `min(320px, ${room})` : room,
+          maxHeight: isLong || search !== null ? `min(320px, ${menuHeight})` : menuHeight,
         }}
       >
         {head !== undefined && (
@@ -217,7 +218,7 @@ function MenuList({ groups: all }: Pick<MenuProps, 'groups'>): ReactElement {
   );
 }
 
-const row =
+export const menuRow =
   'flex h-7 w-full scroll-mt-8 items-center gap-[9px] rounded-sm px-2 whitespace-nowrap outline-none data-[disabled]:opacity-55 [&_svg]:text-ink-2';
 
 function Item({
@@ -245,7 +246,7 @@ function Item({
         if ((ctrlKey || metaKey) && key === 'c' && item.command !== undefined)
           void copyText(item.command).then(onCopied);
       }}
-      className={classes(row, look)}
+      className={classes(menuRow, look)}
     >
       {item.icon !== undefined && <Icon of={item.icon} />}
       <span className="overflow-hidden text-ellipsis">{item.name}</span>
