@@ -113,11 +113,11 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * Streams the lab's last hour and then live changes, in the text format defined in film.ts. On the
+   * Streams the lab's past since the given time, or its last hour, and then live changes, as film.ts defines. On the
    * app-wide connection (`windowLink`), it instead streams the saved film that the user opened. An empty
    * string marks the end of that file.
    */
-  film: { parameter: z.null(), notice: z.string() },
+  film: { parameter: z.number().nullable(), notice: z.string() },
 } as const;
 
 export type StreamName = keyof typeof streams;

@@ -52,10 +52,10 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
     backtest: (job, listener) =>
       followBacktest(lab.programs.backtest, { ...job, project: lab.project.state?.dir }, listener),
     terminal: (id, listener) => terminals.follow(id, listener),
-    film: (_nothing, listener) => {
+    film: (since, listener) => {
       const batch = new Batch<string>((texts) => listener(texts.join('')));
       return batch.endedWith(
-        followFilm({ plan: lab.plan, listeners: lab.activity.listeners }, (text) => batch.add(text)),
+        followFilm({ plan: lab.plan, listeners: lab.activity.listeners }, since, (text) => batch.add(text)),
       );
     },
   };

@@ -8,6 +8,7 @@ import { withDifference } from '../../electron/contract/difference.ts';
 import type { FilmEntry } from '../../electron/contract/film.ts';
 import type { LogLine, ObservationNotice } from '../../electron/contract/notices.ts';
 import type { HostState } from '../../electron/contract/state.ts';
+import { emptyStatusLog, statusLogUntil, type StatusLog } from './status-log.ts';
 import { emptyWorld, takeObservations, takeStateNotice, type World } from './world.ts';
 
 type Recorded = Extract<FilmEntry, { readonly kind: 'state' | 'change' | 'observation' }>;
@@ -41,6 +42,12 @@ export class Film {
   private readonly entries: Recorded[] = [];
   private readonly kept: Kept[] = [];
   private last: Kept = nothing;
+  private readonly liveLog: () => StatusLog;
+
+  /** A running lab's film may begin late. `liveLog` then tells what happened to its members before. */
+  constructor(liveLog: () => StatusLog = () => emptyStatusLog) {
+    this.liveLog = liveLog;
+  }
 
   /** The earliest time that can be shown. Null while the film is empty. */
   get from(): number | null {
@@ -119,11 +126,18 @@ export class Film {
     this.isWhole = false;
   }
 
+  private begin(at: number): void {
+    const statusLog = statusLogUntil(this.liveLog(), at);
+    this.last = { count: 0, world: { ...emptyWorld, statusLog } };
+    this.kept.push(this.last);
+  }
+
   private take(entry: FilmEntry): void {
     if (entry.kind === 'past') this.clear();
     else if (entry.kind === 'now') this.isWhole = true;
     else if (entry.kind === 'log') insert(this.lines, entry.line);
     else if (this.entries.length > 0 || entry.kind === 'state') {
+      if (this.entries.length === 0) this.begin(entry.at);
       // The wall clock can jump backwards, so timestamps are clamped to keep entries in write order.
       this.entries.push({ ...entry, at: Math.max(entry.at, this.to ?? 0) });
       if (entry.kind === 'observation') insert(this.notices, noticeOf(entry));

@@ -30,12 +30,12 @@ const filmText = states
 /** A fake lab that sends its film only when the test triggers it. */
 function openFeed() {
   const sent: { state?: (notice: StateNotice) => void; film?: (text: string) => void } = {};
-  let filmsRead = 0;
+  const asked: unknown[] = [];
   const bridge = {
     request: async () => ({ ok: true, value: [] }),
-    subscribe: (stream: 'state' | 'film', _parameter: unknown, listener: never) => {
+    subscribe: (stream: 'state' | 'film', parameter: unknown, listener: never) => {
       sent[stream] = listener;
-      if (stream === 'film') filmsRead += 1;
+      if (stream === 'film') asked.push(parameter);
       return () => undefined;
     },
   } as unknown as LabBridge;
@@ -47,11 +47,11 @@ function openFeed() {
     sent.film?.(filmLine({ at, kind: 'past' }) + filmText + more);
     sent.film?.(filmLine({ at, kind: 'now' }));
   };
-  return { feed, process, sendPast, send: (text: string) => sent.film?.(text), filmsRead: () => filmsRead };
+  return { feed, process, sendPast, send: (text: string) => sent.film?.(text), asked };
 }
 
 test('shows the world of the chosen moment once the past has been read, and then the present again', () => {
-  const { feed, process, sendPast, filmsRead } = openFeed();
+  const { feed, process, sendPast, asked } = openFeed();
   vi.advanceTimersByTime(5_000);
   const { replay } = feed;
   replay.goTo(start + 1_500);
@@ -68,7 +68,7 @@ test('shows the world of the chosen moment once the past has been read, and then
   replay.goTo(start + 1_000);
   expect([replay.film?.to, process()]).toEqual([start + 3_000, 'frozen']);
   replay.leave();
-  expect([replay.isPast, process(), filmsRead()]).toEqual([false, 'crashed', 1]);
+  expect([replay.isPast, process(), asked.length]).toEqual([false, 'crashed', 1]);
 });
 
 test('shows a moment from before the page was opened, as a link does that starts the app', () => {
@@ -149,4 +149,25 @@ test('a film has no present: it begins where it was shared, stops at its end and
   expect(process()).toBe('running');
   replay.leave();
   expect([replay.isPast, process()]).toEqual([true, 'crashed']);
+});
+
+test('an old lab is read only as far back as the user goes, and keeps the earlier history of its members', () => {
+  const { feed, process, send, asked } = openFeed();
+  vi.advanceTimersByTime(5 * 3_600_000);
+  const now = Date.now();
+  const answer = (at, state) => send(filmLine({ at, kind: 'state', state }) + filmLine({ at: now, kind: 'now' }));
+
+  feed.replay.goTo(now - 10_000);
+  answer(asked[0], states[0]);
+  feed.replay.goTo(now - 100_000);
+  expect([asked, process()]).toEqual([[now - 260_000], 'running']);
+  expect(feed.replay.range().from).toBe(now - 3_600_000);
+  expect(feed.store.getState().statusLog.since).toBe(start);
+
+  feed.replay.goTo(now - 200_000);
+  feed.replay.goTo(now - 3_000_000);
+  answer(asked[1], states[0]);
+  expect(asked.slice(1)).toEqual([now - 640_000, null]);
+  answer(now - 3_600_000, states[1]);
+  expect([feed.replay.moment.getState().at, process()]).toEqual([now - 3_000_000, 'frozen']);
 });

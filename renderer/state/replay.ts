@@ -6,6 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { startOf } from '../../electron/contract/alert-times.ts';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
+import { filmMs } from '../../electron/contract/film.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import type { AlertRecord } from '../../electron/contract/state.ts';
 import { Film } from './film.ts';
@@ -40,6 +41,9 @@ const frameMs = 40;
 /** The longest expected delay between an alert's last step and the host recording it in the journal. */
 const recordedWithinMs = 5_000;
 
+/** A moment needs this much film before it, for the rate of probes and the state of each link. */
+const leadMs = 120_000;
+
 export class Replay {
   readonly moment: StoreApi<Moment> = createStore<Moment>(() => ({
     at: null,
@@ -49,6 +53,8 @@ export class Replay {
   }));
   private readonly options: ReplayOptions;
   private read: Film | null;
+  /** The time from which the lab was asked for its film. Null if it was asked for all of it. */
+  private askedSince: number | null = null;
   private stopReading: (() => void) | null = null;
   private timer: ReturnType<typeof setInterval> | null = null;
   /** An action that the user requested while the film was still loading. */
@@ -84,13 +90,17 @@ export class Replay {
     const { film, live, now } = this.options;
     if (film !== undefined) return { from: film.from ?? 0, to: film.to ?? 0 };
     const to = now();
-    return { from: this.read?.from ?? Math.min(to, live.getState().statusLog.since ?? to), to };
+    const knownSince = Math.min(to, live.getState().statusLog.since ?? to);
+    const loadedSince = this.read?.from ?? knownSince;
+    if (!this.hasUnreadPast()) return { from: loadedSince, to };
+
+    return { from: Math.max(to - filmMs, Math.min(knownSince, loadedSince)), to };
   }
 
   goTo(at: number): void {
     // A remote cluster has no journal, and therefore no film to show.
     if ((this.options.live.getState().host?.connection ?? null) !== null) return;
-    if (this.read === null) this.open();
+    if (this.read === null || this.isUnread(at)) this.open(at);
     // While the film is loading, its time range is unknown, so `at` can't be clamped to it yet.
     this.moment.setState(({ isReading }) => ({ at: isReading ? at : this.recorded(at) }));
     this.show();
@@ -193,20 +203,45 @@ export class Replay {
     else this.leave();
   }
 
-  private open(): void {
-    const film = new Film();
+  /** If the lab has recorded anything earlier, its film begins exactly at the time that was asked for. */
+  private hasUnreadPast(): boolean {
+    return this.askedSince !== null && this.read?.from === this.askedSince;
+  }
+
+  private isUnread(at: number): boolean {
+    return this.hasUnreadPast() && at - leadMs < (this.askedSince ?? 0);
+  }
+
+  /** Reads more than twice as far back as `at`, so that going back step by step seldom has to read again. */
+  private open(at: number): void {
+    const { live, now } = this.options;
+    const backMs = 2 * (Math.max(0, now() - at) + leadMs);
+    this.askedSince = backMs < filmMs ? Math.floor(now() - backMs) : null;
+
+    const film = new Film(() => live.getState().statusLog);
+    this.stopReading?.();
     this.read = film;
     this.moment.setState({ isReading: true });
-    this.stopReading = this.options.bridge.subscribe('film', null, (text) => {
+    this.stopReading = this.options.bridge.subscribe('film', this.askedSince, (text) => {
       film.append(text);
       if (!film.isWhole || !this.moment.getState().isReading) return;
       // If there is no journal, for example because the disk is full, there is no film to show.
       if (film.from === null) return this.leave();
-      const at = this.recorded(this.moment.getState().at ?? this.options.now());
-      this.moment.setState({ isReading: false, at });
-      this.show();
-      this.waiting?.();
+      this.finishReading();
     });
+  }
+
+  private finishReading(): void {
+    // The user may have gone further back meanwhile.
+    const at = this.moment.getState().at ?? this.options.now();
+    if (this.isUnread(at)) return this.open(at);
+
+    this.moment.setState({ isReading: false, at: this.recorded(at) });
+    this.show();
+
+    const { waiting } = this;
+    this.waiting = null;
+    waiting?.();
   }
 
   private show(): void {

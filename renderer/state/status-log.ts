@@ -161,6 +161,20 @@ function joined(before: readonly StatusSpan[], live: readonly StatusSpan[], seen
   return [...before, { ...first, from: Math.max(first.from, last.to ?? 0) }, ...seen.slice(1)].slice(-spanLimit);
 }
 
+/** The status log as it was at the given time. */
+export function statusLogUntil(statusLog: StatusLog, at: number): StatusLog {
+  const { since, statuses, faults, apart } = statusLog;
+  if (since === null || since >= at) return emptyStatusLog;
+
+  const members = Object.entries(statuses).map(([name, spans]) => [name, spansUntil(spans, at)] as const);
+  return { since, statuses: Object.fromEntries(members), faults: spansUntil(faults, at), apart: spansUntil(apart, at) };
+}
+
+function spansUntil<Span extends Pick<StatusSpan, 'from' | 'to'>>(spans: readonly Span[], at: number): Span[] {
+  const begun = spans.filter((span) => span.from <= at);
+  return begun.map((span) => (span.to !== null && span.to > at ? { ...span, to: null } : span));
+}
+
 /** The fault affecting a member's process at the given time. */
 export function processFaultAt(statusLog: StatusLog, member: string, at: number): ProcessFaultSpan | null {
   const found = statusLog.faults.findLast(

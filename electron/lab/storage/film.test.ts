@@ -28,7 +28,7 @@ const openJournal = (limitBytes?: number) =>
 
 async function filmSince(since: number, logs: readonly { member: string; file: string }[] = []): Promise<Film> {
   const film = new Film();
-  await readFilm({ journal: journalFile(), logs }, since, (text) => film.append(text));
+  await readFilm({ journal: journalFile(), logs }, { since, contextSince: since }, (text) => film.append(text));
   return film;
 }
 
@@ -181,4 +181,31 @@ test('keeps the observations about alerts, except during a flood, and always kee
   journal.close();
   const kinds = (await filmSince(0)).notices.map(({ observation }) => observation['kind']);
   expect(kinds).toEqual([...Array.from({ length: 200 }, () => 'published'), 'suspected', 'owner-took-over']);
+});
+
+test('a late film begins at a repeated state, and still knows what was notable before it', async () => {
+  const store = new StateStore(aHost());
+  const journal = openJournal();
+  const observe = (kind: string, text = '') =>
+    journal.write({ kind: 'observation', member: memberName(1), observation: noticed({ kind, member: 'b', text }) });
+  journal.follow(store);
+  // This line spans several chunks, and their borders cut through its characters.
+  observe('suspected', '€'.repeat(300_000));
+  for (let count = 1; count <= 30; count++) {
+    observe('probe-acked', 'x'.repeat(50_000));
+    store.change({ part: 'member', value: aMember(1, { seenAt: count }) });
+    vi.advanceTimersByTime(1_000);
+  }
+  journal.close();
+  writeFileSync(journalFile(), readFileSync(journalFile(), 'utf8').replace('"kind":"state"', '"kind":"damaged"'));
+
+  const film = new Film();
+  const since = Date.now() - 1_500;
+  await readFilm({ journal: journalFile(), logs: [] }, { since, contextSince: 0 }, (text) => film.append(text));
+
+  expect(film.from).toBe(since);
+  expect(film.worldAt(since).host?.members[0]?.seenAt).toBe(29);
+  expect(film.worldAt(Date.now()).host).toEqual(store.state);
+  expect(film.notices.map(({ observation }) => observation['kind'])).toEqual(['suspected', 'probe-acked']);
+  expect(film.notices[0]?.observation['text']).toBe('€'.repeat(300_000));
 });

@@ -1,5 +1,5 @@
 /**
- * Reads the last hour from a lab's journal and its members' logs, in the format defined in contract/film.ts.
+ * Reads up to an hour from a lab's journal and its members' logs, in the format defined in contract/film.ts.
  */
 import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
@@ -10,11 +10,18 @@ import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../../watch/log-level.ts';
 import { readStoredLine } from '../processes/log-time.ts';
-import { eachLine, openPart } from './read-lines.ts';
+import { eachLineFromEnd, openPart, type OpenedFile } from './read-lines.ts';
 
 export interface FilmSources {
   readonly journal: string;
   readonly logs: readonly { readonly member: string; readonly file: string }[];
+}
+
+export interface FilmSpan {
+  /** Where the film begins. */
+  readonly since: number;
+  /** The film also gets the latest log lines and notable observations between this time and `since`. */
+  readonly contextSince: number;
 }
 
 /** Listeners for new journal lines and log lines while the lab is running. */
@@ -23,12 +30,13 @@ export interface FilmListeners {
   readonly log: Set<(line: LogLine) => void>;
 }
 
-/** Sends the lab's last hour, then new events as they happen. Returns an unsubscribe function. */
+/** Sends the lab's past from `since` on, an hour at most, then new events as they happen. Returns an unsubscribe function. */
 export function followFilm(
   {
     plan: { dir, members },
     listeners,
   }: { readonly plan: Pick<Plan, 'dir' | 'members'>; readonly listeners: FilmListeners },
+  since: number | null,
   listener: (text: string) => void,
 ): () => void {
   const logs = members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) }));
@@ -43,7 +51,9 @@ export function followFilm(
   };
   const onLog = (line: LogLine): void => add(logEntry(line));
   listener(filmLine({ at: Date.now(), kind: 'past' }));
-  const read = readFilm({ journal: labFiles.journal(dir), logs }, Date.now() - filmMs, (text) => {
+  const earliest = Date.now() - filmMs;
+  const span = { since: Math.max(earliest, since ?? earliest), contextSince: earliest };
+  const read = readFilm({ journal: labFiles.journal(dir), logs }, span, (text) => {
     if (isFollowed) listener(text);
   });
   listeners.journal.add(onJournal);
@@ -64,8 +74,9 @@ const chunkLength = 256 * 1024;
  * Matches the journal lines that belong in the film. Excludes observations about incoming data, which make
  * up most of what busy members report.
  */
-const shown = /^\{"at":(\d+),"kind":"(?:state|change|observation)"(?!.*"kind":"data-received")/;
-const stateful = /^\{"at":\d+,"kind":"(?:state|change)"/;
+const shown = /^\{"at":(\d+),"kind":"(state|change|observation)"(?!.*"kind":"data-received")/;
+const routine = /"kind":"probe-(?:started|acked)"/;
+const mostContextLines = 1_000;
 
 /** The journal line as it appears in the film, with secrets removed. Null if it does not belong there. */
 function filmPart(journalLine: string): string | null {
@@ -76,7 +87,7 @@ function filmPart(journalLine: string): string | null {
  * Passes the film recorded so far to `onText`. To avoid missing later lines, the caller must start following the
  * journal at the same time as it calls this function.
  */
-export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
+export async function readFilm(sources: FilmSources, span: FilmSpan, onText: (text: string) => void): Promise<void> {
   // Open all files before the first `await`, so that no line is read twice or missed.
   const journal = [`${sources.journal}.1`, sources.journal].map(openPart);
   const logs = sources.logs.map(({ member, file }) => ({ member, parts: [`${file}.1`, file].map(openPart) }));
@@ -92,64 +103,84 @@ export async function readFilm(sources: FilmSources, since: number, onText: (tex
     length += line.length;
     if (length >= chunkLength) flush();
   };
+
   for (const { member, parts } of logs) {
-    const reader = new LogReader(member, since, add);
-    for (const part of parts) await eachLine(part, (line) => reader.take(line));
+    const reader = new LogReader(member, span.contextSince, add);
+    for (const line of await readLogTail(parts, span)) reader.take(line);
   }
-  const reader = new JournalReader(since, add);
-  for (const part of journal) await eachLine(part, (line) => reader.take(line));
-  reader.end();
+
+  const { context, replayed, recent } = await readJournalTail(journal, span);
+  const state = replayState(replayed);
+  if (state !== null) add(textWithoutSecrets(filmLine({ at: span.since, kind: 'state', state })));
+  for (const line of [...context, ...recent]) add(`${textWithoutSecrets(line)}\n`);
   flush();
 }
 
-/**
- * Replays older journal lines to find the state at `since`, where the film (the last hour) begins. Then
- * passes every later line to `add`.
- */
-class JournalReader {
-  private readonly since: number;
-  private readonly add: (line: string) => void;
-  private state: HostState | null = null;
-  private hasBegun = false;
+/** Lines of the journal, each list oldest first. */
+interface JournalTail {
+  /** Notable observations from before the film, such as why a member is dead. */
+  readonly context: readonly string[];
+  /** The last complete state before the film, and the changes that follow it until then. */
+  readonly replayed: readonly string[];
+  readonly recent: readonly string[];
+}
 
-  constructor(since: number, add: (line: string) => void) {
-    this.since = since;
-    this.add = add;
-  }
+/** Reads backwards, and only as far as needed, so that the lab's age doesn't matter. */
+async function readJournalTail(parts: readonly (OpenedFile | null)[], span: FilmSpan): Promise<JournalTail> {
+  const context: string[] = [];
+  const replayed: string[] = [];
+  const recent: string[] = [];
+  let isBeforeFilm = false;
+  let hasState = false;
 
-  take(line: string): void {
-    const at = Number(shown.exec(line)?.[1] ?? Number.NaN);
-    if (Number.isNaN(at)) return;
-    if (!this.hasBegun && at < this.since) this.apply(line);
-    else {
-      this.begin();
-      const part = filmPart(line);
-      if (part !== null) this.add(`${part}\n`);
+  await eachLineFromEnd(parts, (line) => {
+    const [, time, kind] = shown.exec(line) ?? [];
+    if (time === undefined) return true;
+
+    const at = Number(time);
+    isBeforeFilm ||= at < span.since;
+    const needsContext = at >= span.contextSince && context.length < mostContextLines;
+
+    if (!isBeforeFilm) {
+      recent.push(line);
+    } else if (kind === 'observation') {
+      if (needsContext && !routine.test(line)) context.push(line);
+    } else if (!hasState) {
+      replayed.push(line);
+      hasState = kind === 'state' && entryOf(line) !== null;
     }
-  }
+    return needsContext || !hasState;
+  });
 
-  /**
-   * Call this after the last line. If the journal had no lines at or after `since`, this emits just the last known
-   * state.
-   */
-  end(): void {
-    this.begin();
-  }
+  return { context: context.toReversed(), replayed: replayed.toReversed(), recent: recent.toReversed() };
+}
 
-  private begin(): void {
-    if (!this.hasBegun && this.state !== null)
-      this.add(textWithoutSecrets(filmLine({ at: this.since, kind: 'state', state: this.state })));
-    this.hasBegun = true;
-  }
+function replayState(lines: readonly string[]): HostState | null {
+  let state: HostState | null = null;
 
-  private apply(line: string): void {
-    if (!stateful.test(line)) return;
+  for (const line of lines) {
     const entry = entryOf(line);
-    if (entry?.kind === 'state') this.state = entry.state;
+    if (entry?.kind === 'state') state = entry.state;
     // The cast is safe: a `change` entry is a diff between two host states, so applying it yields a `HostState`.
-    if (entry?.kind === 'change' && this.state !== null)
-      this.state = withDifference(this.state, entry.change) as unknown as HostState;
+    if (entry?.kind === 'change' && state !== null) state = withDifference(state, entry.change) as unknown as HostState;
   }
+  return state;
+}
+
+/** The stored lines, oldest first. */
+async function readLogTail(parts: readonly (OpenedFile | null)[], span: FilmSpan): Promise<readonly string[]> {
+  const lines: string[] = [];
+  let earlierLines = 0;
+
+  // One early time doesn't end the search, because a member's clock may have been wrong.
+  await eachLineFromEnd(parts, (line) => {
+    const { at } = readStoredLine(line);
+    if (at !== null && at < span.since) earlierLines += 1;
+    lines.push(line);
+    return earlierLines < mostContextLines;
+  });
+
+  return lines.toReversed();
 }
 
 /** Returns null for a partial line, which can be left behind if the host is killed. */

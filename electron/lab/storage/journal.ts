@@ -5,6 +5,7 @@
  */
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
+import { filmLine } from '../../contract/film.ts';
 import type { ActiveFault, AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';
 import { isEventObservation } from '../../watch/alert-log.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
@@ -28,6 +29,7 @@ export type JournalEntry =
   | { readonly kind: 'trouble'; readonly message: string }
   /**
    * The state as pages see it. A complete state comes before each file's first change, so that no older file is needed.
+   * It is repeated now and then, so that a film can begin anywhere without a long replay.
    */
   | { readonly kind: 'state'; readonly state: HostState }
   | { readonly kind: 'change'; readonly change: Difference };
@@ -41,6 +43,11 @@ const stateEveryMs = 100;
  */
 const alertLinesPerSecond = 200;
 
+/** The complete state is repeated after this much text, which a quiet lab writes in about three minutes. */
+const repeatStateAfter = 512 * 1024;
+/** A large state is repeated less often, so that it fills at most this share of the journal. */
+const stateShare = 0.1;
+
 export interface JournalOptions {
   readonly file: string;
   /** Called with each line as it is written. */
@@ -53,6 +60,8 @@ export class Journal {
   private readonly file: BoundedFile;
   /** The last state written to the current file, or null if there is none yet. */
   private written: HostState | null = null;
+  /** How much more text may be written before the complete state is due again. */
+  private untilState = 0;
   private timer: NodeJS.Timeout | null = null;
   /** The number of alert-related observations received in the current second. */
   private aboutAlerts = { second: 0, count: 0 };
@@ -110,7 +119,9 @@ export class Journal {
   }
 
   private append(lines: readonly string[]): void {
-    this.file.append(lines.join(''), () => (this.written = null));
+    const text = lines.join('');
+    this.untilState -= text.length;
+    this.file.append(text, () => (this.written = null));
     for (const line of lines) this.options.onLine(line);
   }
 
@@ -119,9 +130,16 @@ export class Journal {
     // finishes.
     const state: HostState = { ...shown, commands: [] };
     const { written } = this;
-    const change = written === null ? null : differenceOf(written, state);
     this.written = state;
-    if (written === null) this.write({ kind: 'state', state });
-    else if (change !== null) this.write({ kind: 'change', change });
+
+    if (written === null || this.untilState <= 0) {
+      const line = filmLine({ at: Date.now(), kind: 'state', state });
+      this.untilState = Math.max(repeatStateAfter, line.length / stateShare);
+      this.append([line]);
+      return;
+    }
+
+    const change = differenceOf(written, state);
+    if (change !== null) this.write({ kind: 'change', change });
   }
 }
