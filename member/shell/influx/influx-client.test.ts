@@ -60,7 +60,7 @@ test.each(['query', 'write', 'select'])(
       new Promise((done) => {
         if (kind === 'write') client.write({}, 'm v=1', done);
         else if (kind === 'select') client.select('SELECT 1', { line: () => undefined, done });
-        else client.execute('SHOW DATABASES', done);
+        else client.execute(`CREATE DATABASE d${hosts.length}`, done);
       });
     expect([...(await Promise.all([failure(), failure()])), await failure()]).toEqual([null, null, null]);
     expect(hosts).toEqual(['down', 'down', 'up', 'up', 'up']);
@@ -138,3 +138,21 @@ test.each([
     expect((await client.reach(1_000)).ok).toBe(isReachable);
   },
 );
+
+test('tasks that start together share one CREATE DATABASE and its failure, and a later task sends its own', async () => {
+  const sent: (string | null)[] = [];
+  const exchange = async ({ url }) => {
+    sent.push(new URL(url).searchParams.get('q'));
+    if (sent.length === 1) return { kind: 'failed', reason: 'refused' };
+    return { kind: 'answer', status: 200, headers: {}, body: '{"results":[]}' };
+  };
+  const tls = { ca: '', cert: '', key: '', isInsecure: false };
+  const settings = { urls: ['http://i'], authorization: () => undefined, timeoutMs: null, tls };
+  const client = createInfluxClient(settings, { exchange }).value;
+  const create = (name) => new Promise((done) => client.execute(`CREATE DATABASE ${name}`, done));
+
+  const refused = { message: 'refused', isTransient: true };
+  expect(await Promise.all(['a', 'a', 'b'].map(create))).toEqual([refused, refused, null]);
+  expect(await create('a')).toBeNull();
+  expect(sent).toEqual(['CREATE DATABASE a', 'CREATE DATABASE b', 'CREATE DATABASE a']);
+});
