@@ -83,7 +83,9 @@ export class ServiceSaver {
       request.isAccepted = result.ok;
 
       const keys = config.adopted.slice(adoptedCount).map((adopted) => readKeys(adopted)[save.service]);
-      request.replaced = keys[keys.indexOf(after) - 1] ?? before;
+      // Another change may also have left no key while a removal was queued. The request's own comes last.
+      const applied = keys.findLastIndex((key, index) => key === after && keys[index - 1] !== after);
+      request.replaced = keys[applied - 1] ?? before;
     });
   }
 
