@@ -4,20 +4,21 @@
  * `--no-parallel-marking`, and `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
  */
 import { setFlagsFromString } from 'node:v8';
-import { watchHeap } from '../shell/memory/heap.ts';
+import { isYoungGenerationChosen, watchCollections, watchHeap } from '../shell/memory/heap.ts';
+
+const isNode20 = (v8Version: string): boolean => v8Version.startsWith('11.3.');
 
 /**
  * The flags for a V8 version, as in `process.versions.v8`. V8 renames flags between versions, and prints an error for
  * each one that it doesn't know.
  */
 export function runtimeFlags(v8Version: string): readonly string[] {
-  const isNode20 = v8Version.startsWith('11.3.');
   return [
     // A member's hot paths are a few loops over columns. With the default limit (920), the compiler inlines the same
     // functions into every loop. That costs more CPU in the first few seconds than it ever saves.
     '--max-inlined-bytecode-size-cumulative=300',
     // When a member becomes idle, V8 normally collects garbage twice to free memory. The second pass frees nothing.
-    isNode20 ? '--memory-reducer-single-gc' : '--memory-reducer-gc-count=1',
+    isNode20(v8Version) ? '--memory-reducer-single-gc' : '--memory-reducer-gc-count=1',
   ];
 }
 
@@ -33,7 +34,55 @@ export function growthFlag(liveBytes: number): string {
   return `--heap-growing-percent=${percent}`;
 }
 
+/** Node 20 lets each half of the young generation grow to 16 MiB. It grows by doubling, and some of it is overhead. */
+const grownYoungBytes = 12e6;
+
+/**
+ * Node 24 lets each half grow to 64 MiB, which a busy member soon fills. That limit is fixed once V8 has
+ * started, but the factor of growth is not. An idle member's young generation shrinks, and may then grow again.
+ */
+export function youngGrowthFlag(capacityBytes: number): string {
+  const factor = capacityBytes < grownYoungBytes ? 2 : 1;
+  return `--semi-space-growth-factor=${factor}`;
+}
+
+const smallGarbageBytes = 16e6;
+/** Collecting a small heap this often costs about 1% of a core. */
+const shortestPauseMs = 5_000;
+
+/** What the last full collection has left, and what has happened since. */
+interface OldGeneration {
+  readonly liveBytes: number;
+  readonly usedBytes: number;
+  readonly pauseMs: number;
+}
+
+/** Node 24 also lets garbage fill a small heap for much longer. 1 starts a collection, and 0 leaves that to V8. */
+export function collectionFlag({ liveBytes, usedBytes, pauseMs }: OldGeneration): string {
+  const isDue = liveBytes < largeHeapBytes && usedBytes > liveBytes + smallGarbageBytes && pauseMs > shortestPauseMs;
+  return `--incremental-marking-hard-trigger=${isDue ? 1 : 0}`;
+}
+
+function limitSmallHeap(): void {
+  let liveBytes = 0;
+  let collectedMs = 0;
+  let currentFlags = '';
+
+  watchCollections(({ isFull, atMs, usedBytes, youngBytes }) => {
+    if (isFull) {
+      liveBytes = usedBytes;
+      collectedMs = atMs;
+    }
+
+    const collection = collectionFlag({ liveBytes, usedBytes, pauseMs: atMs - collectedMs });
+    const flags = `${youngGrowthFlag(youngBytes)} ${collection}`;
+    if (flags !== currentFlags) setFlagsFromString(flags);
+    currentFlags = flags;
+  });
+}
+
 export function tuneRuntime(): void {
   for (const flag of runtimeFlags(process.versions.v8)) setFlagsFromString(flag);
   watchHeap((_isNearlyFull, liveBytes) => setFlagsFromString(growthFlag(liveBytes)));
+  if (!isNode20(process.versions.v8) && !isYoungGenerationChosen) limitSmallHeap();
 }

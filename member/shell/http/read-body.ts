@@ -30,6 +30,12 @@ export function readBody(request: IncomingMessage, limits: ClientLimits, limitBy
   return sent.then((zipped) => unzipSmall(zipped, limitBytes) ?? unzip(zipped, request, limits, limitBytes));
 }
 
+/** What zlib returns with the option `info`. Node's types lack it. */
+interface Unzipped {
+  readonly buffer: Buffer;
+  readonly engine: object;
+}
+
 /** Returns undefined if the body is large or damaged. */
 function unzipSmall(zipped: Buffer, limitBytes: number): Buffer | undefined {
   if (zipped.length < shortestGzip || zipped.length > smallBody) return undefined;
@@ -38,7 +44,11 @@ function unzipSmall(zipped: Buffer, limitBytes: number): Buffer | undefined {
   const stated = zipped.readUInt32LE(zipped.length - 4);
   if (stated > maxOutputLength) return undefined;
   try {
-    return gunzipSync(zipped, { maxOutputLength, chunkSize: Math.max(stated, zipped.length) + constants.Z_MIN_CHUNK });
+    const chunkSize = Math.max(stated, zipped.length) + constants.Z_MIN_CHUNK;
+    const { buffer, engine } = gunzipSync(zipped, { maxOutputLength, chunkSize, info: true }) as unknown as Unzipped;
+    // Only a full garbage collection frees an engine, and Node 24 seldom runs one. The body must not wait for that.
+    Reflect.set(engine, '_outBuffer', null);
+    return buffer;
   } catch {
     // `unzip` tries again, and reports what is wrong.
     return undefined;

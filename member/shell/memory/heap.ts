@@ -4,7 +4,11 @@ import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { oldGenerationLimit } from './heap-limit.ts';
 
 const heapBytes = getHeapStatistics().heap_size_limit;
-const limitBytes = oldGenerationLimit(heapBytes, [process.env['NODE_OPTIONS'], ...process.execArgv].join(' '));
+const nodeOptions = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+const limitBytes = oldGenerationLimit(heapBytes, nodeOptions);
+
+/** Whether the user has given the young generation a size. */
+export const isYoungGenerationChosen = /--max[-_]semi[-_]space[-_]size/.test(nodeOptions);
 
 /** How much of the heap the program itself needs. */
 const programBytes = 10e6;
@@ -42,10 +46,11 @@ export function isHeapFull(): boolean {
   return usedBytes() > fullBytes;
 }
 
+const isComplete = (entry: PerformanceEntry & { readonly detail?: { readonly kind: number } }): boolean =>
+  entry.detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
+
 /** Calls `listener` after each full garbage collection, with what it has left. */
 export function watchHeap(listener: (isNearlyFull: boolean, liveBytes: number) => void): { dispose(): void } {
-  const isComplete = (entry: PerformanceEntry & { readonly detail?: { readonly kind: number } }): boolean =>
-    entry.detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
   const observer = new PerformanceObserver((list) => {
     if (!list.getEntries().some(isComplete)) return;
     const liveBytes = usedBytes();
@@ -53,4 +58,25 @@ export function watchHeap(listener: (isNearlyFull: boolean, liveBytes: number) =
   });
   observer.observe({ entryTypes: ['gc'] });
   return { dispose: () => observer.disconnect() };
+}
+
+interface Collection {
+  readonly isFull: boolean;
+  /** The time since the process has started. */
+  readonly atMs: number;
+  readonly usedBytes: number;
+  /** How much one half of the young generation can hold. */
+  readonly youngBytes: number;
+}
+
+/** Calls `listener` after garbage collections of every kind. */
+export function watchCollections(listener: (collection: Collection) => void): void {
+  const observer = new PerformanceObserver((list) => {
+    const young = getHeapSpaceStatistics().find((space) => space.space_name === 'new_space');
+    const youngBytes = young === undefined ? 0 : young.space_used_size + young.space_available_size;
+    const isFull = list.getEntries().some(isComplete);
+
+    listener({ isFull, atMs: process.uptime() * 1_000, usedBytes: usedBytes(), youngBytes });
+  });
+  observer.observe({ entryTypes: ['gc'] });
 }
