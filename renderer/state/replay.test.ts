@@ -4,6 +4,7 @@ import { differenceOf } from '../../electron/contract/difference.ts';
 import { filmLine } from '../../electron/contract/film.ts';
 import type { ObservationNotice, StateNotice } from '../../electron/contract/notices.ts';
 import { aHost, aMember, memberName } from '../../electron/contract/testing/states.ts';
+import { version } from '../../member/base/version.ts';
 import { Film } from './film.ts';
 import { feedFilm, feedWorld } from './store.ts';
 
@@ -14,7 +15,7 @@ afterEach(() => void vi.useRealTimers());
 const wait = 10_000;
 /** kapacitor-1's process state at four points in time. */
 const states = (['running', 'frozen', 'running', 'crashed'] as const).map((process) =>
-  aHost({ members: [aMember(1, { process })] }),
+  aHost({ version: version.product, members: [aMember(1, { process })] }),
 );
 const noticed = (at: number, kind: string): string =>
   filmLine({ at, kind: 'observation', member: memberName(1), observation: { at, kind, member: 'b', relays: [] } });

@@ -9,6 +9,7 @@ import type { LabBridge } from '../../electron/contract/bridge.ts';
 import { filmMs } from '../../electron/contract/film.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import type { AlertRecord } from '../../electron/contract/state.ts';
+import { version } from '../../member/base/version.ts';
 import { Film } from './film.ts';
 import { isNotable } from './selectors/journal.ts';
 import type { World } from './world.ts';
@@ -216,7 +217,9 @@ export class Replay {
   private open(at: number): void {
     const { live, now } = this.options;
     const backMs = 2 * (Math.max(0, now() - at) + leadMs);
-    this.askedSince = backMs < filmMs ? Math.floor(now() - backMs) : null;
+    // The window can follow a lab that another release runs, and that may send only whole films.
+    const canAskForPart = live.getState().host?.version === version.product;
+    this.askedSince = canAskForPart && backMs < filmMs ? Math.floor(now() - backMs) : null;
 
     const film = new Film(() => live.getState().statusLog);
     this.stopReading?.();
