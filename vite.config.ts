@@ -29,7 +29,11 @@ export default defineConfig(({ mode }) => ({
     target: 'chrome114',
     chunkSizeWarningLimit: 2000,
     // `--mode demo` builds the page against the fake host, for screenshots and for inspecting UI states.
-    rolldownOptions: { input: mode === 'demo' ? `${renderer}/testing/demo.html` : `${renderer}/index.html` },
+    rolldownOptions: {
+      input: mode === 'demo' ? `${renderer}/testing/demo.html` : `${renderer}/index.html`,
+      // Each file is a request to the main process, so all that the first screen needs is one file.
+      output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },
+    },
   },
   preview: { headers: { 'Content-Security-Policy': contentSecurityPolicy } },
 }));

@@ -11,7 +11,7 @@ import { errorStack } from '../member/base/error-text.ts';
 import { BrowserServer } from './host/transport/browser-server.ts';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';
-import { labHome } from './lab/storage/lab-files.ts';
+import { labHome } from './system/lab-home.ts';
 import { findPrograms } from './system/programs.ts';
 import { writeWhole } from './system/write-whole.ts';
 

@@ -10,7 +10,7 @@ import { parseLine } from './command/command-line.ts';
 import { commandNamed } from './command/commands.ts';
 import { createOutput } from './command/output.ts';
 import { helpText, labHelp } from './command/usage.ts';
-import { labHome } from './lab/storage/lab-files.ts';
+import { labHome } from './system/lab-home.ts';
 import { findPrograms } from './system/programs.ts';
 import { readFromConsole } from './start/windows-console.ts';
 

@@ -1,18 +1,20 @@
 /**
- * Composition root of the Electron host. It creates the `lab://` URL scheme, the host, the page's connection to the
- * host, and the window, in this order, and closes them in reverse. All logic is in other modules.
+ * Composition root of the Electron host. It creates the `lab://` URL scheme, the window, the host, and the page's
+ * connection to the host, in this order. All logic is in other modules.
  */
+import { EventEmitter, once } from 'node:events';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { app, dialog, powerMonitor } from 'electron';
+import { app, dialog, Menu, powerMonitor } from 'electron';
+import { linkAsked } from './contract/app-link.ts';
 import { filmAsked } from './host/film-file.ts';
-import { PageHost } from './host/page-host.ts';
-import { labHome } from './lab/storage/lab-files.ts';
+import type { PageHost } from './host/page-host.ts';
+import { labHome } from './system/lab-home.ts';
 import { findPrograms } from './system/programs.ts';
 import { registerAppScheme, servePage } from './window/app-scheme.ts';
 import { DesktopSettings } from './window/desktop-settings.ts';
-import { Desktop, linkAsked } from './window/desktop.ts';
-import { stopSpellChecker } from './window/main-window.ts';
+import type { Desktop } from './window/desktop.ts';
+import { openMainWindow, stopSpellChecker } from './window/main-window.ts';
 import { servePageRequests } from './window/page-services.ts';
 import { withMacPackages } from './window/search-path.ts';
 import { systemSecrets } from './window/system-secrets.ts';
@@ -30,10 +32,17 @@ let isClosing = false;
 async function start(): Promise<void> {
   const programs = findPrograms(here);
   const onTrouble = (message: string): void => void process.stderr.write(`${message}\n`);
-  servePage(programs.renderer);
+  const launch = new EventEmitter();
+  servePage(programs.renderer, once(launch, 'listening'));
   const film = filmAsked(process.argv);
   if (!film.ok) dialog.showErrorBox('The saved film cannot be opened', film.error);
   const settings = await DesktopSettings.open(join(labHome(), 'desktop.json'), onTrouble);
+  const preload = join(dirname(here), 'preload.cjs');
+  const window = openMainWindow(preload, settings.value.placement);
+
+  // These are most of the program. The page's process starts while they load.
+  const { PageHost } = await import('./host/page-host.ts');
+  const { Desktop } = await import('./window/desktop.ts');
   const opened = await PageHost.open({
     kind: 'electron',
     programs,
@@ -47,16 +56,19 @@ async function start(): Promise<void> {
     app.exit(1);
     return;
   }
+  if (window.isDestroyed()) return end();
+
   const host = opened.value;
   serveWire(host);
   servePageRequests();
-  const preload = join(dirname(here), 'preload.cjs');
-  running = { host, settings, desktop: new Desktop({ host, programs, settings, preload, end }) };
+  running = { host, settings, desktop: new Desktop({ host, programs, settings, preload, window, end }) };
+  launch.emit('listening');
+
   // Electron would turn a signal into `before-quit`, where the app asks a question that nobody is there to answer.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, end);
   if (process.platform === 'darwin') powerMonitor.on('shutdown', end);
   powerMonitor.on('suspend', () => host.suspend());
-  show(earlyLink);
+  if (earlyLink !== null) show(earlyLink);
 }
 
 /** Brings the window to the front, and opens the link if there is one. */
@@ -80,6 +92,8 @@ async function close(): Promise<void> {
 }
 
 registerAppScheme();
+// Spares building Electron's default menu, which would show until the app has its own.
+Menu.setApplicationMenu(null);
 if (app.requestSingleInstanceLock()) {
   if (process.platform === 'darwin') process.env['PATH'] = withMacPackages(process.env['PATH'] ?? '');
   if (process.platform === 'win32') {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { parsePlace, type Place } from '../../member/base/dbrp-statement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { labHome } from '../lab/storage/lab-files.ts';
+import { labHome } from '../system/lab-home.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
 import { durationMs } from './duration-argument.ts';
 import { flag, oneOf, optional, orNull, quotedArgument, valued, type Option, type Variables } from './options.ts';

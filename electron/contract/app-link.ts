@@ -68,3 +68,11 @@ function decoded(text: string): string | null {
     return null;
   }
 }
+
+/**
+ * The link to this app among the command-line arguments, or null. When the user opens such a link, the OS passes it as
+ * an argument.
+ */
+export function linkAsked(words: readonly string[]): string | null {
+  return words.find((word) => word.startsWith(linkScheme)) ?? null;
+}

@@ -10,7 +10,7 @@ import { windowLink } from '../contract/bridge.ts';
 import type { WindowCalls } from '../contract/requests.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';
 import type { ClusterSummary, HostState } from '../contract/state.ts';
-import { labHome } from '../lab/storage/lab-files.ts';
+import { labHome } from '../system/lab-home.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import type { Programs } from '../system/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';

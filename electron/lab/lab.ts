@@ -173,6 +173,7 @@ export class Lab implements LabCore {
       plan: this.current,
       store: this.store,
       programs: this.programs,
+      home: this.setup.home,
       onNoticed: (noticed) => this.activity.noticed(noticed),
       onDelivery: (delivery) => this.activity.delivered(delivery),
       onLog: (name, line) => this.activity.logged(name, line),

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { faultsVariable, linksVariable, storeVariable } from '../../member/api/private-channel.ts';
+import { bytecodeVariable, faultsVariable, linksVariable, storeVariable } from '../../member/api/private-channel.ts';
 import { removeMember as removeFromCluster } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
@@ -71,6 +71,8 @@ export interface RunningLabOptions {
   readonly plan: Plan;
   readonly store: StateStore;
   readonly programs: Programs;
+  /** The folder that all labs share, if there is one. */
+  readonly home: string | null;
   readonly onNoticed: (noticed: readonly Noticed[]) => void;
   readonly onDelivery: (delivery: InboxDelivery) => void;
   readonly onLog: (name: string, line: KeptLine) => void;
@@ -479,11 +481,15 @@ export class RunningLab {
   private async start(member: PlannedMember): Promise<Result<void, string>> {
     const { plan, programs } = this.context;
     const environment = readEnvironment(plan, member).variables;
-    const faults = {
+    const { home } = this.options;
+    const cacheFolder = home !== null && existsSync(home) ? home : plan.dir;
+    const fromLab = {
+      [bytecodeVariable]: labFiles.bytecode(cacheFolder),
+      [storeVariable]: inboxUrl(plan),
       [linksVariable]: JSON.stringify(linksOf(this.context, member.name)),
       [faultsVariable]: JSON.stringify(this.context.faults.memberFaults(member.name)),
     };
-    const spec = memberSpec(plan, member, programs, { ...environment, ...faults, [storeVariable]: inboxUrl(plan) });
+    const spec = memberSpec(plan, member, programs, { ...environment, ...fromLab });
     if (!spec.ok) return spec;
     const { cwd } = spec.value;
     if (!existsSync(cwd)) return err(`its folder ${cwd} was deleted. Stop the lab and start it again.`);

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { labHome } from '../lab/storage/lab-files.ts';
+import { labHome } from '../system/lab-home.ts';
 import { rename } from '../system/rename.ts';
 import { installerNetwork, npmrcTexts } from './npm-network.ts';
 import type { Arrived, InstallerReport } from './run-installer.ts';

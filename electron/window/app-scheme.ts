@@ -1,7 +1,7 @@
 /** Serves the page from `lab://app/`, our own privileged scheme. It exposes only the page's build output. */
 import { readFile } from 'node:fs/promises';
 import { protocol } from 'electron';
-import { contentSecurityPolicy, contentType, fileInside } from '../host/transport/browser-server.ts';
+import { contentSecurityPolicy, contentType, fileInside } from '../host/transport/page-files.ts';
 
 export const pageUrl = 'lab://app/';
 
@@ -12,9 +12,11 @@ export function registerAppScheme(): void {
   ]);
 }
 
-/** Call this after the app has become ready. */
-export function servePage(folder: string): void {
+/** Call this after the app has become ready. The page waits for `hostListens`, because earlier messages would be lost. */
+export function servePage(folder: string, hostListens: Promise<unknown>): void {
   protocol.handle('lab', async (request) => {
+    await hostListens;
+
     const url = new URL(request.url);
     const file = url.host === 'app' && request.method === 'GET' ? fileInside(folder, url.pathname) : null;
     const content = file === null ? null : await readFile(file).catch(() => null);

@@ -5,7 +5,7 @@
 import { type BrowserWindow, dialog, Menu, nativeTheme } from 'electron';
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
-import { linkScheme, readAppLink, type Place } from '../contract/app-link.ts';
+import { readAppLink, type Place } from '../contract/app-link.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { DesktopAction } from '../contract/desktop.ts';
 import type { PageHost } from '../host/page-host.ts';
@@ -28,6 +28,8 @@ export interface DesktopOptions {
   readonly host: PageHost;
   readonly programs: Programs;
   readonly preload: string;
+  /** The first window. It is opened before the host, so that the user sees something at once. */
+  readonly window: BrowserWindow;
   readonly settings: DesktopSettings;
   /** Stops the labs and ends the app, without a question. */
   readonly end: () => void;
@@ -61,6 +63,7 @@ export class Desktop {
       stop: (lab) => void this.confirm(stopQuestion(lab), () => void this.links.request(lab, 'lab.stop', null)),
       quit: () => this.quit(),
     });
+    this.adopt(options.window);
     this.links.subscribe(windowLink, 'clusters', null, () => this.followLabs());
     watchAlerts(this.links, (cluster, alerts) => {
       const place = { cluster, alert: null, at: null, screen: 'firing', member: null };
@@ -77,7 +80,10 @@ export class Desktop {
       return;
     }
     const { preload, settings } = this.options;
-    const window = openMainWindow(preload, settings.value.placement);
+    this.adopt(openMainWindow(preload, settings.value.placement));
+  }
+
+  private adopt(window: BrowserWindow): void {
     this.window = window;
     this.showTray([]);
     window.on('close', (event) => {
@@ -218,12 +224,4 @@ export class Desktop {
     this.hasCommandLines = await hasCommands(commandFolder(), this.launchers);
     this.showMenu();
   }
-}
-
-/**
- * The link to this app among the command-line arguments, or null. When the user opens such a link, the OS passes it as
- * an argument.
- */
-export function linkAsked(words: readonly string[]): string | null {
-  return words.find((word) => word.startsWith(linkScheme)) ?? null;
 }

@@ -1,7 +1,7 @@
 /** Encrypts secrets through Electron, with a key from the system's key store. */
 import { join } from 'node:path';
 import { safeStorage } from 'electron';
-import { labHome } from '../lab/storage/lab-files.ts';
+import { labHome } from '../system/lab-home.ts';
 import { encryptedSecrets } from '../connections/secrets/encrypted-secrets.ts';
 import { wrapSafeStorage } from '../connections/secrets/key-store.ts';
 import { onDemandSecrets } from '../connections/secrets/on-demand-secrets.ts';

@@ -32,6 +32,9 @@ export const faultsVariable = 'LAB_MEMBER_FAULTS';
  */
 export const storeVariable = 'LAB_MEMBER_STORE';
 
+/** Names the file in which a lab's members keep their bytecode, if the build has made none for their runtime. */
+export const bytecodeVariable = 'LAB_MEMBER_BYTECODE';
+
 export type ToMember =
   | { readonly kind: 'stop' }
   | { readonly kind: 'reload' }

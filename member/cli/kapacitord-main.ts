@@ -15,6 +15,12 @@ import { flagsOf, parseFlags, type ParsedFlags } from './client/flags.ts';
 import { startInLab } from './client/lab-terminal.ts';
 import { kapacitordHelp } from './kapacitord-help.ts';
 
+/** See `runProgram`. Missing if the program runs from source. */
+declare const saveBytecode: (() => void) | undefined;
+
+/** By then, a lab's member has joined its cluster, and has started its tasks. */
+const saveBytecodeAfterMs = 10_000;
+
 const { commands } = kapacitordHelp;
 
 async function main(args: readonly string[]): Promise<void> {
@@ -39,7 +45,8 @@ async function main(args: readonly string[]): Promise<void> {
       if (code !== null) return void (process.exitCode = code);
       const { runDaemon } = await import('../daemon/main.ts');
       // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
-      tuneRuntime();
+      if (typeof saveBytecode === 'function') saveBytecodeAndTune(saveBytecode);
+      else tuneRuntime();
       await runDaemon({ flags: flags.text, environment: process.env });
       return;
     }
@@ -74,6 +81,22 @@ async function main(args: readonly string[]): Promise<void> {
     default:
       throw new Failure(1, `unknown command ${JSON.stringify(command)}\nRun 'kapacitord help' for usage`);
   }
+}
+
+/** Bytecode holds only for the flags under which it was saved, so tuning has to wait. */
+function saveBytecodeAndTune(save: () => void): void {
+  const finish = (): void => {
+    process.off('exit', finish);
+    try {
+      save();
+    } catch (error) {
+      process.stderr.write(`the next start will compile the program again: ${errorText(error)}\n`);
+    }
+    tuneRuntime();
+  };
+
+  process.on('exit', finish);
+  setTimeout(finish, saveBytecodeAfterMs).unref();
 }
 
 function parse(command: 'run' | 'config' | 'meta', args: readonly string[]): ParsedFlags {

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** Is built as `kapacitord.js` and `kapacitor-lab.js`. Runs `NAME-main.js` from the same folder, with its bytecode. */
 import { fileURLToPath } from 'node:url';
+import { bytecodeVariable } from '../api/private-channel.ts';
 import { runProgram } from './run-program.ts';
 
-runProgram(fileURLToPath(import.meta.url).replace(/\.js$/, '-main.js'));
+runProgram(fileURLToPath(import.meta.url).replace(/\.js$/, '-main.js'), process.env[bytecodeVariable]);

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
@@ -57,4 +57,21 @@ test.for([
   vi.unstubAllGlobals();
 
   expect(other).not.toBe(own);
+});
+
+test('a program saves its bytecode once, and again after its source or the cache has changed', () => {
+  const file = join(folder, 'program.js');
+  const cache = join(folder, 'cache');
+  const told: string[] = [];
+  vi.stubGlobal('told', (text: string) => told.push(text));
+  const runVersion = (number: number): void => {
+    writeFileSync(file, `told('${number} ' + (saveBytecode ? 'compiled' : 'cached')); saveBytecode?.();`);
+    runProgram(file, cache);
+  };
+
+  [1, 1, 2, 2].forEach(runVersion);
+  writeFileSync(cache, readFileSync(cache).fill(7, 60, 70));
+  runVersion(2);
+
+  expect(told).toEqual(['1 compiled', '1 cached', '2 compiled', '2 cached', '2 compiled']);
 });

@@ -24,7 +24,6 @@ import { CommandsPane } from '../features/commands/commands-pane.tsx';
 import { LogsPane, LogsTools } from '../features/logs/logs-pane.tsx';
 import { ScenariosScreen } from '../features/scenarios/scenarios-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
-import { TerminalsPane, TerminalsTools } from '../features/terminals/terminals-pane.tsx';
 import { TimelinePane } from '../features/timeline/timeline-pane.tsx';
 import { TimelineTools } from '../features/timeline/timeline-tools.tsx';
 import { TopologyScreen } from '../features/topology/topology-screen.tsx';
@@ -47,6 +46,9 @@ const ProjectScreen = lazy(() => import('../features/tasks/project/project-scree
 const BacktestScreen = lazy(() => import('../features/backtest/backtest-screen.tsx'));
 const InboxPane = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxPane }));
 const InboxTools = lazy(async () => ({ default: (await import('../features/inbox/inbox-pane.tsx')).InboxTools }));
+const loadTerminals = () => import('../features/terminals/terminals-pane.tsx');
+const TerminalsPane = lazy(async () => ({ default: (await loadTerminals()).TerminalsPane }));
+const TerminalsTools = lazy(async () => ({ default: (await loadTerminals()).TerminalsTools }));
 const TopicsScreen = lazy(() => import('../features/topics/topics-screen.tsx'));
 const DataScreen = lazy(() => import('../features/data/data-screen.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));

@@ -7,7 +7,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { callAsOtherUser, canBeOtherUser } from '../../../member/shell/testing/other-user.ts';
 import { until } from '../../../member/shell/testing/until.ts';
-import { BrowserServer, fileInside } from './browser-server.ts';
+import { BrowserServer } from './browser-server.ts';
+import { fileInside } from './page-files.ts';
 import type { WireServer } from './wire-server.ts';
 
 let folder = '';

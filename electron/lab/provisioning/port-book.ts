@@ -13,7 +13,8 @@ import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { labHome, readPlan } from '../storage/lab-files.ts';
+import { readPlan } from '../storage/lab-files.ts';
+import { labHome } from '../../system/lab-home.ts';
 import { portsOf } from './plan.ts';
 
 const entry = z.object({ pid: z.number().int(), dir: z.string(), ports: z.array(z.number().int()) });

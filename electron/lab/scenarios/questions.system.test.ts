@@ -10,7 +10,8 @@ import { findPrograms } from '../../system/programs.ts';
 import { Lab } from '../lab.ts';
 import { ScenarioDeeds } from './scenario-deeds.ts';
 import { namesOf } from './scenario-names.ts';
-import { bundledScenarios, ScenarioPlayer } from './scenario-player.ts';
+import { bundledScenarios } from './bundled-scenarios.ts';
+import { ScenarioPlayer } from './scenario-player.ts';
 
 const programs = findPrograms(import.meta.filename);
 

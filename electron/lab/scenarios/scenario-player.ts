@@ -3,8 +3,7 @@
  * the lab's state.
  */
 import fs from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
@@ -29,19 +28,6 @@ import {
 const lookEveryMs = 100;
 /** If two looks are this far apart, the computer has slept. */
 const sleptMs = 2_000;
-
-/** Sorted by lesson number. */
-export async function bundledScenarios(resources: string): Promise<Scenario[]> {
-  const folder = join(resources, 'scenarios');
-  const files = (await readdir(folder)).filter((file) => file.endsWith('.yml'));
-  const read = files.map((file) => readScenario(basename(file, '.yml'), readTextFile(fs, join(folder, file)).text));
-  // Tests check the bundled scenarios, so a broken file means a broken build.
-  const scenarios = read.map((scenario) => {
-    if (!scenario.ok) throw new Error(scenario.error);
-    return scenario.value;
-  });
-  return scenarios.sort((a, b) => a.lesson - b.lesson);
-}
 
 /** A scenario that is being played. */
 interface Playing {

@@ -2,22 +2,18 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, stat } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
-import { labHomeFolder, labHomeVariable, memberUrlsFile } from '../../../member/api/lab-home.ts';
+import { memberUrlsFile } from '../../../member/api/lab-home.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { storedPlan, storedPlanSchema, type Plan } from '../provisioning/plan.ts';
 import { newerLines, savedJson } from '../../system/saved-file.ts';
 
-/** `~/.kapacitor-lab`, or the folder in KAPACITOR_LAB_HOME. */
-export function labHome(environment: NodeJS.ProcessEnv = process.env): string {
-  return environment[labHomeVariable] ?? join(homedir(), labHomeFolder);
-}
-
 export const labFiles = {
-  /** The one file here that is not in a lab's folder. */
+  /** These two belong to all labs. */
   last: (home: string) => join(home, 'last-lab'),
+  bytecode: (home: string) => join(home, '.bytecode'),
   plan: (dir: string) => join(dir, 'plan.json'),
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
