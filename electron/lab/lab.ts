@@ -40,6 +40,8 @@ export class Lab implements LabCore {
   readonly activity = new LabActivity(this);
   readonly project: LabProject;
   readonly exercise: LabExercise | null;
+  /** Undoes what must not outlast the run, while the members still answer. Returns null if there is nothing to undo. */
+  beforeStop: () => Promise<void> | null = () => null;
   private readonly setup: LabSetup;
   private options: PlanOptions;
   private current: Plan;
@@ -144,7 +146,6 @@ export class Lab implements LabCore {
     }
     const running = this.run;
     if (running === null) return;
-    updateLab(this, { status: 'stopping' });
     this.ending ??= this.endRunning(running);
     await this.ending;
   }
@@ -188,6 +189,10 @@ export class Lab implements LabCore {
   }
 
   private async endRunning(running: RunningLab): Promise<void> {
+    const undoing = this.beforeStop();
+    if (undoing !== null) await undoing;
+
+    updateLab(this, { status: 'stopping' });
     await running.end();
     running.showNobody();
     this.current = running.context.plan;

@@ -152,14 +152,21 @@ export class AlertDeeds {
     return ended.length === 0 ? ok(undefined) : this.untilKnown((now) => !now.some(isEnded));
   }
 
+  endOwnSilences(): Done<void> {
+    return this.endSilences(({ author }) => author === lesson);
+  }
+
   /** If this scenario follows one that was not left, it must restore the silences that the earlier one has ended. */
   takeOverSilences(earlier: AlertDeeds): void {
     this.suspended.push(...earlier.suspended.splice(0));
   }
 
   /** Makes the user's silences again, unless their time is over. */
-  restoreSilences(): Done<void> {
+  async restoreSilences(): Done<void> {
     const due = this.suspended.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());
+    const revived = due.length === 0 ? ok(undefined) : await this.ensureOneRuns();
+    if (!revived.ok) return revived;
+
     return inOrder(
       due.map(
         ({ match, end, weekly, reason, author }) =>
@@ -196,12 +203,20 @@ export class AlertDeeds {
           () =>
             this.removeHandler(topic, existed),
       ),
-      () => this.endSilences(({ author }) => author === lesson),
+      () => this.endOwnSilences(),
     ]);
   }
 
   private get running(): readonly string[] {
     return this.lab.store.state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
+  }
+
+  private async ensureOneRuns(): Done<void> {
+    const [first] = this.lab.store.state.members;
+    if (first === undefined || this.running.length > 0) return ok(undefined);
+
+    const { faults } = this.lab;
+    return first.process === 'frozen' ? faults.thaw(first.name) : faults.startMember(first.name);
   }
 
   private hasHandlers(topic: string): boolean {

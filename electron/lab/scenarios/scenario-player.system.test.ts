@@ -49,5 +49,12 @@ test(
     }
     await player.leave(false);
     expect(await activeReasons()).toEqual(['disk swap']);
+
+    player.start(healing);
+    expect(await lab.store.until(({ scenario }) => scenario.finished, 120_000)).toBe(true);
+    await lab.faults.stopMember('kapacitor-1');
+    await lab.stop();
+    await lab.start();
+    expect(await activeReasons()).toEqual(['disk swap']);
   },
 );

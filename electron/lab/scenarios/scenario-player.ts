@@ -53,6 +53,7 @@ export class ScenarioPlayer {
     this.lab = lab;
     this.scenarios = scenarios;
     this.listOwn();
+    lab.beforeStop = () => this.playing && this.leaveBeforeStop(this.playing);
     lab.store.watch(({ lab: { status, plan } }) => {
       if (status !== 'running' && this.playing !== null) this.end();
       if (plan.dir !== this.ownDir) this.listOwn();
@@ -160,6 +161,17 @@ export class ScenarioPlayer {
     // The user's silences come back in any case.
     const silenced = await playing.deeds.alerts.restoreSilences();
     return healed.ok ? silenced : healed;
+  }
+
+  /** Faults end with the lab, but silences are stored. */
+  private async leaveBeforeStop({ deeds: { alerts } }: Playing): Promise<void> {
+    this.end();
+
+    for (const done of [await alerts.restoreSilences(), await alerts.endOwnSilences()]) {
+      if (done.ok) continue;
+      const message = `the silences are not as they were before the scenario: ${done.error.message}`;
+      this.lab.running?.context.journal.write({ kind: 'trouble', message });
+    }
   }
 
   /**
