@@ -1,10 +1,12 @@
 /** Basic troubleshooting checks for a running lab: ports, leftover processes, disk space and folder access. */
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { Lab } from '../lab.ts';
+import { labFiles } from '../storage/lab-files.ts';
 
 type Check = TroubleFacts['checks'][number];
 
@@ -63,10 +65,18 @@ async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
   });
   const pids = list.split('\n').flatMap((line) => {
     const [, pid, parent, command = ''] = /^\s*(\d+)\s+(\d+)\s+(.*)$/.exec(line) ?? [];
-    return parent === '1' && command.includes(programs.kapacitord) ? [pid] : [];
+    return parent === '1' && isLabMember(command, programs.kapacitord) ? [pid] : [];
   });
   const text = pids.length === 0 ? 'none from earlier labs' : `still running: pid ${pids.join(', ')}`;
   return [{ name: 'Leftover processes', isFine: pids.length === 0, text }];
+}
+
+/** A service, or a member that the user has started, runs the same program with a file outside any lab's folder. */
+export function isLabMember(command: string, kapacitord: string): boolean {
+  const [, config] = / -config (.+)$/.exec(command) ?? [];
+  if (config === undefined || !command.includes(kapacitord)) return false;
+
+  return existsSync(labFiles.plan(join(config, '../..')));
 }
 
 const littleSpace = 1 << 30;
