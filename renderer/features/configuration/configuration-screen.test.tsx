@@ -62,6 +62,17 @@ test('applying to all members makes the same change in each file, and keeps what
   );
 });
 
+test.each([
+  ['redundancy = 2', 'redundancy = 1', 3],
+  ['level = "INFO"', 'level = "ERROR"', 1],
+])('after a change from %s to %s, the main action saves on %i', async (before, now, members) => {
+  const lab = await configuration();
+  await write(lab, before, now);
+  fireEvent.keyDown(editor().contentDOM, { key: 's', ctrlKey: true });
+  await lab.pass(300);
+  expect(lab.asked().filter((name) => name === 'config.apply')).toHaveLength(members);
+});
+
 test('the next member restarts only when the previous one is ready, and the user can stop there', async () => {
   const lab = await configuration();
   const setReady = (index: number, isReady: boolean): void => {

@@ -2,6 +2,7 @@
 import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
+import { tomlChanges } from '../../../member/base/toml-text.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { configFile, useConfigs, type Configs } from './use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
@@ -66,32 +67,42 @@ interface ApplyButtonsProps {
   readonly name: string;
   /** How many members the same changes can be applied to. */
   readonly count: number;
+  /** Whether saving on all members is the main button. */
+  readonly isForAll?: boolean;
   /** Applies the changes to this member only. Null while there is nothing to apply. */
   readonly onOne?: (() => Promise<void>) | null;
   readonly onAll?: (() => Promise<void>) | null;
 }
 
-function ApplyButtons({ name, count, onOne = null, onAll = null }: ApplyButtonsProps): ReactElement | null {
+function ApplyButtons({
+  name,
+  count,
+  isForAll = false,
+  onOne = null,
+  onAll = null,
+}: ApplyButtonsProps): ReactElement | null {
   const { isNarrow } = useFrame();
   const isRunning = useHost((host) => host.members.some((one) => one.name === name && one.process === 'running'));
   const verb = isRunning ? 'Save and restart' : 'Save on';
   const toAll = count === 2 ? 'Save on both' : `Save on all ${inWords(count)}`;
+  const isIconOnly = isNarrow && !isForAll;
   if (!useCanChange()) return null;
   return (
     <>
       {count > 1 && (
         <Button
-          {...(isNarrow ? { icon: ListChecks } : {})}
-          bare={isNarrow}
+          {...(isForAll && { look: 'primary' })}
+          {...(isIconOnly && { icon: ListChecks })}
+          bare={isIconOnly}
           aria-label={toAll}
           isOff={onAll === null}
           onClick={() => onAll?.()}
         >
-          {isNarrow ? null : toAll}
+          {isIconOnly ? null : toAll}
         </Button>
       )}
       <Button
-        look="primary"
+        {...(!isForAll && { look: 'primary' })}
         icon={RotateCw}
         isOff={onOne === null}
         spokenName={`${verb} ${name}`}
@@ -101,6 +112,18 @@ function ApplyButtons({ name, count, onOne = null, onAll = null }: ApplyButtonsP
       </Button>
     </>
   );
+}
+
+/** These take effect only when all members have the same value. */
+const clusterOptions = new Set([
+  'alert.redundancy',
+  'alert.delay-per-member',
+  'cluster.share-tasks',
+  'cluster.share-services',
+]);
+
+function changesClusterOption(before: string, text: string): boolean {
+  return tomlChanges(before, text).some(({ path }) => clusterOptions.has(path.toLowerCase()));
 }
 
 interface MemberConfigProps {
@@ -128,6 +151,8 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
       sameChanges(config.running, text, all).map((other) => (other.name === name ? { name, text } : other)),
     );
   };
+  const isForAll = all.length > 1 && changesClusterOption(config.running, text);
+  const applyMain = isForAll ? applyAll : applyOne;
   return (
     <>
       <ScreenHeader
@@ -150,6 +175,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
             <ApplyButtons
               name={name}
               count={all.length}
+              isForAll={isForAll}
               onOne={isReady ? applyOne : null}
               onAll={isReady ? applyAll : null}
             />
@@ -172,7 +198,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
         check={check}
         progress={apply.progress}
         onChange={edit}
-        onApply={() => (isReady ? void applyOne() : undefined)}
+        onApply={() => (isReady ? void applyMain() : undefined)}
       />
     </>
   );
