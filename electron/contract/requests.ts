@@ -213,7 +213,8 @@ export const requests = {
   /** Exports the running lab as profile text. `notes` lists any differences between the profile and the lab. */
   'lab.profile': call(exerciseSchema.nullable(), z.object({ text: z.string(), notes: z.array(z.string()) }), false),
   'lab.mark': call(mark, nothing, true),
-  'member.add': call(nothing, z.object({ name: memberName }), true),
+  /** `differing` is what the new member has not got, because the others differ in it. */
+  'member.add': call(nothing, z.object({ name: memberName, differing: z.array(z.string()).optional() }), true),
   /**
    * Removes the member from the cluster, then stops its process. `left` is the InfluxDB subscription that still sends
    * data to the removed member, or null if there is none.

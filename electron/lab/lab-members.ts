@@ -1,6 +1,7 @@
 /** Adds and removes a lab's members, and calls their HTTP API. */
-import type { Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
+import { fetchCommonSetup, type CommonSetup } from './common-setup.ts';
 import { endpointOf } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { memberOnFreePorts } from './provisioning/port-probe.ts';
@@ -18,17 +19,32 @@ export class LabMembers {
   }
 
   /** Adds one member at a time, because a new member's name and ports depend on the existing ones. */
-  add(): Promise<Result<string, LabError>> {
-    const added = this.adding.then(() => this.addNextMember());
+  add(setup: CommonSetup | null = null): Promise<Result<string, LabError>> {
+    const added = this.adding.then(() => this.addNextMember(setup));
     this.adding = added;
     return added;
   }
 
-  private async addNextMember(): Promise<Result<string, LabError>> {
+  /** Adds a member with what the others agree on. Lessons and exercises teach what a new member lacks, so not there. */
+  async addLikeOthers(): Promise<Result<{ name: string; differing: string[] }, LabError>> {
+    const { running, store } = this.lab;
+    const { scenario, exercise, lab } = store.state;
+    const copies = running !== null && lab.plan.isBundled && scenario === null && exercise === undefined;
+
+    const setup = copies ? await fetchCommonSetup(running.context) : ok(null);
+    if (!setup.ok) return failure('unreachable', setup.error);
+
+    const added = await this.add(setup.value);
+    return added.ok ? ok({ name: added.value, differing: [...(setup.value?.differing ?? [])] }) : added;
+  }
+
+  private async addNextMember(setup: CommonSetup | null): Promise<Result<string, LabError>> {
     const planned = await memberOnFreePorts(this.lab.plan);
     if (!planned.ok) return failure('wrong-state', planned.error);
     const { member } = planned.value;
-    return this.lab.act(`kapacitorctl member add 127.0.0.1:${member.rpc}`, (running) => running.addMember(member));
+    return this.lab.act(`kapacitorctl member add 127.0.0.1:${member.rpc}`, (running) =>
+      running.addMember(member, setup),
+    );
   }
 
   remove(name: string): Promise<Result<{ left: LeftSubscription | null }, LabError>> {

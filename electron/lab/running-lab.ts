@@ -13,6 +13,7 @@ import { pointsPerSecond } from '../contract/sample-data.ts';
 import { clusterIdOf } from '../contract/state.ts';
 import { present } from '../../member/base/assert.ts';
 import { writeWhole } from '../system/write-whole.ts';
+import { enableCommonTasks, saveCommonSetup, writeCommonOptions, type CommonSetup } from './common-setup.ts';
 import { causeOf } from './faults/duplicate-cause.ts';
 import { FaultBook } from './faults/fault-book.ts';
 import { linksOf } from './faults/member-links.ts';
@@ -235,12 +236,14 @@ export class RunningLab {
     return started.ok ? started : failure('member-failed', `${name} did not start: ${started.error}`);
   }
 
-  /** Starts one more member on free ports, adds it to the cluster, and defines the sample tasks on it. */
-  async addMember(member: PlannedMember): Promise<Result<string, LabError>> {
+  /** Starts one more member on free ports, and adds it to the cluster. Without a `setup`, it gets the sample tasks. */
+  async addMember(member: PlannedMember, setup: CommonSetup | null): Promise<Result<string, LabError>> {
     const plan = { ...this.context.plan, members: [...this.context.plan.members, member] };
     await setAsideOldFolder(plan, member.name);
     const written = await writeMemberFiles(plan, member);
     if (!written.ok) return failure('invalid-input', written.error);
+    if (setup !== null) await writeCommonOptions(plan, member, setup);
+
     this.context.plan = plan;
     await savePlan(plan);
     this.reservePorts();
@@ -248,14 +251,20 @@ export class RunningLab {
     showPlan(this.context);
     const started = await this.start(member);
     if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
+    const refused = setup === null ? [] : await saveCommonSetup(plan, member, setup);
+
     const adder = anotherMember(this.context, member.name);
     if (!adder.ok) return adder;
     const added = await addToCluster(this.context, adder.value, member);
     if (!added.ok) return failure('refused', `${member.name} runs but did not join: ${added.error}`);
+    if (setup !== null) refused.push(...(await enableCommonTasks(plan, member, setup)));
+
     // A shared sample would bring back one that was deleted, or replace an edited one, on all members.
-    const defined = sharesTasks(plan.settings) ? ok('') : await this.defineSamples([member], false);
+    const needsSamples = setup === null && !sharesTasks(plan.settings);
+    const defined = needsSamples ? await this.defineSamples([member], false) : ok('');
     // Topics may have new owners now that a member has joined.
     await this.watch.readNow();
+    if (refused.length > 0) return failure('refused', `${member.name} joined, but refused ${refused.join('; ')}`);
     return defined.ok ? ok(member.name) : failure('refused', `${member.name} joined, but ${defined.error}`);
   }
 

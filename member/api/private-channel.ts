@@ -2,6 +2,7 @@
  * The private channel between the lab's supervisor and a member that it started: JSON messages over Node's IPC channel.
  * Members started manually have no such channel. If the channel closes, the member exits immediately.
  */
+import type { JsonValue } from '../base/store.ts';
 import type { LinkSettings } from './link-settings.ts';
 import type { MemberFaults } from './member-faults.ts';
 
@@ -41,6 +42,8 @@ export type ToMember =
   /** For systems without SIGSTOP: blocks the main thread until `thaw`. */
   | { readonly kind: 'freeze' }
   | { readonly kind: 'thaw' }
+  /** Asks for the message `services`. */
+  | { readonly kind: 'list-services' }
   /** Replaces all active faults. */
   | ({ readonly kind: 'link-faults' } & MemberLinks)
   | ({ readonly kind: 'member-faults' } & MemberFaults)
@@ -53,7 +56,16 @@ export interface AlertRedirect {
   readonly onlyOutside: boolean;
 }
 
+/** What has been saved for an alert service through the API. It includes the secrets, which no route shows. */
+export interface SavedService {
+  readonly section: string;
+  readonly element: string;
+  readonly isAdded: boolean;
+  readonly options: Readonly<Record<string, JsonValue>>;
+}
+
 export type FromMember =
+  | { readonly kind: 'services'; readonly services: readonly SavedService[] }
   | {
       readonly kind: 'listening';
       readonly memberId: string;

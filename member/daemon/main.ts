@@ -159,6 +159,8 @@ class Life {
         return daemon.setFaults(order);
       case 'redirect-alerts':
         return daemon.redirectAlerts(order);
+      case 'list-services':
+        return this.channel.tell({ kind: 'services', services: daemon.savedServices() });
       case 'thaw':
         // Nothing to do here. A frozen main thread receives no messages, so the lab thaws it by creating a file that a
         // helper thread polls for (see freeze.ts).

@@ -57,7 +57,10 @@ export interface RunOptions {
   readonly onStayOut: (reason: string) => void;
 }
 
-export interface RunningDaemon extends Pick<Services, 'memberId' | 'redirectAlerts' | 'reload' | 'stop'> {
+export interface RunningDaemon extends Pick<
+  Services,
+  'memberId' | 'redirectAlerts' | 'savedServices' | 'reload' | 'stop'
+> {
   readonly clusterId: string;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
   setLinkFaults(links: MemberLinks): void;
@@ -138,6 +141,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     setLinkFaults,
     setFaults,
     redirectAlerts: (redirect) => services.value.redirectAlerts(redirect),
+    savedServices: () => services.value.savedServices(),
     reload: () => services.value.reload(),
     stop: () => stop(opened.value, services.value, config),
   });

@@ -10,7 +10,7 @@ export function memberCalls(lab: Lab): CallGroup<'member'> {
       return null;
     };
   return {
-    'member.add': async () => ({ name: valueOf(await lab.members.add()) }),
+    'member.add': async () => valueOf(await lab.members.addLikeOthers()),
     'member.remove': async ({ name }) => valueOf(await lab.members.remove(name)),
     'member.crash': nothing((name) => lab.faults.crash(name)),
     'member.freeze': nothing((name) => lab.faults.freeze(name)),

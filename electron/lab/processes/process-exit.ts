@@ -57,8 +57,9 @@ function reasonOf(exit: Exit): string {
 /** Returns undefined if the message is invalid. */
 export function readFromMember(raw: unknown): FromMember | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined;
-  const { kind, reason, memberId, clusterId, api, rpc, gossip } = raw as Record<string, unknown>;
+  const { kind, reason, services, memberId, clusterId, api, rpc, gossip } = raw as Record<string, unknown>;
   if (kind === 'failed' && typeof reason === 'string') return { kind, reason };
+  if (kind === 'services' && Array.isArray(services)) return { kind, services };
   if (kind !== 'listening') return undefined;
   if (typeof memberId !== 'string' || typeof clusterId !== 'string') return undefined;
   if (typeof api !== 'string' || typeof rpc !== 'string' || typeof gossip !== 'string') return undefined;

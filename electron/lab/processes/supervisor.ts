@@ -4,13 +4,17 @@
  * through this module.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { FromMember, ToMember } from '../../../member/api/private-channel.ts';
+import { on } from 'node:events';
+import type { FromMember, SavedService, ToMember } from '../../../member/api/private-channel.ts';
+import { errorText } from '../../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { ProcessState } from '../../contract/state.ts';
 import type { WatchdogLink } from './watchdog-link.ts';
 import { type KeptLine, LogFile } from './log-file.ts';
 import * as platform from './platform.ts';
 import { exitOutcome, readFromMember, type Expected } from './process-exit.ts';
+
+const answerLimitMs = 10_000;
 
 export interface ProcessSpec {
   /** A name such as `kapacitor-1` or `influxd`, unique in the lab. */
@@ -145,6 +149,24 @@ export class Supervisor {
   send(name: string, message: ToMember): void {
     const entry = this.table.get(name);
     if (entry?.child) platform.send({ process: entry.child, hasChannel: entry.spec.hasChannel }, message);
+  }
+
+  async askForServices(name: string): Promise<Result<readonly SavedService[], string>> {
+    const child = this.table.get(name)?.child;
+    if (!child) return err(`${name} is not running`);
+
+    const messages = on(child, 'message', { signal: AbortSignal.timeout(answerLimitMs), close: ['exit'] });
+    this.send(name, { kind: 'list-services' });
+
+    try {
+      for await (const [raw] of messages) {
+        const message = readFromMember(raw);
+        if (message?.kind === 'services') return ok(message.services);
+      }
+      return err(`${name} has ended`);
+    } catch (error) {
+      return err(`${name} did not list its services: ${errorText(error)}`);
+    }
   }
 
   /** Removes a process from the lab. The process must have exited. */

@@ -289,8 +289,7 @@ function labActions({ ask, host: state }: Tools): LabActions {
     addMember: async () => {
       const done = await ask('member.add', null, 'Could not add a member.');
       if (done === null) return;
-      const text = 'Topic owners are reassigned. In production, decide the cluster size before you set it up.';
-      showNote({ title: `${done.value.name} has joined.`, text, icon: Plus });
+      showNote({ title: `${done.value.name} has joined.`, text: joinedText(done.value.differing), icon: Plus });
     },
     removeMember: (name) => session.setState({ removing: name }),
     confirmRemoval: async (name) => {
@@ -492,4 +491,15 @@ function linkSentence(a: string, b: string, fault: LinkSettings, isOneWay: boole
 /** A fault whose values are all zero is treated as a delay of 0 ms. */
 function kindOf(fault: LinkSettings): LinkFaultKind {
   return linkFaultKind(fault) ?? 'delay';
+}
+
+const mostNamedDifferences = 3;
+
+function joinedText(differing: readonly string[] = []): string {
+  if (differing.length === 0)
+    return 'Topic owners are reassigned. In production, decide the cluster size before you set it up.';
+
+  const named = differing.slice(0, mostNamedDifferences);
+  if (differing.length > named.length) named.push(`and ${differing.length - named.length} more`);
+  return `It lacks what the other members differ in: ${named.join(', ')}.`;
 }
