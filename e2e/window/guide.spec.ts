@@ -22,8 +22,7 @@ test("the guide's commands work as typed, and the map follows each", async ({ fr
   };
   await lab.player.openRow('Build your first cluster');
   await page.getByRole('button', { name: 'Open exercise' }).click();
-  await expect(page.getByRole('heading', { name: 'Build your first cluster' })).toBeVisible();
-  await new FirstStart(page).startLab();
+  await expect(assignment).toContainText('Build your first cluster', { timeout: 90_000 });
   await assignment.getByRole('button', { name: 'Check' }).click();
   await expect(assignment).toContainText('Not yet. kapacitor-1 is not running.');
   await assignment.getByRole('button', { name: 'Hint' }).click();

@@ -2,9 +2,11 @@
 import { ArrowRight, GraduationCap, Lightbulb, ListChecks, X } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { exerciseKey } from '../../shared/app/course.ts';
 import { useLab, useWorldNow } from '../../shared/app/lab-context.tsx';
-import { session } from '../../shared/app/session.ts';
-import { shippedExercises } from '../../shared/files/shipped-exercises.ts';
+import { session, useSession } from '../../shared/app/session.ts';
+import { nextCourseRow, type CourseRow } from '../../shared/course/course-rows.ts';
+import { startExercise, startLesson } from '../../shared/course/start-lesson.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
@@ -22,15 +24,17 @@ export function Assignment(): ReactElement | null {
   const { bridge } = useLab();
   const tabs = useTabs();
   const exercise = useWorldNow(({ host }) => host?.exercise);
+  const passed = useSession((state) => state.passed);
   const [back, setBack] = useState(0);
   if (exercise === undefined) return null;
   const { title, assignment, hints, hintsLeft, check } = exercise;
   const isPassed = check?.state === 'passed';
   const number = isPassed ? 0 : hints.length - back;
-  const next = isPassed ? shippedExercises.find((_, index) => shippedExercises[index - 1]?.title === title) : undefined;
-  const leave = async (to?: typeof next): Promise<void> => {
+  const next = isPassed ? nextCourseRow(exerciseKey(title), passed) : undefined;
+  const leave = async (to?: CourseRow): Promise<void> => {
     const { cluster } = session.getState();
-    await to?.open(tabs);
+    if (to !== undefined)
+      await ('lesson' in to ? startLesson(tabs, to.lesson, false) : startExercise(tabs, to.exercise));
     tabs.close(cluster);
   };
   const ask = async (name: 'exercise.hint' | 'exercise.check'): Promise<void> => {
@@ -87,7 +91,7 @@ export function Assignment(): ReactElement | null {
       </Button>
       {next !== undefined && (
         <Button look="primary" icon={ArrowRight} title={next.title} onClick={() => leave(next)}>
-          Next exercise
+          {'lesson' in next ? 'Next lesson' : 'Next exercise'}
         </Button>
       )}
       <Button

@@ -1,16 +1,17 @@
 import { GraduationCap } from 'lucide-react';
 import type { ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { session } from '../../shared/app/session.ts';
+import { startExercise } from '../../shared/course/start-lesson.ts';
 import { shippedExercises } from '../../shared/files/shipped-exercises.ts';
 
 const common = { group: 'Scenarios', icon: GraduationCap } as const;
 
 export const exerciseEntries = (tabs: ClusterTabs) =>
-  shippedExercises.map(({ title, open }) => ({
+  shippedExercises.map((exercise) => ({
     ...common,
-    id: `exercise.${title}`,
-    title: `Exercise: ${title}`,
-    run: () => void open(tabs),
+    id: `exercise.${exercise.title}`,
+    title: `Exercise: ${exercise.title}`,
+    run: () => void startExercise(tabs, exercise),
   }));
 
 export const saveExerciseEntry = {

@@ -8,18 +8,19 @@ import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Marked } from '../../ui/marked.tsx';
 import { useTabs } from '../app/cluster-tabs.ts';
-import { lessonKey } from '../app/course.ts';
+import { exerciseKey, lessonKey } from '../app/course.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { courseRows, type CourseRow, type Lesson } from './course-rows.ts';
-import { startLesson, suits } from './start-lesson.ts';
+import { startExercise, startLesson, suits } from './start-lesson.ts';
 
 /** `renderMore` adds to the open row of a lesson. */
 export function CourseList({ renderMore }: { readonly renderMore?: (lesson: string) => ReactNode }): ReactElement {
   const passed = useSession((state) => state.passed);
   const running = useHost(({ scenario }) => scenario && lessonKey(scenario.name));
   const ahead = courseRows.filter(({ key }) => !passed.includes(key));
-  const [open, setOpen] = useState(running ?? ahead[0]?.key);
+  const exerciseHere = useHost(({ exercise }) => exercise && exerciseKey(exercise.title));
+  const [open, setOpen] = useState(running ?? exerciseHere ?? ahead[0]?.key);
   return (
     <section aria-label="Course" className="self-start rounded-md bg-raised p-2 shadow-line">
       <div className="mb-2 flex h-10 items-center gap-2 px-3">
@@ -89,7 +90,7 @@ function OpenRow({ row, children }: { readonly row: CourseRow; readonly children
       {'lesson' in row ? (
         <LessonButtons lesson={row.lesson} title={row.title} />
       ) : (
-        <Button icon={Play} onClick={() => row.exercise.open(tabs)}>
+        <Button icon={Play} onClick={() => startExercise(tabs, row.exercise)}>
           Open exercise
         </Button>
       )}

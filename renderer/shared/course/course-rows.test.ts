@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { courseRows } from './course-rows.ts';
+import { courseRows, nextCourseRow } from './course-rows.ts';
 
 const parsed = (folder: string) =>
   readdirSync(`resources/${folder}`).map((file) => parse(readFileSync(`resources/${folder}/${file}`, 'utf8')));
@@ -21,4 +21,13 @@ test('the course begins with Failover, and has every lesson and exercise as its 
       ...parsed('exercises').map(({ exercise }) => [exercise.title, exercise.assignment]),
     ]),
   );
+});
+
+test('the next item is the following one that is not done, and then one that was skipped', () => {
+  const keys = courseRows.map(({ key }) => key);
+
+  expect(nextCourseRow(keys[1], []).title).toBe('A member joins');
+  expect(nextCourseRow(keys[1], keys.slice(2)).title).toBe('Failover');
+  expect(nextCourseRow(keys[1], keys)).toBeUndefined();
+  expect(nextCourseRow("a trainer's own exercise", [])).toBeUndefined();
 });

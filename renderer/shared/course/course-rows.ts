@@ -9,9 +9,11 @@ export interface Lesson {
   readonly members: number;
 }
 
+export type Exercise = (typeof shippedExercises)[number];
+
 export type CourseRow = { readonly key: string; readonly title: string; readonly text: string } & (
   | { readonly lesson: Lesson }
-  | { readonly exercise: (typeof shippedExercises)[number] }
+  | { readonly exercise: Exercise }
 );
 
 const files = import.meta.glob<string>('../../../resources/scenarios/*.yml', {
@@ -47,3 +49,12 @@ export const courseRows: readonly CourseRow[] = lessons
     if (exercise === undefined) return [row];
     return [row, { key: exerciseKey(exercise.title), title: exercise.title, text: exercise.assignment, exercise }];
   });
+
+/** The first item after this one that is not done, or else an earlier one. Undefined outside the course, or at its end. */
+export function nextCourseRow(key: string, passed: readonly string[]): CourseRow | undefined {
+  const place = courseRows.findIndex((row) => row.key === key);
+  if (place < 0) return undefined;
+
+  const others = [...courseRows.slice(place + 1), ...courseRows.slice(0, place)];
+  return others.find((row) => !passed.includes(row.key));
+}

@@ -1,10 +1,10 @@
-/** Plays a lesson on a lab that suits it, and starts that lab first. It runs outside React, because screens change meanwhile. */
+/** Starts a lesson or an exercise, with the lab that it needs. It runs outside React, because screens change meanwhile. */
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { ClusterTabs } from '../app/cluster-tabs.ts';
 import type { LabHandle } from '../app/lab-context.tsx';
 import { goTo, session } from '../app/session.ts';
 import { actionsOf } from '../app/use-actions.tsx';
-import type { Lesson } from './course-rows.ts';
+import type { Exercise, Lesson } from './course-rows.ts';
 
 /** A lesson crashes members and empties the inbox, so it never picks one of the user's other labs. */
 const courseLab = 'course';
@@ -26,6 +26,12 @@ export async function startLesson(tabs: ClusterTabs, lesson: Lesson, isPresentin
   const lab = tabs.look(name).handle;
   if (lab.feed.replay.isPast) lab.feed.replay.leave();
   if (await bringUp(lab)) await playScenario(lab, lesson.name, isPresenting);
+}
+
+/** The app's own exercises start at once. A file from elsewhere first shows what it would run. */
+export async function startExercise(tabs: ClusterTabs, exercise: Exercise): Promise<void> {
+  const name = await exercise.open(tabs);
+  if (name !== null) await bringUp(tabs.look(name).handle);
 }
 
 /** Shows the scenario, and starts it unless it is running. */

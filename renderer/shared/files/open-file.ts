@@ -14,13 +14,14 @@ async function openFilmFile(tabs: ClusterTabs, file: File): Promise<void> {
   else noteFilmRefused(file.name, opened.error);
 }
 
-/** Opens a lab profile as a new lab in its own tab. Nothing runs until the user starts the lab. */
-export async function openProfileFile(tabs: ClusterTabs, file: File): Promise<void> {
+/** Opens a lab profile as a new lab in its own tab, without starting it. Resolves with its name, or null. */
+export async function openProfileFile(tabs: ClusterTabs, file: File): Promise<string | null> {
   const text = await readChosenFile(file, 'yaml');
-  if (text === null) return;
+  if (text === null) return null;
   const opened = await tabs.window.request('clusters.openProfile', { name: file.name, text });
   if (opened.ok) tabs.open(opened.value.name);
   else refuse(file, opened.error.message);
+  return opened.ok ? opened.value.name : null;
 }
 
 /** Adds a scenario to the list of the lab in front. */
