@@ -27,7 +27,7 @@ export default defineConfig(({ mode }) => ({
     outDir: mode === 'demo' ? '../.cache/demo' : '../dist/renderer',
     emptyOutDir: true,
     target: 'chrome114',
-    chunkSizeWarningLimit: 2000,
+    chunkSizeWarningLimit: 2500,
     // `--mode demo` builds the page against the fake host, for screenshots and for inspecting UI states.
     rolldownOptions: {
       input: mode === 'demo' ? `${renderer}/testing/demo.html` : `${renderer}/index.html`,

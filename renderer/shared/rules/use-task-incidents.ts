@@ -7,7 +7,8 @@ import type { ListedTask } from '../api/tasks.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
-import type { TaskIncident } from './task-incident.ts';
+import { realSeries } from './series-steps.ts';
+import { incidentFor, measurementsOf, type TaskIncident } from './task-incident.ts';
 
 /** The incidents that this window has started, by their data. They outlast a change of screens. */
 const started = new Map<string, TaskIncident>();
@@ -39,10 +40,6 @@ export function useTaskIncidents() {
   const open = (written ?? []).flatMap(({ name, text }) => started.get(name + text) ?? []);
   /** Returns why it can't, or null. */
   const start = async (task: ListedTask, tasks: readonly ListedTask[]): Promise<Refusal | null> => {
-    // These bring the compiler with them, which the app's launch must not wait for.
-    const { incidentFor, measurementsOf } = await import('./task-incident.ts');
-    const { realSeries } = await import('./series-steps.ts');
-
     const recent = await bridge.request('data.recent', { seconds: recentSeconds, measurements: measurementsOf(task) });
     if (!recent.ok) return { why: `the lab’s data could not be read: ${recent.error.message}`, isOfTask: false };
     const found = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
