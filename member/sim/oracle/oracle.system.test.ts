@@ -13,6 +13,10 @@ test.for([31, 32, 33])('with seed %i, so does a cluster in which each save reach
   expect((await judgePlan(drawSavePlan(seed))).violations).toEqual([]);
 });
 
+test('a shared task outlasts the replacement of the only member whose files do not cover it', async () => {
+  expect((await judgePlan(drawSavePlan(7133))).violations).toEqual([]);
+});
+
 /** The planted bugs play the other draws. */
 test.for([1, 14, 17])('with seed %i, so does a cluster with wrong clocks', async (seed) => {
   expect((await judgePlan(drawClockPlan(seed))).violations).toEqual([]);

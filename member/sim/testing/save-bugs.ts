@@ -72,7 +72,7 @@ export const serviceAndFileBugs: readonly PlantedBug[] = [
   {
     name: 'a shared task returns when the files that have replaced it on all members are removed (rule D46)',
     file: 'daemon/compose/sharing/file-covers.ts',
-    right: 'otherCovers.every((covers) => covers.has(name))',
+    right: 'sizes.every((size) => size !== undefined && size <= members.length)',
     wrong: 'false',
     seed: 1,
   },

@@ -67,7 +67,8 @@ export class FileCovers {
 
     // A member that is out of reach may have lost its file, and run the shared version again.
     const others = members.filter(({ id }) => id !== self);
-    const otherCovers = others.map(({ id, status }) => new Set(status === 'alive' ? listedBy(id).split(' ') : []));
+    const otherCovers = others.map(({ id, status }) => parseCovers(status === 'alive' ? listedBy(id) : ''));
+    const ownCovers = parseCovers(listedBy(self));
 
     const covered: string[] = [];
     for (const entry of taskTable.entries()) {
@@ -75,8 +76,13 @@ export class FileCovers {
       if (isTombstone(entry) || !this.#isLoaded(kind, id)) continue;
 
       const name = coverName(entry);
-      if (otherCovers.every((covers) => covers.has(name))) rows.set(entry.key, '');
-      else covered.push(name);
+      const ownSize = ownCovers.get(name) ?? members.length;
+      const sizes = [ownSize, ...otherCovers.map((covers) => covers.get(name))];
+
+      // Removing the last member without a file, for example to replace it, must not retire a rule.
+      const isRetired = sizes.every((size) => size !== undefined && size <= members.length);
+      if (isRetired) rows.set(entry.key, '');
+      else covered.push(`${name}#${ownSize}`);
     }
 
     const list = covered.sort().join(' ');
@@ -89,6 +95,12 @@ export class FileCovers {
 
     return rows;
   }
+}
+
+/** Returns for each cover's name how many members the cluster had when the cover began. */
+function parseCovers(list: string): ReadonlyMap<string, number> {
+  const covers = list.matchAll(/(\S+)#(\d+)/g);
+  return new Map(Array.from(covers, ([, name = '', size]) => [name, Number(size)]));
 }
 
 /** Names one version of an entry, so that an outdated list can't retire a later save. This is a stored format. */
