@@ -82,7 +82,7 @@ test('counts probes per second for the last two minutes', () => {
     notice(two, 1_900, 'probe-started', 3),
     notice(one, 200_000, 'probe-started', 3),
   );
-  expect(facts.probes).toEqual({ 200: 1 });
+  expect(facts.probes).toEqual(new Map([[200, 1]]));
 });
 
 test('ignores fields of the wrong type', () => {

@@ -31,7 +31,7 @@ export interface GossipFacts {
   /** Why each member is suspected, or was last suspected, oldest reason first. Keyed by member name. */
   readonly why: Readonly<Record<string, readonly WhyLine[]>>;
   /** Number of probes started in each second of the last two minutes. Keys are whole seconds since 1970. */
-  readonly probes: Readonly<Record<number, number>>;
+  readonly probes: ReadonlyMap<number, number>;
   /**
    * For each member, the last time that it refuted a suspicion (announced that it was still alive), and the incarnation
    * number in that announcement.
@@ -39,7 +39,7 @@ export interface GossipFacts {
   readonly refuted: Readonly<Record<string, { readonly incarnation: number; readonly at: number }>>;
 }
 
-export const emptyFacts: GossipFacts = { lanes: {}, why: {}, probes: {}, refuted: {} };
+export const emptyFacts: GossipFacts = { lanes: {}, why: {}, probes: new Map(), refuted: {} };
 
 /** The displayed round-trip time is updated this often, or immediately if it changes by more than a third. */
 const roundTripRefreshMs = 1_000;
@@ -54,10 +54,10 @@ export function observe(
   members: readonly LabMember[],
   at: number,
 ): GossipFacts {
-  const draft = {
+  const draft: Draft = {
     lanes: { ...facts.lanes },
     why: { ...facts.why },
-    probes: { ...facts.probes },
+    probedAt: [],
     refuted: { ...facts.refuted },
   };
   let changed = false;
@@ -67,13 +67,17 @@ export function observe(
     if (kind === null || about === null) continue;
     if (take(draft, kind, notice, nameOf(members, about), members)) changed = true;
   }
-  return changed ? { ...draft, probes: recentProbes(draft.probes, at) } : facts;
+
+  const { probedAt, ...taken } = draft;
+  const hasNewSecond = probedAt.some((probeAt) => !facts.probes.has(Math.floor(probeAt / 1000)));
+  return changed || hasNewSecond ? { ...taken, probes: withProbes(facts.probes, probedAt, at) } : facts;
 }
 
 interface Draft {
   lanes: Record<string, LaneFacts>;
   why: Record<string, readonly WhyLine[]>;
-  probes: Record<number, number>;
+  /** When the new probes have started. */
+  probedAt: number[];
   refuted: Record<string, { readonly incarnation: number; readonly at: number }>;
 }
 
@@ -89,7 +93,8 @@ function take(
     addWhy(draft, target, { at, observer, kind: why, text, strong: !isProbe(why) && why !== 'confirmed' });
   switch (kind) {
     case 'probe-started':
-      return countProbe(draft, at);
+      draft.probedAt.push(at);
+      return false;
     case 'probe-acked':
       return answered(draft, observer, target, readNumber(observation, 'roundTripMs'), at);
     case 'probe-indirect': {
@@ -142,20 +147,17 @@ function answered(draft: Draft, from: string, to: string, roundTripMs: number | 
   return true;
 }
 
-function countProbe(draft: Draft, at: number): boolean {
-  const second = Math.floor(at / 1000);
-  const isNewSecond = draft.probes[second] === undefined;
-  draft.probes[second] = (draft.probes[second] ?? 0) + 1;
-  return isNewSecond;
-}
+function withProbes(probes: GossipFacts['probes'], probedAt: readonly number[], at: number): GossipFacts['probes'] {
+  const counts = new Map(probes);
 
-function recentProbes(probes: Record<number, number>, at: number): Record<number, number> {
+  for (const probeAt of probedAt) {
+    const second = Math.floor(probeAt / 1000);
+    counts.set(second, (counts.get(second) ?? 0) + 1);
+  }
+
   const oldest = Math.floor(at / 1000) - rateWindowSeconds;
-  const seconds = Object.keys(probes).map(Number);
-  if (seconds.every((second) => second >= oldest)) return probes;
-  return Object.fromEntries(
-    seconds.filter((second) => second >= oldest).map((second) => [second, probes[second] ?? 0]),
-  );
+  for (const second of counts.keys()) if (second < oldest) counts.delete(second);
+  return counts;
 }
 
 const isProbe = (kind: WhyLine['kind']): boolean =>

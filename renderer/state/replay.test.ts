@@ -160,15 +160,15 @@ test('an old lab is read only as far back as the user goes, and keeps the earlie
 
   feed.replay.goTo(now - 10_000);
   answer(asked[0], states[0]);
-  feed.replay.goTo(now - 100_000);
-  expect([asked, process()]).toEqual([[now - 260_000], 'running']);
+  feed.replay.goTo(now - 50_000);
+  expect([asked, process()]).toEqual([[now - 180_000], 'running']);
   expect(feed.replay.range().from).toBe(now - 3_600_000);
   expect(feed.store.getState().statusLog.since).toBe(start);
 
   feed.replay.goTo(now - 200_000);
   feed.replay.goTo(now - 3_000_000);
   answer(asked[1], states[0]);
-  expect(asked.slice(1)).toEqual([now - 640_000, null]);
+  expect(asked.slice(1)).toEqual([now - 520_000, null]);
   answer(now - 3_600_000, states[1]);
   expect([feed.replay.moment.getState().at, process()]).toEqual([now - 3_000_000, 'frozen']);
 });

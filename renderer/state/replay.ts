@@ -44,6 +44,7 @@ const recordedWithinMs = 5_000;
 
 /** A moment needs this much film before it, for the rate of probes and the state of each link. */
 const leadMs = 120_000;
+const shortestReachMs = 30_000;
 
 export class Replay {
   readonly moment: StoreApi<Moment> = createStore<Moment>(() => ({
@@ -216,7 +217,7 @@ export class Replay {
   /** Reads more than twice as far back as `at`, so that going back step by step seldom has to read again. */
   private open(at: number): void {
     const { live, now } = this.options;
-    const backMs = 2 * (Math.max(0, now() - at) + leadMs);
+    const backMs = 2 * Math.max(shortestReachMs, now() - at) + leadMs;
     // The window can follow a lab that another release runs, and that may send only whole films.
     const canAskForPart = live.getState().host?.version === version.product;
     this.askedSince = canAskForPart && backMs < filmMs ? Math.floor(now() - backMs) : null;

@@ -75,7 +75,8 @@ const chunkLength = 256 * 1024;
  * up most of what busy members report.
  */
 const shown = /^\{"at":(\d+),"kind":"(state|change|observation)"(?!.*"kind":"data-received")/;
-const routine = /"kind":"probe-(?:started|acked)"/;
+/** Nearly all lines of a quiet lab. They explain nothing about a later moment, once its state is known. */
+const routine = /"kind":"(?:change|probe-started|probe-acked|data-received|topics-synced)"/;
 const mostContextLines = 1_000;
 
 /** The journal line as it appears in the film, with secrets removed. Null if it does not belong there. */
@@ -134,6 +135,8 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
   let hasState = false;
 
   await eachLineFromEnd(parts, (line) => {
+    if (hasState && routine.test(line)) return true;
+
     const [, time, kind] = shown.exec(line) ?? [];
     if (time === undefined) return true;
 
