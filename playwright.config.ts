@@ -64,7 +64,7 @@ export default defineConfig<object, HostOptions>({
             name: 'measurements',
             use: moving,
             testMatch: [
-              '**/window/{estate-truth,large-estate,load,long-log,many-members,start-up}.ts',
+              '**/window/{estate-truth,large-estate,load,long-log,long-run,many-members,start-up}.ts',
               '**/stir-seeds.ts',
             ],
           },

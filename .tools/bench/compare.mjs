@@ -114,7 +114,7 @@ async function main() {
           const dir = mkdtempSync(join(scratch, 'bench-'));
           live.add(s);
           try {
-            res[i].push(await STAGED[name](s, dir, { scratch }));
+            res[i].push(await STAGED[name](s, dir, { scratch, collector, sink }));
           } catch (e) {
             errs[i].push(e.message);
             failed++;
@@ -139,7 +139,7 @@ async function main() {
     }
     const w = WORKLOADS[name];
     const points = Math.max(1, Math.round(Number(flags.points ?? w.points)));
-    const warm = w.nowarm ? 0 : name === 'W8' ? 2000 : Math.max(w.per, Math.round(points * 0.3));
+    const warm = w.warm ?? Math.max(w.per, Math.round(points * 0.3));
     const opts = {
       points,
       warm: warm - (warm % w.per),

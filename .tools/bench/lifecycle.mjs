@@ -54,31 +54,35 @@ export async function lifecycle(server, dir, opts) {
   return out;
 }
 
-export const withTasks = (count) => async (server, dir) => {
-  const { manyTasks } = await tsImport('./many-tasks.ts', import.meta.url);
-  const { cmd } = server;
-  if (!cmd) throw new Error('this workload needs a command that starts the server');
-  // Statistics are on by default, and their cost grows with the tasks.
-  server.cmd = `KAPACITOR_STATS_ENABLED=true ${cmd}`;
-  await server.start(dir).finally(() => (server.cmd = cmd));
-  const writer = await server.conn();
-  const demand = (what, { status, json }) => {
-    if (status >= 300) throw new Error(`${what}: ${status} ${JSON.stringify(json)}`);
+export const withTasks =
+  (count) =>
+  async (server, dir, { collector, sink }) => {
+    const { manyTasks } = await tsImport('./many-tasks.ts', import.meta.url);
+    const { cmd } = server;
+    if (!cmd) throw new Error('this workload needs a command that starts the server');
+    // Statistics are on by default, and their cost grows with the tasks.
+    server.cmd = `KAPACITOR_STATS_ENABLED=true ${cmd}`;
+    await server.start(dir).finally(() => (server.cmd = cmd));
+    const writer = await server.conn();
+    const demand = (what, { status, json }) => {
+      if (status >= 300) throw new Error(`${what}: ${status} ${JSON.stringify(json)}`);
+    };
+    const measured = {
+      call: async (method, path, body) => demand(path, await server.api(method, path, body)),
+      async write(lines) {
+        const body = Buffer.from(lines);
+        demand('write', await writer.send(server.head('POST', '/write?db=bench&rp=autogen', body.length), body));
+      },
+      cpuMeter() {
+        const before = cpuClock(server.pid);
+        return () => 1000 * cpuSpan(before, cpuClock(server.pid));
+      },
+      memoryMiB: () => memMiB(server.pid, 'VmRSS'),
+    };
+    sink.clear();
+    const receiver = { url: `${collector}/storm`, count: () => sink.count('/storm') };
+    const figures = await manyTasks(measured, count, receiver);
+    writer.close();
+    await server.stop();
+    return figures;
   };
-  const measured = {
-    call: async (method, path, body) => demand(path, await server.api(method, path, body)),
-    async write(lines) {
-      const body = Buffer.from(lines);
-      demand('write', await writer.send(server.head('POST', '/write?db=bench&rp=autogen', body.length), body));
-    },
-    cpuMeter() {
-      const before = cpuClock(server.pid);
-      return () => 1000 * cpuSpan(before, cpuClock(server.pid));
-    },
-    memoryMiB: () => memMiB(server.pid, 'VmRSS'),
-  };
-  const figures = await manyTasks(measured, count);
-  writer.close();
-  await server.stop();
-  return figures;
-};

@@ -10,6 +10,12 @@ export interface MeasuredServer {
   memoryMiB(): number;
 }
 
+interface Receiver {
+  readonly url: string;
+  /** How many alerts have arrived. */
+  count(): number;
+}
+
 const dbrps = [{ db: 'bench', rp: 'autogen' }];
 /** Each host reports once in this time. */
 const roundMs = 30_000;
@@ -54,13 +60,17 @@ function tasksOf(host: string): readonly object[] {
   ];
 }
 
-function report(host: string): string {
+function report(host: string, usedPercent: number): string {
   const second = Math.floor(Date.now() / 1_000);
   const measurements = ['cpu', 'mem', 'disk', 'system', 'net', 'swap', 'processes', 'kernel'];
-  return measurements.map((name) => `${name},host=${host} used_percent=10 ${second}000000000\n`).join('');
+  return measurements.map((name) => `${name},host=${host} used_percent=${usedPercent} ${second}000000000\n`).join('');
 }
 
-export async function manyTasks(server: MeasuredServer, count: number): Promise<Readonly<Record<string, number>>> {
+export async function manyTasks(
+  server: MeasuredServer,
+  count: number,
+  receiver: Receiver,
+): Promise<Readonly<Record<string, number>>> {
   const hosts = Array.from({ length: count / 4 }, (_, index) => hostOf(index));
   const cpuMsOf = async (work: () => Promise<unknown>): Promise<number> => {
     const usedMs = server.cpuMeter();
@@ -72,12 +82,12 @@ export async function manyTasks(server: MeasuredServer, count: number): Promise<
     for (const task of hosts.flatMap(tasksOf))
       await server.call('POST', '/tasks', { dbrps, status: 'enabled', ...task });
   });
-  const round = () =>
+  const round = (usedPercent = 10) =>
     Promise.all([
       sleep(roundMs),
       (async () => {
         for (const host of hosts)
-          await Promise.all([server.write(report(host)), sleep((0.9 * roundMs) / hosts.length)]);
+          await Promise.all([server.write(report(host, usedPercent)), sleep((0.9 * roundMs) / hosts.length)]);
       })(),
     ]);
   // The first round creates the groups.
@@ -85,12 +95,21 @@ export async function manyTasks(server: MeasuredServer, count: number): Promise<
   const fedMs = await cpuMsOf(round);
   const restMs = await cpuMsOf(() => sleep(roundMs));
   const rssMiB = server.memoryMiB();
+
+  const handler = { id: 'storm', kind: 'post', options: { url: receiver.url } };
+  await server.call('POST', '/alerts/topics/bench/handlers', handler);
+  const stormMs = await cpuMsOf(() => round(99));
+  // The two tasks from the template fire at once. The one with a window waits for the host's next point.
+  const alerts = receiver.count();
+  if (alerts < 2 * hosts.length) throw new Error(`only ${alerts} of ${2 * hosts.length} alerts have arrived`);
+
   const editCpuMs = await cpuMsOf(() => server.call('PATCH', '/templates/full', { script: template(92) }));
   return {
     defineCpuMs,
     restCpuPercent: (100 * restMs) / roundMs,
     fedCpuPercent: (100 * fedMs) / roundMs,
     writeCpuMs: (fedMs - restMs) / hosts.length,
+    alertCpuMs: (stormMs - fedMs) / alerts,
     rssMiB,
     editCpuMs,
   };

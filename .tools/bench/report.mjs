@@ -14,7 +14,8 @@ const workloadNames = {
   W6: '50 tasks that each read every point',
   W7: 'a mean every 10 s, for 100,000 series',
   W8: 'a steady 2,000 points and 100 alerts a second',
-  W9a: 'the simplest task, with one point in each HTTP request',
+  W9a: 'the simplest task, with one point in each HTTP request, after 20,000 requests',
+  W9c: 'the simplest task, with one point in each HTTP request, just after the start',
   W9b: 'the simplest task, with 5,000 points in each HTTP request',
   L: 'starting, idling and stopping',
 };
@@ -33,6 +34,7 @@ const rates = {
   W6: [6, 12, 10, 20],
   W7: [2.5, 4, 4, 6],
   W9a: [1.1, 1.3, 1.1, 2],
+  W9c: [0.5, 1, 0.5, 1],
   W9b: [3, 5, 4, 8],
 };
 

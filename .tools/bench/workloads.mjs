@@ -26,15 +26,16 @@ export const WORKLOADS = {
   },
   W5: { title: 'join of two streams on tags', points: 200000, per: 5000, make: joins },
   W6: { title: '50 tasks on one db/rp', points: 20000, per: 1000, make: fanout },
-  W7: { title: '100k series, window mean', points: 300000, per: 5000, make: cardinality, nowarm: true },
-  W8: { title: 'write-to-alert at a steady low rate', points: 20000, per: 20, make: lowrate },
-  W9a: { title: '1 point per request', points: 10000, per: 1, make: (o) => passthrough('m9a', o) },
+  W7: { title: '100k series, window mean', points: 300000, per: 5000, make: cardinality, warm: 0 },
+  W8: { title: 'write-to-alert at a steady low rate', points: 20000, warm: 2000, per: 20, make: lowrate },
+  W9a: { title: '1 point per request, warm', points: 20000, warm: 20000, per: 1, make: (o) => passthrough('m9a', o) },
   W9b: { title: '5000 points per request', points: 400000, per: 5000, make: (o) => passthrough('m9b', o) },
+  W9c: { title: '1 point per request, cold', points: 10000, warm: 0, per: 1, make: (o) => passthrough('m9c', o) },
 };
 export const ALIAS = {
   F: ['F1', 'F2', 'F3'],
   W4: ['W4a', 'W4b'],
-  W9: ['W9a', 'W9b'],
+  W9: ['W9a', 'W9b', 'W9c'],
   all: [...Object.keys(WORKLOADS), 'L'],
   quick: ['W1', 'W2', 'W3', 'W5'],
 };

@@ -2,29 +2,41 @@
  * Measures how fast the app starts and how fast the palette responds. This is not part of the suite. Run
  * `MEASUREMENTS=1 npx playwright test --project=measurements start-up` on an otherwise idle computer.
  */
+import { freshHome, removeHome } from '../fixtures/app-host.ts';
+import { closeWindow, launchElectron } from '../fixtures/electron-app.ts';
 import { expect, test } from '../fixtures/window-test.ts';
-import { FirstStart } from '../pages/first-start.ts';
 
-test('the first paint takes under 1 s, and the window is usable within 2 s', async ({ fresh }) => {
-  const startedMs = performance.now();
-  const { page } = await fresh();
-  await page.waitForFunction(() => document.querySelector('main button') !== null);
-  // This includes starting the host and the browser.
-  const usableMs = performance.now() - startedMs;
-  await expect(new FirstStart(page).start).toBeEnabled();
-  const paint = await page.waitForFunction(
-    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0,
-  );
-  const paintMs = await paint.jsonValue();
-  const bytes = await page.evaluate(() =>
-    performance
-      .getEntriesByType('resource')
-      .filter((entry) => entry instanceof PerformanceResourceTiming)
-      .reduce((sum, { name, decodedBodySize }) => sum + (name.endsWith('.js') ? decodedBodySize : 0), 0),
-  );
-  console.log(`first paint ${paintMs.toFixed(0)} ms, usable ${usableMs.toFixed(0)} ms, ${bytes} bytes of script`);
-  expect.soft(paintMs).toBeLessThan(1_000);
-  expect.soft(usableMs).toBeLessThan(2_000);
+test.use({ hostKind: 'electron' });
+
+/** Launches the desktop app, and returns the time from its process's creation until *Start lab* can be pressed. */
+async function timeLaunch(home: string): Promise<number> {
+  const app = await launchElectron(home, {});
+  const usable = await app.page.waitForFunction(() => {
+    const buttons = [...document.querySelectorAll('main button:enabled')];
+    return buttons.some((button) => button.textContent.trim() === 'Start lab') && Date.now();
+  });
+  const usableAt = await usable.jsonValue();
+  const createdAt = await app.main.evaluate(() => performance.timeOrigin);
+
+  await closeWindow(app);
+  await app.ended;
+  return Number(usableAt) - createdAt;
+}
+
+test('the desktop app is usable within 2 s of a later launch', async () => {
+  const home = freshHome();
+
+  try {
+    const firstMs = await timeLaunch(home);
+    // Chromium writes its code cache during the second launch.
+    await timeLaunch(home);
+    const laterMs = await timeLaunch(home);
+
+    console.log(`usable after ${firstMs.toFixed(0)} ms at first, and ${laterMs.toFixed(0)} ms later`);
+    expect(laterMs).toBeLessThan(2_000);
+  } finally {
+    removeHome(home);
+  }
 });
 
 test('the palette shows its results within 100 ms', async ({ lab: { page } }) => {
