@@ -70,6 +70,7 @@ test('with redirect-to, alerts and posted points reach only the inbox', async ()
   expect([asked(inbox), real.asked]).toEqual([everything, []]);
   expect(['exec-ran', 'alerts.log'].filter((name) => existsSync(join(folder.dir, name)))).toEqual([]);
   expect((await api.get('/cluster/receivers?topic=cpu')).places).toEqual({ inbox: 5 });
+  expect((await api.get('/cluster/receivers')).places).toEqual({ inbox: 5 });
 });
 
 test('receivers include those behind a publish and in scripts, and say where they are', async () => {

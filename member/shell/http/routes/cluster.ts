@@ -91,9 +91,7 @@ function receiversRoute(api: Pick<ClusterApi, 'receivers'>): Route {
     pattern: basePath + receiversPath,
     // The answer for an `inbox` would confirm a guessed address.
     handle: ({ query, hidesSecrets }) =>
-      quickJson(
-        api.receivers(query.get('topic') ?? undefined, hidesSecrets === true ? '' : (query.get('inbox') ?? '')),
-      ),
+      quickJson(api.receivers(query.all('topic')[0], hidesSecrets === true ? '' : query.get('inbox'))),
   };
 }
 
