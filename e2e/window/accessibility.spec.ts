@@ -75,11 +75,12 @@ test('alerts with an event', async ({ lab }) => {
 test('topics and handlers, with a new handler', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Topics and handlers');
-  await expect(page.getByRole('table', { name: 'Who gets which event' })).toBeVisible();
+  await page.getByRole('button', { name: 'cpu-alerts', exact: true }).click();
   await expectNoViolation(page, 'topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('button', { name: 'New handler for cpu-alerts' }).click();
   await expectNoViolation(page, 'a new handler');
   await page.getByRole('button', { name: 'Discard' }).click();
+  await page.getByRole('button', { name: 'Close drawer' }).click();
 });
 
 test('tasks, recordings, differences and configuration', async ({ lab }) => {

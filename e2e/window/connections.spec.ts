@@ -60,6 +60,8 @@ test('one address is enough to see a whole cluster, and a member that dies says 
   // When all members stop responding, the map still shows each member along with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
   await tab.click();
+  await page.getByRole('button', { name: 'Topic shown' }).click();
+  await page.getByRole('menuitem', { name: 'cpu-alerts' }).click();
   await expect(
     page.getByRole('application', { name: 'Cluster map' }).getByText(/^no response for \d+\ss$/),
   ).toHaveCount(3);

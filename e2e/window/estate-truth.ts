@@ -59,9 +59,9 @@ test('alerts are found, acknowledged, silenced and cleared by keyboard', async (
 
   await test.step('acknowledge', async () => {
     await pick('check_001:web-2');
-    await expect(onCall.inspector).toContainText('Delivered');
+    await expect(onCall.inspector).toContainText('delivered at');
     await keys.press('a');
-    await expect(onCall.segment('Acknowledged', 1)).toBeVisible();
+    await expect(onCall.firing.getByText(/^Acknowledged by/)).toBeVisible();
     await expectNoViolation(page, 'Firing');
   });
   await test.step('a silence holds a new level back until it is ended', async () => {
@@ -89,7 +89,7 @@ test('alerts are found, acknowledged, silenced and cleared by keyboard', async (
     await pick('check_003:web-1');
     await keys.press('Delete');
     await keys.activate(page.getByRole('button', { name: 'Set to OK' }));
-    await expect(onCall.segment('All', 11)).toBeVisible();
+    await expect(onCall.view('Firing 11')).toBeVisible();
     await expect.poll(() => estate.received).toContain('check_003:web-1=OK');
   });
   await test.step('the table of tasks leads to the broken script', async () => {

@@ -112,9 +112,9 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     await onCall.open('Alerts', 'Firing');
     await expect(onCall.firing.getByRole('row', { name: 'web-2' })).toContainText('duty: failed, no more retries');
     await expect(onCall.inspector.getByRole('list', { name: 'Handlers' })).toHaveText(
-      /^duty.*refused at.*pager.*delivered at/,
+      /^HTTP POST duty.*refused at.*pager.*delivered at/,
     );
-    await expect(onCall.inspector.getByRole('list', { name: 'Level changes' })).toHaveText(/CRITICAL for .* so far$/);
+    await expect(onCall.inspector.getByRole('list', { name: 'Level changes' })).toHaveText(/CRITICAL .* so far$/);
     await expect(again).toHaveCount(0);
   });
   await test.step('Send again claims nothing while the handler still refuses', async () => {
@@ -123,7 +123,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     await expect
       .poll(async () => JSON.stringify(await history('outcome=refused')).match(/routing key/g))
       .toHaveLength(2);
-    await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^duty.*refused at/);
+    await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^HTTP POST duty.*refused at/);
   });
   await test.step('in production it asks first, and then only that handler gets the alert', async () => {
     pager.refuses = () => false;
@@ -136,7 +136,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     await expect(dialog).toContainText('send-again team-0 check_000:web-2 duty');
     await dialog.getByRole('textbox').fill('prod');
     await dialog.getByRole('button', { name: 'Send the change' }).click();
-    await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^duty HTTP POST delivered at/);
+    await expect(onCall.inspector.getByRole('listitem').first()).toHaveText(/^HTTP POST duty delivered at/);
     expect(pager.accepted.toSorted()).toEqual(['/ check_000:web-2', '/ check_000:web-3']);
     expect(estate.received.toSorted()).toEqual(['check_000:web-2=CRITICAL', 'check_000:web-3=CRITICAL']);
     await onCall.inspector.getByRole('button', { name: 'Show in History' }).click();

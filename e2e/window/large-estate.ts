@@ -23,7 +23,7 @@ test('15,000 alerts', async ({ fresh, start }) => {
   await onCall.connect(estate);
   await timed('from Connect until Firing is complete', async () => {
     await onCall.link('Alerts').click();
-    await onCall.segment('All', 15_000).waitFor();
+    await onCall.view('Firing 15000').waitFor();
   });
   for (const text of ['web-7', 'host=web-42', 'check_149:web-99', 'c', 'nothing like it', ''])
     console.log(`search "${text}": ${await onCall.search.evaluate(typeAndPaint, text)} ms`);

@@ -14,13 +14,13 @@ test("a connection's numbers are those of the API, also after a reconnect", asyn
     await onCall.open('Alerts', 'Firing');
     await onCall.search.fill('check_001:web-2');
     const handlers = onCall.inspector.getByRole('list', { name: 'Handlers' });
-    await expect(handlers).toHaveText(/^pager HTTP POST delivered at.*Sent by 127\./);
-    await expect(onCall.inspector.getByRole('list', { name: 'Level changes' })).toHaveText(/CRITICAL for .* so far$/);
+    await expect(handlers).toHaveText(/^HTTP POST pager delivered at.*Sent by 127\./);
+    await expect(onCall.inspector.getByRole('list', { name: 'Level changes' })).toHaveText(/CRITICAL .* so far$/);
   });
   await test.step('the lists and the sidebar are readable with huge text', () =>
     withHugeText(page, async () => {
       await expectToFit(onCall.sidebar.getByRole('link'));
-      await expect(onCall.firing.getByRole('row', { expanded: true })).toContainText('1 alert');
+      await expect(onCall.firing.getByRole('row', { expanded: true })).toContainText('check_001');
       await onCall.firing.press('Home');
       const outline = () =>
         onCall.firing.locator('..').evaluate((frame) => getComputedStyle(frame, '::after').borderLeftWidth);

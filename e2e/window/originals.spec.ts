@@ -16,13 +16,17 @@ test('originals open on what is broken, and their rules have names and a history
     await test.step('the first screen', async () => {
       for (const text of ['Queue age', 'dead', 'writes_lost', 'lonely', 'no subscription', 'fails to send'])
         await expect(problems).toContainText(text);
+      await page.getByRole('tab', { name: 'Details' }).click();
       await expect(page.getByRole('list', { name: 'Servers' })).toContainText('1.5.4');
-      await expect(page.getByRole('list', { name: 'Services' })).toContainText('Slack');
+      await expect(page.getByRole('list', { name: 'Receivers' })).toContainText('Slack');
       await expect(page.getByRole('tab', { name: 'Timeline' })).toHaveCount(0);
       await page.getByRole('button', { name: 'What if it fails?' }).first().click();
       await expect(main).toContainText('These tasks would stop: lonely.');
       await page.getByRole('button', { name: 'Done' }).click();
-      await problems.getByRole('button', { name: 'Show Queue age' }).click();
+      await page.getByRole('tab', { name: 'Problems' }).click();
+      const problem = problems.locator('> li > details', { hasText: 'Queue age' }).first();
+      if ((await problem.getAttribute('open')) === null) await problem.locator('> summary').click();
+      await problem.getByRole('button', { name: 'Queue age' }).click();
       await expect(page.getByRole('region', { name: 'Script of Queue age' })).toBeVisible();
     });
     await test.step('names and the history', async () => {

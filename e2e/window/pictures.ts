@@ -147,7 +147,7 @@ test('a connection, for the manual', async ({ fresh }) => {
     const onCall = new OnCall(page);
     await onCall.open('Alerts', 'Firing');
     await expect(onCall.firing).toContainText('cpu_high:web-05');
-    await onCall.firing.getByText('cpu_high:web-03').first().click();
+    await onCall.firing.getByRole('row', { name: 'cpu_high:web-03' }).click();
     await expect(onCall.inspector).toContainText('cpu_high:web-03');
     await expect(onCall.inspector).toContainText('delivered at');
     await takeForManual(page, 'firing');

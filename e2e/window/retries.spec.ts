@@ -36,8 +36,12 @@ test('a failing receiver: its backlog, the retries and the handover, then recove
     await expect(option).toContainText('retrying');
 
     await lab.goTo('Topics and handlers');
-    const backlogs = lab.page.getByRole('region', { name: 'Backlogs' });
-    await expect(backlogs).toContainText(/pager on topic cpu-alerts.*waiting; the oldest, cpu_high:web-03.*503/);
+    await lab.page
+      .getByRole('row', { name: /Failing: .*503/ })
+      .getByRole('button', { name: 'pager' })
+      .click();
+    const backlogs = lab.page.getByRole('region', { name: 'Backlog of pager' });
+    await expect(backlogs).toContainText(/waiting; the oldest, cpu_high:web-03.*503/);
     status = 200;
     await expect(backlogs).toContainText('Nothing waiting', { timeout: 60_000 });
     await lab.goTo('Alerts');

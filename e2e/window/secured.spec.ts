@@ -57,6 +57,7 @@ test('originals are put together by hand, and the window says what they can not 
     await expect(story).toHaveText(
       /^It is unknown whether alerts get through. No broken rule was found; these servers do not report deliveries/,
     );
+    await page.getByRole('tab', { name: 'Details' }).click();
     await expect(page.getByRole('heading', { name: 'What can’t be seen from here' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Last 15 minutes' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Link / })).toHaveCount(0);

@@ -43,7 +43,7 @@ test('the form points from a summary to a group, and refuses a group that feeds 
   const { page } = lab;
   await membersOfLab(lab);
   await lab.goTo('Topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('button', { name: 'New handler', exact: true }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('by-rack');
   await page.getByRole('combobox', { name: 'Type' }).selectOption('aggregate');
   await page.getByRole('textbox', { name: 'Topic', exact: true }).fill(topic);
@@ -66,7 +66,7 @@ test('a handler that is created, edited, tested and deleted in the window is the
   const { page } = lab;
   await membersOfLab(lab);
   await lab.goTo('Topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('button', { name: 'New handler', exact: true }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('slack-ops');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#ops');
   await page.getByRole('button', { name: 'Save handler' }).click();
@@ -99,7 +99,7 @@ test('the commands that the window shows for a handler do the same in a terminal
   const { page } = lab;
   const [first] = await membersOfLab(lab);
   await lab.goTo('Topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('button', { name: 'New handler', exact: true }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('quoted');
   await page.getByRole('textbox', { name: 'Channel' }).fill("#it's");
   await page.getByRole('button', { name: 'Save handler' }).click();
@@ -141,7 +141,7 @@ test('a handler that is defined in a terminal appears by itself', async ({ lab }
   const api = second?.api ?? '';
   expect((await kapacitor(api, 'define-topic-handler', file)).code).toBe(0);
   const since = performance.now();
-  const row = lab.page.getByRole('row').filter({ hasText: 'POST to /pager' });
+  const row = lab.page.getByRole('row').filter({ hasText: 'HTTP POST 127.0.0.1:1/pager' });
   await expect(row).toContainText('level() == INFO');
   console.log(`the handler appeared ${Math.round(performance.now() - since)} ms after its command`);
   expect((await kapacitor(api, 'delete', 'topic-handlers', topic, 'pager')).code).toBe(0);
@@ -159,7 +159,7 @@ test('while an owner is down, a change is refused with its ID, and one click sta
   await expect(lab.memberLink(name)).toHaveAccessibleName(new RegExp(`^${name}, dead`), { timeout: 30_000 });
 
   await lab.goTo('Topics and handlers');
-  await page.getByRole('button', { name: 'New handler' }).click();
+  await page.getByRole('button', { name: 'New handler', exact: true }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('late');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#late');
   await page.getByRole('button', { name: 'Save handler' }).click();

@@ -57,12 +57,20 @@ export function usesOf(
   surveys: readonly Survey[],
   what: 'databases' | 'services',
 ): readonly (readonly [string, number])[] {
+  const enabled = surveys.flatMap(({ tasks }) => tasks).filter(isEnabled);
+  return tasksBy(enabled, what).map(([name, { size }]) => [name, size]);
+}
+
+/** The IDs of the tasks that use each database or service. The most used comes first. */
+export function tasksBy(
+  tasks: readonly Pick<SurveyedTask, 'id' | 'databases' | 'services'>[],
+  what: 'databases' | 'services',
+): readonly (readonly [string, ReadonlySet<string>])[] {
   const users = new Map<string, Set<string>>();
-  for (const task of surveys.flatMap(({ tasks }) => tasks).filter(isEnabled))
+  for (const task of tasks) {
     for (const name of task[what]) users.set(name, (users.get(name) ?? new Set<string>()).add(task.id));
-  return Array.from(users, ([name, { size }]) => [name, size] as const).sort(
-    (a, b) => b[1] - a[1] || a[0].localeCompare(b[0]),
-  );
+  }
+  return [...users].sort(([nameA, a], [nameB, b]) => b.size - a.size || nameA.localeCompare(nameB));
 }
 
 /** What these originals don't show, in sentences. */

@@ -3,16 +3,23 @@
  * dragging its top edge or with the arrow keys.
  */
 import { ChevronDown, ChevronUp, History, Maximize2, Minimize2 } from 'lucide-react';
-import { Suspense, useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
-import { separateClusters } from '../state/selectors/sides.ts';
+import {
+  Suspense,
+  useEffect,
+  useRef,
+  type KeyboardEvent,
+  type PointerEvent,
+  type ReactElement,
+  type RefObject,
+} from 'react';
+import { useFrame } from '../shared/app/frame-context.tsx';
+import { useAreOriginals, useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
+import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/app/session.ts';
 import { Button } from '../ui/button.tsx';
 import { classes } from '../ui/class-names.ts';
 import { Icon } from '../ui/icon.tsx';
 import { EmptyPanel } from '../ui/panels.tsx';
-import { useAreOriginals, useCanBreak, useHost, useIsLab, useIsPast } from '../shared/app/lab-context.tsx';
-import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/app/session.ts';
 import { dockTabsFor } from './places.tsx';
-import { useInspectorOpen } from '../shared/app/use-inspector.ts';
 
 /**
  * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
@@ -20,18 +27,15 @@ import { useInspectorOpen } from '../shared/app/use-inspector.ts';
  */
 const pastPx = 300;
 
-/**
- * The height reserved above the dock: enough for the header, two lines of status text and one row of labelled members.
- */
+/** The height reserved above the dock: enough for the header and a few rows. */
 const screenPx = 244;
-/** Separate clusters also need room for their IDs, while the user joins them in the terminals. */
-const captionsPx = 76;
-/** With the fault panel beside the map, the reserved height must also hold a member's switches. */
-const switchesPx = 336;
+
+/** The header, the headline, and 296 px for the map. */
+const mapPx = 392;
 /** An editor keeps 15 lines, below the header and its own bar, and above the bar of *Try*. */
 const editorPx = 448;
-/** A lesson's card needs room beside the map, or in a slim window below it. */
-const lessonPx = 420;
+/** A lesson's card needs more room than the map beside it. In a slim window, it lies below the map. */
+const lessonPx = { beside: 440, below: 560 };
 /** A student works in the terminals, so they get twelve lines before the map gets its room. */
 const exerciseTerminals = 'min(310px, 100% - 48px)';
 
@@ -43,13 +47,28 @@ function useDockTabs(): ReturnType<typeof dockTabsFor> {
 
 /** The height that the dock leaves to the screen above it. */
 function useReservedPx(hasEditor: boolean): number {
-  const areSeparate = useHost((host) => host.lab.plan.isUnjoined === true || separateClusters(host).size > 0);
-  const [isOnMap, isInspectorOpen] = [useSession(({ screen }) => screen === 'topology'), useInspectorOpen()];
-  const hasLesson = useHost((host) => host.scenario !== null) && isOnMap;
-  const hasSwitches = useCanBreak() && isOnMap && isInspectorOpen;
-  if (hasEditor) return editorPx;
-  if (hasLesson) return lessonPx;
-  return hasSwitches ? switchesPx : screenPx + (areSeparate ? captionsPx : 0);
+  const { isSlim } = useFrame();
+  const isOnMap = useSession(({ screen }) => screen === 'topology');
+  const hasLesson = useHost((host) => host.scenario !== null);
+
+  if (!isOnMap) return hasEditor ? editorPx : screenPx;
+  if (hasLesson) return isSlim ? lessonPx.below : lessonPx.beside;
+  return mapPx;
+}
+
+/** Closes the dock if a lesson doesn't fit above it. The user may open it again. */
+function useRoomForLesson(dock: RefObject<HTMLElement | null>, reservedPx: number): void {
+  const isOnMap = useSession(({ screen }) => screen === 'topology');
+  const isLessonShown = useHost((host) => host.scenario !== null) && isOnMap;
+  const { isLow } = useFrame();
+
+  useEffect(() => {
+    if (!isLessonShown) return;
+
+    session.setState({ isDockMaximised: false });
+    const roomPx = dock.current?.parentElement?.clientHeight ?? Infinity;
+    if (isLow && roomPx < reservedPx + dockLimits.smallest) setPane({ isDockOpen: false });
+  }, [dock, isLessonShown, isLow, reservedPx]);
 }
 
 export function Dock(): ReactElement {
@@ -64,6 +83,7 @@ export function Dock(): ReactElement {
   const active = useSession((state) => state.dockTab);
   const height = useSession((state) => state.dockHeights[state.dockTab]);
   const box = useRef<HTMLElement>(null);
+  useRoomForLesson(box, reservedPx);
   const pane = dockTabs.find((each) => each.id === active) ?? dockTabs[0];
   const isPast = useIsPast();
   const isHidden = isPast && pane?.isLive === true;

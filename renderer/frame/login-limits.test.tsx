@@ -21,5 +21,5 @@ test('disables what a login may not use, and gives the reason', async () => {
     return [ariaDisabled, title];
   };
   expect(state('Clear')).toEqual(['true', 'The login ada lacks the permission KapacitorAPI.']);
-  expect(state('Silence')).toEqual([null, '']);
+  expect(state('Silence')).toEqual([null, expect.stringMatching(/^Key: S/)]);
 });

@@ -4,11 +4,19 @@ import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
 import { isTrouble, type Problem } from '../../electron/contract/verdict/problem.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
+import { openWords, useFiring } from '../shared/alerts/use-firing.ts';
 import { listTaskIds } from '../shared/api/tasks.ts';
+import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
+import { useFrame } from '../shared/app/frame-context.tsx';
+import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
+import { goTo, openConnection, select, session, useSession } from '../shared/app/session.ts';
+import { useActions } from '../shared/app/use-actions.tsx';
 import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
-import { allMembers, beliefMatrix, type MemberFacts } from '../state/selectors/members.ts';
+import { allMembers, beliefMatrix, shownStatus, type MemberFacts } from '../state/selectors/members.ts';
+import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
+import { countMemberTasks } from '../state/selectors/problem-words.ts';
 import { clusterSides, partedText } from '../state/selectors/sides.ts';
 import { shownTopic } from '../state/selectors/topics.ts';
 import { countdown, counted, figure } from '../state/selectors/words.ts';
@@ -20,14 +28,7 @@ import { ButtonMenu } from '../ui/menu.tsx';
 import { useOverlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
-import { openWords, useFiring } from '../shared/alerts/use-firing.ts';
-import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
-import { useFrame } from '../shared/app/frame-context.tsx';
-import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
-import { goTo, openConnection, select, session, useSession } from '../shared/app/session.ts';
-import { useActions } from '../shared/app/use-actions.tsx';
 import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
-import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
@@ -41,7 +42,7 @@ export function Sidebar(): ReactElement {
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(isFiring ? { alerts: openWords(firing) } : {}),
-    ...(tasks > 0 ? { tasks: figure(tasks) } : {}),
+    ...(tasks > 0 && !isNarrow ? { tasks: figure(tasks) } : {}),
     // A longer figure would cut off the screen's name.
     ...(topics > 0 && topics < 100 && !isNarrow ? { topics: String(topics) } : {}),
   };
@@ -70,12 +71,16 @@ export function Sidebar(): ReactElement {
 
 /**
  * The number of distinct tasks on the running members. It is polled only in labs, to avoid putting load on remote
- * clusters.
+ * clusters. A connection shows the highest count that a member reports.
  */
 function useTaskCount(isShown: boolean): number {
   const members = useAnswering();
   const lists = useEachLive(isShown ? members : [], listTaskIds, { everyMs: 5_000 });
-  return new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
+  const reported = useHost((host) =>
+    host.connection === null ? null : Math.max(0, ...host.members.map(countMemberTasks)),
+  );
+
+  return reported ?? new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
 }
 
 function ConnectionHead(): ReactElement {
@@ -241,16 +246,15 @@ function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined):
   }
   if (owner !== undefined && owner.tookOver !== null) return 'took over';
   if (owner !== undefined && owner.wait !== null) return 'holds 1';
-  const own = verdictOf(host).roots.filter(
-    (root) => isTrouble(root) && isOwnProblem(root, member.name, host.members.length),
-  );
+  const runningCount = host.members.filter(({ process }) => process === 'running').length;
+  const own = verdictOf(host).roots.filter((root) => isTrouble(root) && isOwnProblem(root, member.name, runningCount));
   if (own.length === 0 || host.exercise !== undefined || member.status !== 'alive') return null;
   return own.every(({ code }) => code === 'not-ready') ? 'not ready' : counted(own.length, 'problem');
 }
 
-/** What all members have is the cluster's problem, and Topology counts it. Each member gets ready by itself. */
+/** What all running members have is the cluster's problem, and Topology counts it. Each member gets ready by itself. */
 function isOwnProblem({ code, members }: Problem, name: string, memberCount: number): boolean {
-  const isShared = memberCount > 1 && members.length === memberCount && code !== 'not-ready';
+  const isShared = memberCount > 1 && members.length >= memberCount && code !== 'not-ready';
   return members.includes(name) && !isShared;
 }
 
@@ -293,7 +297,7 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
             </span>
           ) : null}
           <span className={classes('grid place-items-center', !isNarrow && 'w-4 shrink-0')}>
-            <StatusGlyph of={member.status} size={isNarrow ? 10 : 12} />
+            <StatusGlyph of={shownStatus(member)} size={isNarrow ? 10 : 12} />
           </span>
           {!isNarrow && <span className="truncate">{member.name}</span>}
           {!isNarrow && <MemberNote member={member} note={note} />}

@@ -36,8 +36,9 @@ test('the inbox says why it could not be read', async () => {
 test('what has not been read is not counted as none', async () => {
   const lab = await renderLab('unreadable', { screen: 'topics' });
   await lab.pass(300);
-  const row = screen.getAllByRole('row').find(({ textContent }) => textContent.startsWith('deploys'));
-  expect(row?.textContent).toMatch(/^deploys–.*––1$/);
+  const { textContent } = screen.getByRole('rowgroup', { name: 'deploys' });
+  expect(textContent).toMatch(/Could not be read$/);
+  expect(textContent).not.toMatch(/no (events|task|handlers)/);
 });
 
 test('a slow read shows how long it has taken so far', async () => {

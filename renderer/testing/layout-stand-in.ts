@@ -14,7 +14,7 @@ class StillObserver {
 }
 
 export function giveLayout(windowSize: WindowSize = { width: 1440, height: 900 }): void {
-  globalThis.ResizeObserver = StillObserver;
+  Object.assign(globalThis, { ResizeObserver: StillObserver, IntersectionObserver: StillObserver });
   for (const [name, value] of [
     ['clientWidth', windowSize.width],
     ['clientHeight', windowSize.height],

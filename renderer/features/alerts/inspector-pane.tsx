@@ -1,12 +1,13 @@
 /** The parts that the details of a firing alert and those of an entry in the history share. */
+import { ChevronRight } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { handlerKind } from '../../../member/handlers/registry.ts';
-import { openTask } from '../../shared/app/session.ts';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { receiverWords } from '../../shared/alerts/receiver-words.ts';
+import { openTask, openTopic } from '../../shared/app/session.ts';
 import { handlerIcon } from '../../shared/icons/handler-icons.ts';
-import { Chip } from '../../ui/chip.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { Named } from '../../shared/tasks/rule-names.tsx';
 
 interface PaneProps {
   readonly label: string;
@@ -23,7 +24,7 @@ export function InspectorPane({ label, isDrawer, isWide = false, children }: Pan
       tabIndex={0}
       className={classes(
         'flex shrink-0 flex-col overflow-x-hidden overflow-y-auto bg-raised text-xs [overflow-wrap:anywhere]',
-        isWide ? 'w-[min(860px,100%)]' : 'w-[min(400px,100%)]',
+        isWide ? 'w-[min(860px,100%)]' : 'w-[min(var(--kl-w-inspector),100%)]',
         !isDrawer && (isWide ? 'max-w-2/3' : 'max-w-1/3'),
         isDrawer ? 'appear absolute inset-y-0 right-0 z-20 shadow-menu' : 'border-l border-line-1',
       )}
@@ -45,23 +46,15 @@ interface FactsProps {
 
 export function AlertFacts({ alert: { topic, task, tags }, children }: FactsProps): ReactElement {
   return (
-    <dl className="grid grid-cols-[52px_1fr] gap-y-1 [&>dt]:text-ink-3">
+    <dl className="grid grid-cols-[46px_minmax(0,1fr)] items-baseline leading-6 [&>dt]:text-ink-3">
       {children}
       <dt>Task</dt>
-      <dd>
-        {task === undefined || task === '' ? (
-          'unknown'
-        ) : (
-          <button type="button" className="text-start font-[550] hover:underline" onClick={() => openTask(task)}>
-            <Named text={task} />
-          </button>
-        )}
-      </dd>
+      <dd>{task === undefined || task === '' ? 'unknown' : <FactLink text={task} onClick={() => openTask(task)} />}</dd>
       {topic !== '' && (
         <>
           <dt>Topic</dt>
-          <dd className="font-[550]">
-            <Named text={topic} />
+          <dd>
+            <FactLink text={topic} onClick={() => openTopic(topic)} />
           </dd>
         </>
       )}
@@ -69,18 +62,32 @@ export function AlertFacts({ alert: { topic, task, tags }, children }: FactsProp
       <dd className="flex min-w-0 flex-wrap gap-1">
         {tags === undefined ? 'unknown' : Object.keys(tags).length === 0 && 'none'}
         {Object.entries(tags ?? {}).map(([name, value]) => (
-          <Chip key={name} tone="line" className="mono max-w-full overflow-hidden">
-            {name} <b className="font-normal text-ink-1">{value}</b>
-          </Chip>
+          <span key={name} className="mono rounded-sm bg-grey-soft px-[7px] leading-5">
+            {name}={value}
+          </span>
         ))}
       </dd>
     </dl>
   );
 }
 
+function FactLink({ text, onClick }: { readonly text: string; readonly onClick: () => void }): ReactElement {
+  return (
+    <button
+      type="button"
+      onClick={onClick}
+      className="flex w-full items-baseline justify-between gap-2 whitespace-normal hover:underline"
+    >
+      <Named text={text} />
+      <Icon of={ChevronRight} size={14} className="self-center text-ink-2" />
+    </button>
+  );
+}
+
 interface HandlerItemProps {
   readonly id: string;
   readonly kind: string;
+  readonly options?: HandlerSpec['options'] | undefined;
   /** A few words, at the right of the handler's name. */
   readonly text: string;
   readonly isBad: boolean;
@@ -88,16 +95,29 @@ interface HandlerItemProps {
   readonly children?: ReactNode;
 }
 
-export function HandlerItem({ id, kind, text, isBad, error, children }: HandlerItemProps): ReactElement {
+export function HandlerItem({
+  id,
+  kind,
+  options = null,
+  text,
+  isBad,
+  error,
+  children,
+}: HandlerItemProps): ReactElement {
+  const { title, target } = receiverWords({ kind, options });
+  const channel = /^[#@]/.test(target) ? ` ${target}` : '';
+
   return (
     <li className="flex gap-2 text-ink-2">
-      <Icon of={handlerIcon(kind)} size={13} className="mt-0.5 shrink-0" />
+      <Icon of={handlerIcon(kind)} size={14} className="mt-[3px]" />
       <div className="grid min-w-0 flex-1 gap-0.5">
-        <p className="flex flex-wrap gap-x-1.5">
-          <b className="font-[550] text-ink-1">{id}</b> {handlerKind(kind)?.form.title ?? kind}{' '}
-          <span className={classes('num ml-auto', isBad && 'font-[550] text-dead')}>{text}</span>
+        <p className="flex flex-wrap items-baseline gap-x-1.5">
+          <b title={target} className="text-sm font-medium text-ink-1 empty:hidden">
+            {title + channel}
+          </b>{' '}
+          {id} <span className={classes('num ml-auto', isBad && 'font-[550] text-dead')}>{text}</span>
         </p>
-        {error && <p className="mono rounded-sm bg-sunken px-2 py-1 shadow-line-1 select-text">{error}</p>}
+        {error && <p className="font-mono select-text">{error}</p>}
         {children}
       </div>
     </li>

@@ -4,30 +4,31 @@ import { useState, type ReactElement } from 'react';
 import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { optionAt } from '../../../member/config/schema.ts';
+import { useHasService } from '../../shared/api/known-services.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useAnswering, useEachLive, useLive } from '../../shared/api/use-live.ts';
 import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
+import { useWantedSearch } from '../../shared/app/session.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ChangeDialog } from '../../shared/services/change-dialog.tsx';
+import { listEntries, titleOf } from '../../shared/services/entries.ts';
+import type { ServiceChange } from '../../shared/services/service-change.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { Marked } from '../../ui/marked.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { MemberChoice } from './member-choice.tsx';
-import { ChangeDialog } from '../../shared/services/change-dialog.tsx';
 import { configPages, type ConfigPage } from './services/config-pages.ts';
-import { listEntries, titleOf } from '../../shared/services/entries.ts';
 import { EntryForm } from './services/entry-form.tsx';
 import { MarkChips } from './services/option-field.tsx';
 import { marksOf, type Marks, type ReadConfig } from './services/option-marks.ts';
-import type { ServiceChange } from '../../shared/services/service-change.ts';
-import { useHasService } from '../../shared/api/known-services.ts';
 
 const slowly = { everyMs: 10_000 };
 
 export default function OptionsView(): ReactElement {
   const [members, [answering], canChange] = [useMemberNames(), useAnswering(), useCanChange()];
   const [wanted, setWanted] = useState(answering);
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useState(useWantedSearch());
   const [chosen, setChosen] = useState({ id: '', changesMade: 0 });
   const [change, setChange] = useState<ServiceChange | null>(null);
   const name = members.find((one) => one === wanted) ?? answering ?? members[0] ?? '';

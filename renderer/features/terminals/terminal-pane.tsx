@@ -1,16 +1,18 @@
 import { Columns2, Eraser, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactElement } from 'react';
 import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
-import { useTerminals, useTerminalState } from './terminal-store.ts';
-import type { TerminalSession } from './terminal-session.ts';
 import { withoutSecret } from '../../state/selectors/commands.ts';
-import { memberFacts } from '../../state/selectors/members.ts';
+import { memberFacts, shownStatus } from '../../state/selectors/members.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
+import type { TerminalSession } from './terminal-session.ts';
+import { useTerminals, useTerminalState } from './terminal-store.ts';
+
+const whileInUse = 'opacity-0 group-focus-within/terminal:opacity-100 group-hover/terminal:opacity-100';
 
 /** Shows a member's shells below its name, status and address. The shells stay open even if the member is dead. */
 export function TerminalPane({ member }: { readonly member: string }): ReactElement {
@@ -21,7 +23,7 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
   const api = useHost((host) => memberOf(host.members, member)?.api ?? '');
   const status = useWorld((world) => {
     const found = world.host === null ? undefined : memberOf(world.host.members, member);
-    return world.host === null || found === undefined ? 'unknown' : memberFacts(world.host, found).status;
+    return world.host === null || found === undefined ? 'unknown' : shownStatus(memberFacts(world.host, found));
   });
   return (
     <div
@@ -36,7 +38,7 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
       }}
       onBlur={() => setFocus(false)}
       className={classes(
-        'relative flex min-h-0 min-w-0 flex-1 flex-col bg-sunken',
+        'group/terminal relative flex min-h-0 min-w-0 flex-1 flex-col bg-sunken',
         isTypingToAll && 'shadow-[inset_0_0_0_2px_var(--kl-fault)]',
       )}
     >
@@ -52,8 +54,13 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
         <span className="mono overflow-hidden text-ellipsis whitespace-nowrap text-ink-3">
           {withoutSecret(api).replace(/^https?:\/\//, '')}
         </span>
-        <CopyButton label={`Copy address of ${member}`} text={api} size={12} className="size-[22px]" />
-        <span className="ml-auto flex">
+        <CopyButton
+          label={`Copy address of ${member}`}
+          text={api}
+          size={12}
+          className={classes('size-[22px]', whileInUse)}
+        />
+        <span className={classes('ml-auto flex', whileInUse)}>
           <Button
             look="ghost"
             bare

@@ -1,32 +1,34 @@
 /** The handler form. Its fields come from the handler kind's definition, and each edits one YAML key. */
-import { Check, CircleX } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { formatGoDuration } from '../../../member/base/duration.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import type { FormField } from '../../../member/handlers/form.ts';
 import { listOf, recordOf, textOf } from '../../../member/handlers/json-parts.ts';
-import { handlerKind, handlerKinds } from '../../../member/handlers/registry.ts';
 import { parseOptionDuration } from '../../../member/handlers/options.ts';
+import { handlerKind, handlerKinds } from '../../../member/handlers/registry.ts';
 import { isUntilOk, untilOk } from '../../../member/handlers/until-ok.ts';
+import { matcherOf } from '../../shared/alerts/handler-match.ts';
+import { useHasService } from '../../shared/api/known-services.ts';
+import { useAreOriginals } from '../../shared/app/lab-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, LongTextField, NameField, SelectField, TextField } from '../../ui/fields.tsx';
-import { Time } from '../../shared/text/time.tsx';
-import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { matcherOf } from '../../shared/alerts/handler-match.ts';
-import { doesMatch, isUnknown, type EventColumn } from './who-gets-it.ts';
-import { useHasService } from '../../shared/api/known-services.ts';
-import { useAreOriginals } from '../../shared/app/lab-context.tsx';
+import { EventLine } from './event-line.tsx';
+import type { Refusal } from './use-editing.ts';
+import { isUnknown, receivedBy, type RecentEvent } from './who-gets-it.ts';
 
 interface HandlerFormProps {
   readonly handler: HandlerSpec;
   /** The topics that a new handler can choose from. Null for a saved one, which keeps its name and topic. */
   readonly topics: readonly string[] | null;
-  readonly events: readonly EventColumn[];
+  readonly events: readonly RecentEvent[];
   /** The fields for what the handler's service lacks. */
   readonly service: ReactElement | null;
+  /** Why the last save has failed. It is shown here if it is about a field. */
+  readonly refusal: Refusal | null;
   /** Sets a YAML key. A null value removes the key. */
   readonly onSet: (path: readonly string[], value: JsonValue) => void;
   readonly onKind: (kind: string) => void;
@@ -36,11 +38,22 @@ const allKinds = handlerKinds
   .map(({ kind, form, service }) => ({ value: kind, name: form.title, section: service?.name }))
   .toSorted((a, b) => a.name.localeCompare(b.name));
 
-export function HandlerForm({ handler, topics, events, service, onSet, onKind }: HandlerFormProps): ReactElement {
+export function HandlerForm({
+  handler,
+  topics,
+  events,
+  service,
+  refusal,
+  onSet,
+  onKind,
+}: HandlerFormProps): ReactElement {
   const [isWhole, setWhole] = useState(false);
   const { kind, options } = handler;
   const { fields = [], alternative } = handlerKind(kind)?.form ?? {};
-  const shown = fields.filter(({ name, isRare }) => isWhole || !isRare || options?.[name] !== undefined);
+  const errorAt = (field: string): string | null => (refusal?.field === field ? refusal.message : null);
+  const shown = fields.filter(
+    ({ name, isRare }) => isWhole || !isRare || options?.[name] !== undefined || errorAt(`options.${name}`) !== null,
+  );
   const isLastAlone = (shown.length - 1 - shown.findLastIndex(isWide)) % 2 === 1;
   const [hasService, areOurs] = [useHasService(), !useAreOriginals()];
   const kinds = allKinds.filter(
@@ -54,14 +67,15 @@ export function HandlerForm({ handler, topics, events, service, onSet, onKind }:
         <>
           <NameField
             label="For the topic"
+            error={errorAt('topic')}
             value={handler.topic}
             known={topics}
             onChange={(name) => onSet(['topic'], name)}
           />
-          <TextField label="Name" value={handler.id} onChange={(id) => onSet(['id'], id)} />
+          <TextField label="Name" error={errorAt('id')} value={handler.id} onChange={(id) => onSet(['id'], id)} />
         </>
       )}
-      <SelectField label="Type" value={kind} options={choices} onChange={onKind} />
+      <SelectField label="Type" error={errorAt('kind')} value={kind} options={choices} onChange={onKind} />
       {alternative && kinds.some(({ value }) => value === alternative.kind) && (
         <div className="grid justify-items-start gap-2 rounded-md bg-grey-soft px-3 py-2.5 text-xs text-ink-2">
           <p>{alternative.reason}</p>
@@ -75,6 +89,8 @@ export function HandlerForm({ handler, topics, events, service, onSet, onKind }:
             key={`${kind} ${field.name}`}
             field={field}
             value={options?.[field.name]}
+            refusal={errorAt(`options.${field.name}`)}
+
             // A last field that has no neighbour takes the whole width.
             className={classes((isWide(field) || (index === shown.length - 1 && isLastAlone)) && 'col-span-2')}
             onChange={(value) => onSet(['options', field.name], value)}
@@ -86,7 +102,12 @@ export function HandlerForm({ handler, topics, events, service, onSet, onKind }:
           More options
         </Button>
       )}
-      <MatchField match={handler.match} events={events} onChange={(match) => onSet(['match'], match || null)} />
+      <MatchField
+        handler={handler}
+        refusal={errorAt('match')}
+        events={events}
+        onChange={(match) => onSet(['match'], match || null)}
+      />
       {((areOurs && handler.match !== '' && kind !== 'group') || isUntilOk(handler)) && (
         <CheckField
           label="Then send each change, until the alert recovers"
@@ -106,6 +127,7 @@ interface OptionFieldProps {
   readonly field: FormField;
   readonly value: JsonValue | undefined;
   readonly className: string;
+  readonly refusal: string | null;
   readonly onChange: (value: JsonValue) => void;
 }
 
@@ -115,7 +137,7 @@ const qualities = [
   { value: '2', name: 'Exactly once' },
 ] as const;
 
-function OptionField({ field, value, className, onChange }: OptionFieldProps): ReactElement {
+function OptionField({ field, value, className, refusal, onChange }: OptionFieldProps): ReactElement {
   const { label, help, shape } = field;
   if (shape === 'flag') {
     return (
@@ -136,7 +158,16 @@ function OptionField({ field, value, className, onChange }: OptionFieldProps): R
       />
     );
   }
-  return <TypedField field={field} value={value} className={className} onChange={onChange} hint={help ?? undefined} />;
+  return (
+    <TypedField
+      field={field}
+      refusal={refusal}
+      value={value}
+      className={className}
+      onChange={onChange}
+      hint={help ?? undefined}
+    />
+  );
 }
 
 /** A field whose text may be incomplete while the user types, such as a duration. Only complete values are used. */
@@ -145,6 +176,7 @@ function TypedField({
   value,
   className,
   hint,
+  refusal,
   onChange,
 }: OptionFieldProps & { readonly hint: string | undefined }): ReactElement {
   const written = textFor(shape, value);
@@ -157,7 +189,7 @@ function TypedField({
     setTyped({ text: next, from: read === undefined ? written : textFor(shape, read ?? undefined) });
     if (read !== undefined) onChange(read);
   };
-  const error = valueOf(shape, text) === undefined ? mistakes[shape] : null;
+  const error = valueOf(shape, text) === undefined ? mistakes[shape] : refusal;
   const shared = { label, className, hint, error, value: text, onChange: change };
   return shape === 'json' || shape === 'map' || shape === 'lines' ? (
     <LongTextField {...shared} />
@@ -225,54 +257,56 @@ function jsonOf(text: string): JsonValue | undefined {
   }
 }
 
-/** The `match` field. Shows the expression's effect on recent events, or an error if it is invalid. */
-function MatchField({
-  match,
-  events,
-  onChange,
-}: {
-  readonly match: string;
-  readonly events: readonly EventColumn[];
+interface MatchFieldProps extends Pick<HandlerFormProps, 'handler' | 'events'> {
+  readonly refusal: string | null;
   readonly onChange: (match: string) => void;
-}): ReactElement {
-  const matcher = matcherOf(match);
-  const known = events.filter(({ context }) => context !== null && !isUnknown(match, context));
-  const matching = known.filter(({ context }) => doesMatch(match, context));
-  const count = matching.length;
-  const [isListed, setListed] = useState(false);
+}
+
+/** The `match` field. Below it, recent events say whether they fit the last valid expression. */
+function MatchField({ handler, events, refusal, onChange }: MatchFieldProps): ReactElement {
+  const matcher = matcherOf(handler.match);
+  const [isTouched, setTouched] = useState(false);
+  const [match, setMatch] = useState(handler.match);
+  if (matcher.ok && match !== handler.match) setMatch(handler.match);
+
+  const receives = receivedBy({ ...handler, match }, events, []);
+  const items = events.map((event, index) => {
+    const isUndecided = event.context === null || isUnknown(match, event.context);
+    return (
+      <li key={event.key} className="flex items-center justify-between gap-3">
+        <EventLine event={event} /> <Fit isFitting={isUndecided ? null : receives[index] === true} />
+      </li>
+    );
+  });
+
   return (
-    <div className="grid gap-1.5">
+    <div className="grid gap-2">
       <LongTextField
         label="Only events that match"
         placeholder="every event"
-        value={match}
+        onFocus={() => setTouched(true)}
+        value={handler.match}
         onChange={onChange}
-        error={matcher.ok ? null : matcher.error}
+        error={matcher.ok ? refusal : matcher.error}
       />
-      {known.length > 0 && matcher.ok && (
-        <button
-          type="button"
-          aria-expanded={isListed}
-          onClick={() => setListed(!isListed)}
-          className="flex items-center gap-1.5 justify-self-start text-xs text-ink-2 hover:text-ink-1"
-        >
-          <Icon of={count > 0 ? Check : CircleX} size={13} className={count > 0 ? 'text-alive' : 'text-ink-3'} />
-          <span>
-            <b className="num font-[550] text-ink-1">{count}</b> of the last {known.length} events match
-          </span>
-        </button>
-      )}
-      {isListed && matcher.ok && (
-        <ul aria-label="Events that match" className="grid gap-0.5 pl-5 text-xs text-ink-2">
-          {matching.toReversed().map(({ key, name, level, at }) => (
-            <li key={key} className="flex items-center gap-1.5">
-              <SeverityGlyph of={level} size={12} />
-              {name}
-              <Time at={at} />
-            </li>
-          ))}
+      {events.length > 0 && (match !== '' || isTouched) && (
+        <ul aria-label="Recent events" className="grid grid-cols-1 gap-1 text-xs whitespace-nowrap text-ink-2">
+          {items.reverse()}
         </ul>
       )}
     </div>
+  );
+}
+
+function Fit({ isFitting }: { readonly isFitting: boolean | null }): ReactElement {
+  if (isFitting === null)
+    return <span title="The match may read a field or a tag that the app can’t see.">unknown</span>;
+  if (!isFitting) return <span className="text-ink-3">does not fit</span>;
+
+  return (
+    <span className="flex items-center gap-1 font-medium text-alive">
+      <Icon of={Check} size={13} />
+      fits
+    </span>
   );
 }

@@ -1,27 +1,25 @@
 /** The selected handler, as a form and as YAML. Both edit the same text. */
 import { Info, Trash2 } from 'lucide-react';
-import { useMemo, useState, type ReactElement } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { untilOk } from '../../../member/handlers/until-ok.ts';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
-import { Chip } from '../../ui/chip.tsx';
-import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { changedLines } from '../../ui/editor/changed-lines.ts';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../ui/editor/yaml-language.ts';
 import { Icon } from '../../ui/icon.tsx';
+import { HandlerBacklog } from './handler-delivery.tsx';
 import { HandlerForm } from './handler-form.tsx';
-import { handlerText, readHandler, handlerWarnings, defineCommand, withKind, withValue } from './handler-text.ts';
+import { defineCommand, handlerText, handlerWarnings, readHandler, withKind, withValue } from './handler-text.ts';
 import { RefusalPanel } from './refusal-panel.tsx';
 import { TestAlert } from './test-alert.tsx';
+import type { HandlerLine } from './topic-blocks.ts';
 import type { Editing } from './use-editing.ts';
-import { untilOk } from '../../../member/handlers/until-ok.ts';
-import { noteOn, type EventColumn } from './who-gets-it.ts';
-
-const chosenRow = '[role="rowheader"] [aria-current]';
+import { noteOn, type RecentEvent } from './who-gets-it.ts';
 
 interface HandlerPaneProps {
   readonly editing: Editing;
@@ -29,15 +27,31 @@ interface HandlerPaneProps {
   readonly all: readonly HandlerSpec[];
   /** The other handlers on the same topic. */
   readonly others: readonly HandlerSpec[];
-  readonly events: readonly EventColumn[];
+  readonly events: readonly RecentEvent[];
   readonly topics: readonly string[];
+  /** Undefined for a new handler. */
+  readonly line: HandlerLine | undefined;
+  readonly closeButton: ReactElement;
 }
 
-export function HandlerPane({ editing, others, all, events, topics }: HandlerPaneProps): ReactElement | null {
+export function HandlerPane({
+  editing,
+  others,
+  all,
+  events,
+  topics,
+  line,
+  closeButton,
+}: HandlerPaneProps): ReactElement | null {
   const [wantsYaml, setYaml] = useState(false);
   const canChange = useCanChange();
   const { choice, saved, text, savedText, read, refusal } = editing;
   const isNew = saved === null;
+  const pane = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (refusal !== null) pane.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+  }, [refusal]);
+
   const extensions = useMemo(
     () => (isNew ? yamlLanguage : [yamlLanguage, changedLines(savedText)]),
     [isNew, savedText],
@@ -50,25 +64,16 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
   if (choice === null) return null;
   const name = saved?.id ?? (shown?.id || 'the new handler');
   return (
-    <section
-      aria-label={`Handler ${name}`}
-      onKeyDown={(event) => {
-        // Escape moves the focus back to the handler list, unless a menu or autocomplete has already handled the key.
-        // The editor is an exception: there, the user presses Escape and then Tab to reach the controls below it.
-        const isInText = event.target instanceof Element && event.target.closest('.cm-editor') !== null;
-        if (event.key === 'Escape' && !event.defaultPrevented && !isInText)
-          document.querySelector<HTMLElement>(chosenRow)?.focus();
-      }}
-      className="flex min-h-0 flex-1 flex-col"
-    >
-      <PaneHead editing={editing}>
+    <section aria-label={`Handler ${name}`} ref={pane} className="flex min-h-0 flex-1 flex-col">
+      <PaneHead editing={editing} closeButton={closeButton}>
         <Button look={wantsYaml ? 'plain' : 'ghost'} aria-expanded={wantsYaml} onClick={() => setYaml(!wantsYaml)}>
           YAML
         </Button>
       </PaneHead>
       {editing.service.dialog}
       <div className="min-h-0 flex-1 overflow-y-auto">
-        {refusal !== null && (
+        {line !== undefined && <HandlerBacklog line={line} />}
+        {refusal !== null && refusal.field === undefined && (
           <RefusalPanel
             refusal={refusal}
             topic={shown?.topic ?? choice.topic}
@@ -105,6 +110,7 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
                 topics={isNew ? topics : null}
                 events={events}
                 service={editing.service.fields}
+                refusal={refusal}
                 onSet={(path, value) => editing.setText(withValue(text, path, value))}
                 onKind={(kind) => editing.setText(withKind(text, kind))}
               />
@@ -118,7 +124,7 @@ export function HandlerPane({ editing, others, all, events, topics }: HandlerPan
         {saved !== null && read.ok && refusal === null && canChange && (
           <TestAlert handler={read.value} save={editing.isEdited ? editing.save : null} />
         )}
-        {refusal?.isOurs === false && (
+        {refusal?.message.includes('topic owners') && (
           <div className="px-5 py-3.5 text-xs text-ink-2">
             <h3 className="mb-1 text-ink-3">Why every owner must respond</h3>
             Handlers belong to the whole cluster. An owner that missed this change would keep handling alerts the old
@@ -144,20 +150,17 @@ function Warnings({ text }: { readonly text: string }): ReactElement[] {
   ));
 }
 
-function PaneHead({ editing, children }: { readonly editing: Editing; readonly children: ReactElement }): ReactElement {
+function PaneHead({
+  editing,
+  closeButton,
+  children,
+}: Pick<HandlerPaneProps, 'editing' | 'closeButton'> & { readonly children: ReactElement }): ReactElement {
   const { saved, isEdited, read } = editing;
   const canChange = useCanChange();
   return (
-    <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
-      <h2
-        className={classes(
-          'text-md font-semibold whitespace-nowrap',
-          saved !== null && 'overflow-hidden text-ellipsis',
-        )}
-      >
-        {saved?.id ?? 'New handler'}
-      </h2>
-      {saved !== null && isEdited && <Chip tone="focus">edited</Chip>}
+    <div className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line-1 py-2 pr-2.5 pl-5">
+      <h2 className="min-w-0 text-md font-semibold break-words">{saved?.id ?? 'New handler'}</h2>
+
       <span className="ml-auto flex items-center gap-1.5">
         {children}
         {isEdited && (
@@ -186,6 +189,7 @@ function PaneHead({ editing, children }: { readonly editing: Editing; readonly c
             Save handler
           </Button>
         )}
+        {closeButton}
       </span>
     </div>
   );
@@ -198,7 +202,9 @@ function Note({
   all,
   events,
   editing,
-}: Omit<HandlerPaneProps, 'topics'> & { readonly handler: HandlerSpec }): ReactElement | null {
+}: Pick<HandlerPaneProps, 'others' | 'all' | 'events' | 'editing'> & {
+  readonly handler: HandlerSpec;
+}): ReactElement | null {
   const note = noteOn(handler, others, events, all);
   if (note === null) return null;
   return (

@@ -12,5 +12,4 @@ export function moveInRows(event: KeyboardEvent<HTMLElement>): void {
   if (next === undefined) return;
   event.preventDefault();
   next.focus();
-  next.click();
 }

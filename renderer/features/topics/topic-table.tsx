@@ -1,137 +1,264 @@
-import { Split } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { grouped } from '../../../member/base/grouped.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { firingLevels } from '../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../shared/alerts/use-firing.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf, nameOf } from '../../state/selectors/names.ts';
-import { figure, listed, numberOf } from '../../state/selectors/words.ts';
+import { clock, counted, figure, listed, numberOf } from '../../state/selectors/words.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
-import { moveInRows } from './row-keys.ts';
-import type { Source, TopicRow } from './use-topic-data.ts';
-import { isInlineTopic } from './who-gets-it.ts';
-import { Named } from '../../shared/tasks/rule-names.tsx';
 import { VisibleRows, type RowPlace } from '../../ui/visible-rows.tsx';
+import { handlerColumns, HandlerTableRow } from './handler-row.tsx';
+import { moveInRows } from './row-keys.ts';
+import { unfoldedLines, type TopicBlock } from './topic-blocks.ts';
+import type { Choice } from './use-editing.ts';
+import { isInlineTopic } from './who-gets-it.ts';
 
 interface TopicTableProps {
-  readonly rows: readonly TopicRow[];
-  readonly shown: string | null;
-  readonly onShow: (topic: string) => void;
+  readonly blocks: readonly TopicBlock[];
+  /** What the drawer shows. Without an ID, that is the topic itself. */
+  readonly chosen: Choice | null;
+  /** The members whose backlogs are known. */
+  readonly readFrom: readonly string[];
+  readonly onOpenTopic: (topic: string) => void;
+  readonly onOpenHandler: (handler: HandlerSpec) => void;
+  readonly onDelete: (handler: HandlerSpec) => void;
+  /** Asks for a topic's handlers before the others, until the returned function is called. */
+  readonly readFirst: (topic: string) => () => void;
 }
 
-export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactElement {
-  const { isNarrow } = useFrame();
-  const hasOwners = !useLacks('alerts');
+const blockColumns = 'grid grid-cols-[clamp(170px,20.4%,300px)_minmax(0,1fr)] pr-3 pl-5';
+const quietRow = 'col-2 px-3 py-2 text-xs leading-5 text-ink-2';
+
+export function TopicTable(props: TopicTableProps): ReactElement {
+  const { blocks, chosen } = props;
+  const hasDelivery = !useLacks('alerts');
+
   return (
-    <table
+    <div
+      role="table"
       aria-label="Topics"
-      aria-rowcount={rows.length + 1}
       onKeyDown={moveInRows}
-      className={classes(
-        'w-full table-fixed border-collapse [&_td]:h-8 [&_th]:h-8 [&_td,&_th]:border-b [&_td,&_th]:border-line-1',
-        '[&_td,&_th]:px-2 [&_td:first-child,&_th:first-child]:pl-5 [&_td:last-child,&_th:last-child]:pr-5',
-      )}
+      className="@container relative min-w-0 flex-1 overflow-y-auto [overflow-wrap:anywhere]"
     >
-      <thead className="sticky top-0 z-10 bg-canvas text-xs text-ink-3">
-        <tr aria-rowindex={1}>
-          <th scope="col" className={hasOwners ? 'w-[30%]' : 'w-[36%]'}>
-            Topic
-          </th>
-          <th scope="col" className="w-26">
-            Level
-          </th>
-          {hasOwners && (
-            <th scope="col" className="w-20">
-              Owners
-            </th>
+      <div
+        role="row"
+        className={classes(
+          blockColumns,
+          'sticky top-0 z-10 h-[30px] items-center border-b border-line-1 bg-canvas text-xs text-ink-3',
+        )}
+      >
+        <div role="columnheader">Topic</div>
+        <div className={handlerColumns(hasDelivery)}>
+          <div role="columnheader">Sends to</div>
+          <div role="columnheader" className="@max-2xl:sr-only">
+            Which events
+          </div>
+          {hasDelivery && (
+            <div role="columnheader" className="@max-2xl:sr-only">
+              Delivery
+            </div>
           )}
-          {!isNarrow && <th scope="col">Event sources</th>}
-          <th scope="col" className="w-16 text-right">
-            <span title="The events that an owner has got since it started, with repeats. History has the changes.">
-              Collected
-            </span>
-          </th>
-          <th scope="col" className="w-22 text-right">
-            Handlers
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        <VisibleRows
-          as="tr"
-          rows={rows}
-          keyOf={({ topic }) => topic}
-          rowPx={32}
-          chosen={rows.findIndex(({ topic }) => topic === shown)}
-        >
-          {(row, place) => (
-            <Row row={row} place={place} isShown={row.topic === shown} onShow={() => onShow(row.topic)} />
-          )}
-        </VisibleRows>
-      </tbody>
-    </table>
+        </div>
+      </div>
+      <VisibleRows
+        rows={blocks}
+        keyOf={({ topic }) => topic}
+        rowPx={76}
+        chosen={blocks.findIndex(({ topic }) => topic === chosen?.topic)}
+      >
+        {(block, place) => <TopicRows block={block} place={place} table={props} />}
+      </VisibleRows>
+    </div>
   );
 }
 
-function Row({
-  row,
-  place,
-  isShown,
-  onShow,
-}: {
-  readonly row: TopicRow;
+interface TopicRowsProps {
+  readonly block: TopicBlock;
   readonly place: RowPlace;
-  readonly isShown: boolean;
-  readonly onShow: () => void;
-}): ReactElement {
-  const { isNarrow } = useFrame();
-  useReadFirst(row.topic);
-  // Only our members count a topic's handlers, and name its owners.
-  const areOurs = !useLacks('alerts');
-  const handlers = row.state.handlers?.length ?? (areOurs ? row.handlers : null);
+  readonly table: TopicTableProps;
+}
+
+function TopicRows({ block, place, table }: TopicRowsProps): ReactElement {
+  const { topic, lines, owners, state } = block;
+  const [isUnfolded, setUnfolded] = useState(false);
+  useReadFirst(topic);
+
+  const chosen = table.chosen?.topic === topic ? table.chosen : null;
+  const alwaysShown = unfoldedLines(lines, chosen?.id ?? null);
+  const shown = isUnfolded ? lines : alwaysShown;
+  const foldedCount = lines.length - alwaysShown.length;
+
+  const isSenderRead = useHost(({ members }) =>
+    table.readFrom.some((name) => owners.length === 0 || owners.some((id) => nameOf(members, id) === name)),
+  );
+  // Such a backlog may belong to any handler in the script.
+  const hasStrayBacklog = lines.some(({ origin }) => origin === 'reported');
+
   return (
-    <tr
+    <div
       {...place}
-      aria-rowindex={place['data-index'] + 2}
-      aria-current={isShown || undefined}
-      onClick={onShow}
-      className={classes(
-        'scroll-mt-8',
-        isShown ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
-      )}
+      role="rowgroup"
+      aria-label={topic}
+      style={{ gridTemplateRows: `repeat(${shown.length + 1}, auto) 1fr` }}
+      className={classes(blockColumns, 'scroll-mt-8 border-b border-line-2 py-2.5')}
     >
-      <td>
-        <button type="button" data-row tabIndex={isShown ? 0 : -1} className="block w-full truncate font-[550]">
-          <Named text={row.topic} />
-        </button>
-      </td>
-      <td className="text-xs whitespace-nowrap">
-        {row.events === null ? (
-          '–'
-        ) : row.events === 0 && row.level === 'OK' ? (
-          <span className="text-ink-2">no events</span>
-        ) : (
-          <span className="flex items-center gap-1.5">
-            <SeverityGlyph of={row.level} size={13} />
-            {row.level}
-          </span>
-        )}
-      </td>
-      {areOurs && (
-        <td>
-          <Owners owners={row.owners} />
-        </td>
+      <TopicHeading
+        block={block}
+        isChosen={chosen?.id === null}
+        isFirst={place['data-index'] === 0}
+        onOpen={() => table.onOpenTopic(topic)}
+      />
+      {shown.map((line, index) => (
+        <HandlerTableRow
+          key={line.origin === 'script' ? index : `handler ${line.handler.id}`}
+          line={line}
+          isChosen={line.origin === 'topic' && line.handler.id === chosen?.id}
+          isDeliveryKnown={isSenderRead && !(hasStrayBacklog && line.origin === 'script')}
+          onOpen={() => (line.origin === 'topic' ? table.onOpenHandler(line.handler) : table.onOpenTopic(topic))}
+          onDelete={() => table.onDelete(line.handler)}
+        />
+      ))}
+      {foldedCount > 0 && (
+        <div role="row" className={quietRow}>
+          <div role="cell" aria-colindex={2}>
+            <button
+              type="button"
+              data-row
+              tabIndex={-1}
+              aria-expanded={isUnfolded}
+              onClick={() => setUnfolded(!isUnfolded)}
+              className="flex items-center gap-2 hover:text-ink-1"
+            >
+              <Icon of={isUnfolded ? ChevronUp : ChevronDown} size={14} />
+              {isUnfolded ? 'Show fewer' : counted(foldedCount, 'more handler')}
+            </button>
+          </div>
+        </div>
       )}
-      {!isNarrow && <td>{row.sources === null ? '–' : <Sources sources={row.sources} />}</td>}
-      <td className="num text-right">{row.events === null ? '–' : figure(row.events)}</td>
-      <td className="num text-right">
-        {isInlineTopic(row.topic) && !handlers ? 'in script' : handlers === null ? 'unknown' : figure(handlers)}
-      </td>
-    </tr>
+      {(lines.length === 0 || state.error !== null || (state.handlers === null && !isInlineTopic(topic))) && (
+        <HandlersNote block={block} readFirst={table.readFirst} />
+      )}
+    </div>
+  );
+}
+
+/** A topic that is only scrolled past is not read first. */
+const inViewMs = 300;
+
+function HandlersNote({
+  block,
+  readFirst,
+}: { readonly block: TopicBlock } & Pick<TopicTableProps, 'readFirst'>): ReactElement {
+  const { topic, state } = block;
+  const row = useRef<HTMLDivElement>(null);
+  const isAwaited = state.handlers === null && state.error === null && !isInlineTopic(topic);
+
+  useEffect(() => {
+    if (!isAwaited || row.current === null) return undefined;
+
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let release: (() => void) | undefined;
+    const observer = new IntersectionObserver((entries) => {
+      clearTimeout(timer);
+      if (entries.at(-1)?.isIntersecting) timer = setTimeout(() => (release ??= readFirst(topic)), inViewMs);
+    });
+    observer.observe(row.current);
+
+    return () => {
+      observer.disconnect();
+      clearTimeout(timer);
+      release?.();
+    };
+  }, [isAwaited, readFirst, topic]);
+
+  return (
+    <div ref={row} role="row" className={quietRow}>
+      <div role="cell" aria-colindex={2} className={classes(state.error !== null && 'text-suspect')}>
+        {handlersNote(block)}
+      </div>
+    </div>
+  );
+}
+
+function handlersNote({ topic, state: { handlers, error, readAt } }: TopicBlock): string {
+  if (error !== null && readAt !== null) return `The handlers were last read at ${clock(readAt)}: ${error}`;
+  if (error !== null) return 'Could not be read';
+  if (isInlineTopic(topic)) return 'The task sends these alerts itself.';
+  return handlers === null ? 'Not read yet' : 'This topic has no handlers.';
+}
+
+interface TopicHeadingProps {
+  readonly block: TopicBlock;
+  readonly isChosen: boolean;
+  readonly isFirst: boolean;
+  readonly onOpen: () => void;
+}
+
+function TopicHeading({ block, isChosen, isFirst, onOpen }: TopicHeadingProps): ReactElement {
+  const { topic, owners } = block;
+  const hasOwners = !useLacks('alerts') && owners.length > 0;
+  const sources = sourcesText(block);
+
+  return (
+    <div role="row" className="row-span-full mr-1 -ml-2">
+      <div
+        role="rowheader"
+        onClick={onOpen}
+        className={classes('rounded-md px-2 py-1.5 text-xs text-ink-2', isChosen ? 'bg-focus-soft' : 'hover:bg-hover')}
+      >
+        <div className="flex flex-wrap items-center gap-x-2.5">
+          <button
+            type="button"
+            data-row
+            aria-current={isChosen || undefined}
+            tabIndex={isChosen || isFirst ? 0 : -1}
+            className="scroll-mt-12 text-md leading-6 font-semibold whitespace-normal text-ink-1"
+          >
+            <Named text={taskOfTopic(topic) ?? topic} />
+          </button>
+          <TopicLevel block={block} />
+        </div>
+        <div className="mt-0.5 flex flex-wrap items-center gap-x-1">
+          {hasOwners && sources !== '' ? `${sources} · ` : sources}
+          {hasOwners && (
+            <span className="flex items-center gap-1">
+              {owners.length === 1 ? 'owner' : 'owners'} <Owners owners={owners} />
+            </span>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+const levelInks = { OK: '', INFO: 'text-info', WARNING: 'text-warning', CRITICAL: 'text-critical' };
+
+function TopicLevel({
+  block: { topic, firing, events, level: listedLevel },
+}: {
+  readonly block: TopicBlock;
+}): ReactElement | null {
+  const level = firingLevels.find((worst) => firing.some((alert) => alert.level === worst)) ?? listedLevel;
+
+  // The alerts of a script that also names a topic are listed under that topic.
+  if (level === 'OK' && (events === null || isInlineTopic(topic))) return null;
+  if (level === 'OK' && events === 0) return <span>no events</span>;
+
+  return (
+    <span className={classes('num flex items-center gap-1', levelInks[level])}>
+      <SeverityGlyph of={level} size={12} />
+      <span className={classes(firing.length > 0 && 'sr-only')}>{level}</span>
+      {firing.length > 0 && ` ${figure(firing.length)} firing`}
+    </span>
   );
 }
 
@@ -158,15 +285,10 @@ function Owners({ owners }: { readonly owners: readonly string[] }): ReactElemen
   );
 }
 
-function Sources({ sources }: { readonly sources: readonly Source[] }): ReactElement {
-  if (sources.length === 0) return <span className="text-xs text-ink-2">no task yet</span>;
-  return (
-    <span className="flex items-center gap-1.5 overflow-hidden text-xs whitespace-nowrap text-ink-2">
-      {sources[0]?.kind === 'topic' && <Icon of={Split} size={13} />}
-      {sources.length > 3 && <span className="num text-ink-1">{figure(sources.length)} sources:</span>}
-      <span className="overflow-hidden text-ellipsis">
-        <Named text={sources.map(({ kind, name }) => (kind === 'topic' ? `topic ${name}` : name)).join(', ')} />
-      </span>
-    </span>
-  );
+function sourcesText({ topic, sources }: TopicBlock): string {
+  if (isInlineTopic(topic)) return 'in its script';
+  if (sources === null) return '';
+
+  const byKind = grouped(sources, ({ kind }) => kind);
+  return Array.from(byKind, ([kind, { length }]) => counted(length, kind)).join(', ') || 'no task yet';
 }

@@ -15,53 +15,63 @@ async function openTopics(scene: string): Promise<RenderedLab> {
   return lab;
 }
 
-const dots = (handler: string): string => {
-  const head = screen.getByRole('button', { name: handler }).closest('[role="row"]') as HTMLElement;
-  return within(head)
-    .getAllByRole('cell')
-    .map((cell) => (cell.getAttribute('aria-label')?.endsWith('receives it') === true ? '●' : '–'))
-    .join('');
-};
+const slackOps = () => within(screen.getByLabelText('cpu-alerts')).queryByLabelText('slack-ops');
+const rowText = (name: string) => screen.getByRole('button', { name }).closest('[role=row]').textContent;
 
-test('given topics with handlers, then each row says where its events come from and how many there were', async () => {
-  await openTopics('topics');
-  const rows = within(screen.getByRole('table', { name: 'Topics' }))
-    .getAllByRole('row')
-    .slice(1);
-  expect(
-    rows.map((row) =>
-      within(row)
-        .getAllByRole('cell')
-        .map((cell) => cell.textContent),
-    ),
-  ).toMatchObject([
-    ['cpu-alerts', 'CRITICAL', expect.anything(), 'cpu_high', '19', '3'],
-    ['deploys', 'INFO', expect.anything(), 'no task yet', '1', '1'],
-    ['disk-alerts', 'no events', expect.anything(), 'disk_forecast', '0', '1'],
-    ['hosts', 'OK', expect.anything(), 'deadman_hosts', '2', '1'],
-    ['on-call', 'CRITICAL', expect.anything(), 'topic cpu-alerts', '2', '2'],
-  ]);
+/** Whether each recent event fits the open handler, oldest first. */
+function dots(): string {
+  const events = within(screen.getByRole('list', { name: 'Recent events' })).getAllByRole('listitem');
+  return events
+    .map(({ textContent }) => (textContent.endsWith('fits') ? '●' : '–'))
+    .reverse()
+    .join('');
+}
+
+test('the table shows each topic with its handlers, and its drawer has the sources and the recent events', async () => {
+  const lab = await openTopics('topics');
+  const topics = screen.getAllByRole('rowgroup').map(({ ariaLabel }) => ariaLabel);
+  expect(topics).toEqual(['cpu-alerts', 'deploys', 'disk-alerts', 'hosts', 'on-call']);
+  expect(rowText('on-call')).toMatch(/CRITICAL.*1 topic · owners/);
+  expect(rowText('escalate')).toContain('Publish to the topic on-call');
+
+  await lab.user.click(screen.getByRole('button', { name: 'cpu-alerts' }));
+  const drawer = screen.getByRole('region', { name: 'Topic cpu-alerts' });
+  expect(drawer.textContent).toMatch(/Sourcescpu_high.*19 events.*pagerduty of on-call/);
+
+  await lab.user.keyboard('{Escape}{ArrowDown}{Enter}');
+  expect(document.activeElement.contains(screen.getByRole('region', { name: /^Handler / }))).toBe(true);
+});
+
+test('a handler in a script is listed under the name of its task', async () => {
+  const lab = await openTopics('topics');
+  const script = "stream|from()|alert().post('http://ada:secret@example.com/door')";
+  lab.host.options.api['GET /tasks'] = () => ({ tasks: [aTask('door', { script })] });
+  readAgain();
+  await lab.pass(1_500);
+
+  expect(rowText('door')).toContain('in its script');
+  expect(rowText('post-0')).toContain('HTTP POST example.com/door');
 });
 
 test('when match is edited, then the dots follow at once, and only valid expressions change them', async () => {
   const lab = await openTopics('topics');
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
-  expect(dots('slack-ops')).toBe('––●●–●●');
+  await lab.user.click(slackOps());
+  expect(dots()).toBe('––●●–●●');
   const match = screen.getByRole('textbox', { name: 'Only events that match' });
   await lab.user.clear(match);
-  expect(dots('slack-ops')).toBe('●●●●●●●');
+  expect(dots()).toBe('●●●●●●●');
   await lab.user.click(match);
   await lab.user.paste('level() == OK');
-  expect(dots('slack-ops')).toBe('–●––●––');
+  expect(dots()).toBe('–●––●––');
   await lab.user.click(match);
   await lab.user.paste(' AND');
-  expect(dots('slack-ops')).toBe('–●––●––');
+  expect(dots()).toBe('–●––●––');
   expect(match.getAttribute('aria-invalid')).toBe('true');
 });
 
 test('after Escape, the Tab key leaves the text of a handler instead of indenting it', async () => {
   const lab = await openTopics('topics');
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(slackOps());
   await lab.user.click(screen.getByRole('button', { name: 'YAML' }));
   const text = screen.getByRole('textbox', { name: 'YAML of slack-ops' });
   text.focus();
@@ -73,7 +83,7 @@ test('after Escape, the Tab key leaves the text of a handler instead of indentin
 
 test('when a handler is saved and deleted, then the members have the change, and Undo brings it back', async () => {
   const lab = await openTopics('topics');
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(slackOps());
   const channel = screen.getByRole('textbox', { name: 'Channel' });
   await lab.user.clear(channel);
   await lab.user.click(channel);
@@ -81,14 +91,14 @@ test('when a handler is saved and deleted, then the members have the change, and
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
   await lab.pass(100);
   expect(lab.host.asked.at(-1)?.name).toBe('api.read');
-  expect(screen.getByText('Slack, #night')).toBeTruthy();
-  expect(screen.queryByText('edited')).toBeNull();
+  expect(screen.getByRole('table').textContent).toContain('Slack #night');
+  expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
   await lab.user.click(screen.getByRole('button', { name: 'Delete slack-ops' }));
   await lab.pass(100);
-  expect(screen.queryByRole('button', { name: 'slack-ops' })).toBeNull();
+  expect(slackOps()).toBeNull();
   await lab.user.click(screen.getByRole('button', { name: 'Undo' }));
   await lab.pass(100);
-  expect(screen.getByText('Slack, #night')).toBeTruthy();
+  expect(screen.getByRole('table').textContent).toContain('Slack #night');
 });
 
 test('given a dead owner, when a handler is created, then the error names the member, and what was typed stays', async () => {
@@ -112,13 +122,15 @@ test('when a handler would send events in a circle, then it is not saved, and th
   await lab.user.click(screen.getByRole('textbox', { name: 'Topics' }));
   await lab.user.paste(', cpu-alerts');
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
-  expect(screen.getByRole('alert').textContent).toContain('cpu-alerts → cpu-alerts');
+  expect(document.activeElement).toBe(
+    screen.getByRole('textbox', { name: 'Topics', description: /cpu-alerts → cpu-alerts/ }),
+  );
   expect(lab.asked()).not.toContain('api.change');
 });
 
 test('given a read-only connection, then handlers can be read, and nothing offers to change them', async () => {
   const lab = await openTopics('topics-read-only');
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(slackOps());
   await lab.user.click(screen.getByRole('button', { name: 'YAML' }));
   expect(screen.getByRole('textbox', { name: 'YAML of slack-ops' }).getAttribute('aria-readonly')).toBe('true');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#ops');
@@ -128,7 +140,7 @@ test('given a read-only connection, then handlers can be read, and nothing offer
 
 test('the commands that delete and define a handler name the member', async () => {
   const { host, pass } = await openTopics('topics');
-  fireEvent.click(screen.getByLabelText(/^Delete /));
+  fireEvent.keyDown(slackOps(), { key: 'Delete' });
   await pass(100);
   fireEvent.click(screen.getByText('Undo'));
   await pass(100);
@@ -141,12 +153,12 @@ test('the commands that delete and define a handler name the member', async () =
 test('cancelling the deletion of a handler keeps it and shows no error', async () => {
   const lab = await renderLab('topics', { screen: 'topics', prefersUndo: false });
   await lab.pass(500);
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(slackOps());
   await lab.user.click(screen.getByRole('button', { name: 'Delete slack-ops' }));
   await lab.pass(100);
   await lab.user.click(within(screen.getByRole('alertdialog')).getByRole('button', { name: 'Cancel' }));
   await lab.pass(100);
-  expect(screen.getByRole('button', { name: 'slack-ops' })).toBeTruthy();
+  expect(slackOps()).toBeTruthy();
   expect(screen.queryByText(/could not be deleted/)).toBeNull();
 });
 
@@ -170,13 +182,13 @@ test('what is typed while a handler is being created stays, in a field that keep
   await lab.pass(100);
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
   await lab.pass(100);
-  expect(screen.getByText('Slack, #night')).toBeTruthy();
-  expect(screen.queryByText('edited')).toBeNull();
+  expect(screen.getByRole('table').textContent).toContain('Slack #night');
+  expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
 });
 
 test('a save that is answered late does not take the selection back', async () => {
   const lab = await openTopics('topics');
-  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(slackOps());
   fireEvent.change(screen.getByRole('textbox', { name: 'Channel' }), { target: { value: '#night' } });
   const answer = lab.holdAnswers('api.change');
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
@@ -201,7 +213,8 @@ test('a topic that a task names is listed before its first alert', async () => {
   await withUnheardTask(lab);
   await lab.user.click(screen.getByRole('button', { name: 'queues' }));
   await lab.pass(200);
-  expect(screen.getByRole('row', { name: /^queues/ }).textContent).toBe('queuesno eventsqueue_long00');
+  expect(rowText('queues')).toMatch(/^queuesno events1 task/);
+  expect(screen.getByRole('list', { name: 'Sources' }).textContent).toBe('queue_long');
   expect(screen.getByText('This topic has no handlers.')).toBeTruthy();
 });
 
@@ -210,12 +223,12 @@ test('a new handler can be for a topic that nothing names yet, and that topic is
   await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
   await lab.user.selectOptions(screen.getByRole('combobox', { name: 'For the topic' }), 'Another name…');
   await lab.user.keyboard('{Control>}s{/Control}');
-  expect(screen.getByRole('alert').textContent).toContain('Choose the topic');
+  expect(screen.getByRole('combobox', { description: /^Choose the topic/ })).toBeTruthy();
   // On the way, the text is the name of another topic.
   await lab.user.keyboard('hosts-eu{Control>}s{/Control}');
   await lab.pass(200);
   expect(created(lab)).toMatchObject({ method: 'POST', path: '/alerts/topics/hosts-eu/handlers' });
-  expect(screen.getByRole('heading', { name: 'hosts-eu' })).toBeTruthy();
+  expect(screen.getByRole('rowgroup', { name: 'hosts-eu' })).toBeTruthy();
   expect(screen.getByRole('region', { name: 'Handler handler-1' })).toBeTruthy();
 });
 
@@ -274,13 +287,12 @@ test("a pager's test alert is followed by its OK, and a chat's is not", async ()
     return { error: null, 'duration-ms': 5 };
   };
   const send = async (handler: string): Promise<void> => {
-    await lab.user.click(screen.getByRole('button', { name: handler }));
+    await lab.user.click(screen.getAllByLabelText(handler)[0]);
     await lab.user.click(screen.getByRole('button', { name: 'Send test alert' }));
     await lab.pass(100);
   };
   await send('slack-ops');
-  await lab.user.click(within(screen.getByRole('table', { name: 'Topics' })).getByText('on-call'));
-  await lab.pass(500);
+
   await send('pagerduty');
   expect(sent).toEqual(['slack-ops CRITICAL', 'pagerduty CRITICAL', 'pagerduty OK']);
   expect(screen.getByRole('status', { name: 'Outcome of the test' }).textContent).toContain('Its OK was sent too');

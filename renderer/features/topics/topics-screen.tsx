@@ -1,65 +1,87 @@
-import { FileCode, Plus, SearchX, Split } from 'lucide-react';
-import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { Plus, Split, X } from 'lucide-react';
+import { useCallback, useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { hasMod } from '../../shared/app/keys.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
+import { useFiring } from '../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
+import { hasMod } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { openNewHandler, session, useSession, useWantedSearch } from '../../shared/app/session.ts';
+import { NoMatches } from '../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { openNewHandler, session, useSession } from '../../shared/app/session.ts';
-import { stepsInText, topicScene, type Owner } from '../../state/selectors/deliveries.ts';
-import { shownTopic } from '../../state/selectors/topics.ts';
-import { age, counted, figure, listed } from '../../state/selectors/words.ts';
+import { handlerProblems } from '../../shared/verdict/handler-problems.ts';
+import { useVerdict } from '../../shared/verdict/use-verdict.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
+import { shownTopic } from '../../state/selectors/topics.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { Chip, SeverityChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
-import { useNow } from '../../ui/use-now.ts';
-import { BacklogList } from './backlog-list.tsx';
+import { useStable } from '../../ui/use-stable.ts';
 import { HandlerPane } from './handler-pane.tsx';
+import { searchBlocks, topicBlocks, type TopicBlock } from './topic-blocks.ts';
+import { TopicPane } from './topic-pane.tsx';
 import { TopicTable } from './topic-table.tsx';
 import { useEditing, type Editing } from './use-editing.ts';
-import { filterTopics, useTopicData, type TopicData, type TopicRow } from './use-topic-data.ts';
-import { fedTopics } from '../../../member/handlers/check/routes.ts';
-import { handlerRows, lastEvents } from './who-gets-it.ts';
-import { WhoTable } from './who-table.tsx';
-import { Named } from '../../shared/tasks/rule-names.tsx';
+import { useBacklogs, useTopicData, type TopicData } from './use-topic-data.ts';
+import { isInlineTopic, lastEvents } from './who-gets-it.ts';
 
 /** What a new handler's topic is called at first, if there is none to choose. */
 const firstTopic = 'alerts';
 
+const recentEvents = 7;
+
 export default function TopicsScreen(): ReactElement {
-  const asked = useSession((state) => state.wantedHandler);
-  const [own, setOwn] = useState<string | null>(null);
-  const [filter, setFilter] = useState('');
-  const keepListed = (name: string): void => {
-    setOwn(name);
-    setFilter('');
-  };
-  if (asked !== null && asked !== own) keepListed(asked);
-  const [shown, setShown] = useState<readonly string[]>([]);
-  const data = useTopicData(own, shown);
-  const host = useHost((state) => state);
-  const wanted = useSession((state) => state.topic);
-  const rows = filterTopics(data.rows, filter);
-  const usual = shownTopic(host, wanted)?.topic;
-  const topic = rows.find((row) => row.topic === wanted) ?? rows.find((row) => row.topic === usual) ?? rows[0] ?? null;
-  const editing = useEditing(data, topic?.topic ?? null, (name) => {
-    keepListed(name);
-    session.setState({ topic: name });
-  });
-  const needed = neededTopics(topic, data, editing);
-  if (needed.join() !== shown.join()) setShown(needed);
-  useEffect(() => {
-    if (asked === null || asked !== topic?.topic) return;
-    session.setState({ wantedHandler: null });
-    editing.create();
-  });
-  const create = topic === null ? () => openNewHandler(own ?? firstTopic) : editing.create;
+  const [search, setSearch] = useState(useWantedSearch());
+  /** The topic that is open in the drawer, by itself or with one of its handlers. */
+  const [opened, setOpened] = useState<string | null>(null);
+  const [needed, setNeeded] = useState<readonly string[]>([]);
+  const { data, blocks, readFrom, readFirst } = useTopicBlocks(opened, needed);
   const canChange = useCanChange();
+  const lastTopic = useSession((state) => state.topic);
+  const usualTopic = useHost((host) => shownTopic(host, lastTopic)?.topic);
+
+  const show = (topic: string): void => {
+    setOpened(topic);
+    session.setState({ topic });
+  };
+  const editing = useEditing(data, opened, show);
+  const showTopic = (topic: string): void => {
+    editing.close();
+    show(topic);
+  };
+
+  const neededNow = neededTopics(opened, data, editing);
+  if (neededNow.join() !== needed.join()) setNeeded(neededNow);
+
+  const wantedHandler = useSession((state) => state.wantedHandler);
+  const wanted = useSession((state) => state.wantedTopic) ?? wantedHandler;
+  if (wanted !== null && wanted !== opened) setOpened(wanted);
+  if (wanted !== null && search !== '') setSearch('');
+  useEffect(() => {
+    if (wanted === null) return;
+
+    session.setState({ wantedHandler: null, wantedTopic: null });
+    if (wantedHandler === null) editing.close();
+    else editing.create();
+  });
+
+  const found = searchBlocks(blocks, search);
+  const block = blocks.find(({ topic }) => topic === opened);
+  const isOpen = block !== undefined;
+  const namedTopics = found.map(({ topic }) => topic).filter((topic) => !isInlineTopic(topic));
+  const topicForNew = opened ?? namedTopics.find((topic) => topic === usualTopic) ?? namedTopics[0] ?? firstTopic;
+
+  const close = (): void => {
+    const row = document.querySelector<HTMLElement>('[data-row][aria-current]');
+    row?.focus();
+    editing.close();
+    setOpened(null);
+  };
+
   return (
     <>
       <ScreenHeader
@@ -67,169 +89,204 @@ export default function TopicsScreen(): ReactElement {
         facts={<TopicFacts data={data} />}
         actions={
           <>
-            <SearchField label="Filter topics" value={filter} onChange={setFilter} className="w-44" />
+            <SearchField
+              label="Search topics and handlers"
+              value={search}
+              onChange={setSearch}
+              className="w-60 min-w-20"
+            />
             {canChange && (
-              <Button needs="change" icon={Plus} onClick={create}>
+              <Button
+                needs="change"
+                look={isOpen ? 'plain' : 'primary'}
+                icon={Plus}
+                onClick={() => openNewHandler(topicForNew)}
+              >
                 New handler
               </Button>
             )}
           </>
         }
       />
-      <BacklogList />
-      {data.rows.length === 0 ? (
-        <EmptyPanel icon={Split} title="No topics yet">
-          A topic appears when a task names it, as with <span className="mono">.topic(&apos;cpu&apos;)</span>, or when
-          you give it a handler.
-        </EmptyPanel>
-      ) : topic === null ? (
-        <EmptyPanel
-          icon={SearchX}
-          title="No matching topics"
-          action={<Button onClick={() => setFilter('')}>Clear filter</Button>}
-        />
-      ) : (
-        <Body data={data} rows={rows} topic={topic} editing={editing} />
-      )}
+      <ReadError data={data} />
+      <div
+        data-region="canvas"
+        className="relative flex min-h-0 flex-1"
+        onKeyDownCapture={(event) => onFormKey(event, editing)}
+        onKeyDown={(event) => isClosingKey(event) && close()}
+      >
+        {blocks.length === 0 && <NoTopics />}
+        {blocks.length > 0 && found.length === 0 && <NoMatches what="topics" onClear={() => setSearch('')} />}
+        {found.length > 0 && (
+          <TopicTable
+            blocks={found}
+            chosen={opened === null ? null : { topic: opened, id: editing.choice?.id ?? null }}
+            readFrom={readFrom}
+            readFirst={readFirst}
+            onOpenTopic={showTopic}
+            onOpenHandler={(handler) => {
+              editing.choose(handler);
+              show(handler.topic);
+            }}
+            onDelete={(handler) => void editing.remove(handler)}
+          />
+        )}
+        {isOpen && <Drawer block={block} data={data} editing={editing} onClose={close} />}
+      </div>
+      <OfferCommand
+        line={
+          opened === null
+            ? kapacitorCommand(editing.address, 'list', 'topics')
+            : kapacitorCommand(editing.address, 'show-topic', opened)
+        }
+      />
     </>
   );
 }
 
+/** The handlers of the `needed` topics, and of the unread ones in view, are read before the others. */
+function useTopicBlocks(opened: string | null, needed: readonly string[]) {
+  const [inView, setInView] = useState<readonly string[]>([]);
+  const readFirst = useCallback((topic: string) => {
+    setInView((topics) => [...topics, topic]);
+    return () => setInView((topics) => topics.filter((other) => other !== topic));
+  }, []);
+  const urgent = useMemo(() => [...new Set([...needed, ...inView])], [needed, inView]);
+
+  const { rows: backlogs, readFrom } = useBacklogs();
+  const data = useTopicData(opened, urgent, backlogs);
+  const { alerts } = useFiring();
+  const troubles = useStable(handlerProblems(useVerdict(({ problems }) => problems)));
+  const blocks = useMemo(
+    () => topicBlocks(data.rows, { backlogs, troubles, alerts: alerts ?? [] }),
+    [data, backlogs, troubles, alerts],
+  );
+
+  return { data, blocks, readFrom, readFirst };
+}
+
+function onFormKey(event: KeyboardEvent, editing: Editing): void {
+  if (!hasMod(event)) return;
+
+  if (event.key.toLowerCase() === 's') {
+    event.preventDefault();
+    if (editing.isEdited) void editing.save();
+  } else if (event.key === 'Enter') {
+    event.preventDefault();
+    event.currentTarget.querySelector<HTMLElement>('[data-send-test]')?.click();
+  }
+}
+
+/** In the editor, Escape frees the Tab key instead. A menu or a dialog uses it to close itself. */
+function isClosingKey({ key, target, defaultPrevented }: KeyboardEvent): boolean {
+  const isTaken = target instanceof Element && target.closest('.cm-editor, [role=dialog]') !== null;
+  return key === 'Escape' && !defaultPrevented && !isTaken;
+}
+
+function ReadError({ data }: { readonly data: TopicData }): ReactElement | null {
+  const failed = data.rows.find(({ state }) => state.handlers === null && state.error !== null);
+  if (!failed?.state.error) return null;
+
+  return (
+    <ErrorPanel
+      title="The handlers could not be read."
+      original={failed.state.error}
+      onRetry={readAgain}
+      className="border-b border-line-1"
+    />
+  );
+}
+
+function NoTopics(): ReactElement {
+  return (
+    <div className="flex-1">
+      <EmptyPanel icon={Split} title="No topics yet">
+        A topic appears when a task names it, as with <span className="mono">.topic(&apos;cpu&apos;)</span>, or when you
+        give it a handler.
+      </EmptyPanel>
+    </div>
+  );
+}
+
 /** The chosen topic, that of the edited handler, and all that they feed. The search for a loop needs their handlers. */
-function neededTopics(topic: TopicRow | null, data: TopicData, editing: Editing): readonly string[] {
+function neededTopics(topic: string | null, data: TopicData, editing: Editing): readonly string[] {
   const handlers = withEdited(data, editing);
-  const needed = new Set([topic?.topic ?? [], editedTopic(editing) ?? []].flat());
+  const needed = new Set([topic ?? [], editedTopic(editing) ?? []].flat());
   for (const name of needed) for (const fed of handlers.get(name)?.flatMap(fedTopics) ?? []) needed.add(fed);
   return [...needed];
 }
 
-function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null {
-  const { isNarrow } = useFrame();
+function TopicFacts({ data: { rows, member } }: { readonly data: TopicData }): ReactElement | null {
   const areOriginals = useLacks('members');
-  const count = data.rows.reduce((sum, { state, handlers }) => sum + (state.handlers?.length ?? handlers), 0);
-  const publishing = [...data.handlers.values()].flat().filter((handler) => fedTopics(handler).length > 0).length;
-  if (isNarrow || data.rows.length === 0) return null;
+  if (rows.length === 0) return null;
+
+  const handlerCount = rows.reduce(
+    (sum, { state, handlers, inline }) => sum + inline.length + (state.handlers?.length ?? handlers),
+    0,
+  );
+  const isPartial = areOriginals && rows.some(({ state }) => state.handlers === null);
+
   return (
     <>
-      {areOriginals && <Fact>handlers on {data.member} only; InfluxData’s Kapacitor does not sync them</Fact>}
       <Fact>
-        <b className="num">{figure(data.rows.length)}</b> {data.rows.length === 1 ? 'topic' : 'topics'}
+        {counted(rows.length, 'topic')}, {counted(handlerCount, 'handler')}
+        {isPartial && ' so far'}
       </Fact>
-      <Fact>
-        <b className="num">{figure(count)}</b> {count === 1 ? 'handler' : 'handlers'}
-        {areOriginals && data.rows.some(({ state }) => state.handlers === null) && ' so far'}
-      </Fact>
-      {publishing > 0 && (
+      {areOriginals && (
         <Fact>
-          <b className="num">{figure(publishing)}</b> {publishing === 1 ? 'publishes' : 'publish'} to another topic
+          <span title="InfluxData’s Kapacitor does not sync handlers between servers.">on {member} only</span>
         </Fact>
       )}
     </>
   );
 }
 
-interface BodyProps {
+interface DrawerProps {
+  readonly block: TopicBlock;
   readonly data: TopicData;
-  readonly rows: readonly TopicRow[];
-  readonly topic: TopicRow;
   readonly editing: Editing;
+  readonly onClose: () => void;
 }
 
-const wideColumns = 7;
-const narrowColumns = 4;
-
-function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
-  const { isNarrow, isSlim } = useFrame();
+function Drawer({ block, data, editing, onClose }: DrawerProps): ReactElement {
+  const { isSlim } = useFrame();
+  const { choice, editorKey } = editing;
+  const topic = editedTopic(editing) ?? block.topic;
   const alerts = useHost((host) => host.alerts);
-  const count = isNarrow ? narrowColumns : wideColumns;
-  const events = useMemo(() => lastEvents(alerts, topic.topic, count), [alerts, topic.topic, count]);
-  const canChange = useCanChange();
-  const { choice, valid } = editing;
-  const who = handlerRows(topic.topic, withEdited(data, editing), events);
-  const ownTopic = editedTopic(editing) ?? topic.topic;
-  const own = useMemo(() => lastEvents(alerts, ownTopic, count), [alerts, ownTopic, count]);
-  const others = (data.handlers.get(ownTopic) ?? []).filter(({ id }) => id !== choice?.id);
-  const onKey = (event: KeyboardEvent): void => {
-    if (hasMod(event) && event.key.toLowerCase() === 's') {
-      event.preventDefault();
-      if (editing.isEdited) void editing.save();
-    }
-    if (hasMod(event) && event.key === 'Enter') {
-      event.preventDefault();
-      event.currentTarget.querySelector<HTMLElement>('[data-send-test]')?.click();
-    }
-  };
+  const events = useMemo(() => lastEvents(alerts, topic, recentEvents), [alerts, topic]);
+
+  const focus = useCallback((drawer: HTMLElement | null) => drawer?.focus({ preventScroll: true }), []);
+  const closeButton = <Button look="ghost" bare icon={X} aria-label="Close drawer" title="Esc" onClick={onClose} />;
+
   return (
     <div
-      data-region="canvas"
-      onKeyDownCapture={onKey}
-      className={classes('flex min-h-0 flex-1', isSlim && 'flex-col overflow-y-auto')}
+      key={choice === null ? block.topic : editorKey}
+      ref={focus}
+      tabIndex={-1}
+      data-region="inspector"
+      className={classes(
+        'flex w-[min(480px,100%)] shrink-0 flex-col bg-raised outline-none',
+        isSlim ? 'absolute inset-y-0 right-0 z-20 shadow-menu' : 'border-l border-line-2',
+      )}
     >
-      <div className={classes('flex min-w-0 flex-1 flex-col border-line-1', isSlim ? 'shrink-0' : 'min-h-0 border-r')}>
-        <div
-          className={classes(
-            'shrink-0 overflow-y-auto',
-            rows.length > 12 && (isSlim ? 'max-h-56' : rows.length > 40 ? 'max-h-1/2' : 'max-h-1/3'),
-          )}
-        >
-          <TopicTable rows={rows} shown={topic.topic} onShow={(name) => session.setState({ topic: name })} />
-        </div>
-        <TopicHead topic={topic} />
-        <div className="min-h-0 flex-1 overflow-y-auto">
-          {topic.state.handlers === null && topic.state.error !== null ? (
-            <ErrorPanel
-              title="The handlers could not be read."
-              original={topic.state.error}
-              next="Retrying shortly."
-              onRetry={readAgain}
-            />
-          ) : topic.state.handlers === null ? (
-            <LoadingPanel what={`Reading the handlers from ${data.member ?? 'a member'}`} />
-          ) : (
-            <WhoTable
-              topic={topic.topic}
-              rows={who}
-              events={events}
-              chosen={valid === null || choice === null ? null : { ...valid, id: choice.id ?? valid.id }}
-              onChoose={editing.choose}
-              onShowTopic={(name) => session.setState({ topic: name })}
-              {...(canChange
-                ? { onNew: editing.create, onDelete: (handler: HandlerSpec) => void editing.remove(handler) }
-                : {})}
-            />
-          )}
-        </div>
-        <OfferCommand line={kapacitorCommand(editing.address, 'show-topic', topic.topic)} />
-        {!isNarrow && events.length > 0 && (
-          <Foot>
-            <i className="size-[9px] rounded-full bg-ink-1" />
-            receives it
-          </Foot>
-        )}
-      </div>
-      <div className={classes('flex min-w-0 flex-col', isSlim ? 'shrink-0' : 'min-h-0 max-w-[542px] basis-[44%]')}>
-        {choice === null && topic.state.handlers === null ? null : choice === null ? (
-          <EmptyPanel icon={FileCode} title="No handler selected">
-            Create a handler to deliver events from <Named text={topic.topic} />.
-          </EmptyPanel>
-        ) : (
-          <HandlerPane
-            editing={editing}
-            others={others}
-            all={[...data.handlers.values()].flat()}
-            events={own}
-            topics={data.rows.map((row) => row.topic)}
-          />
-        )}
-      </div>
+      {choice === null ? (
+        <TopicPane block={block} handlers={data.handlers} events={events} closeButton={closeButton} />
+      ) : (
+        <HandlerPane
+          editing={editing}
+          line={block.lines.find(({ handler }) => handler.id === choice.id)}
+          others={(data.handlers.get(topic) ?? []).filter(({ id }) => id !== choice.id)}
+          all={[...data.handlers.values()].flat()}
+          events={events}
+          topics={data.rows.map((row) => row.topic).filter((name) => name === topic || !isInlineTopic(name))}
+          closeButton={closeButton}
+        />
+      )}
     </div>
   );
 }
 
-/**
- * All handlers, including unsaved changes to the one being edited. That way, the table of who receives each event
- * reflects every edit immediately.
- */
+/** All handlers, including unsaved changes to the one being edited. */
 function withEdited({ handlers }: TopicData, editing: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
   const [{ choice, valid }, topic] = [editing, editedTopic(editing)];
   if (choice === null || valid === null || topic === null) return handlers;
@@ -244,47 +301,4 @@ function withEdited({ handlers }: TopicData, editing: Editing): ReadonlyMap<stri
 /** Only a new handler's topic can be changed. */
 function editedTopic({ choice, valid }: Editing): string | null {
   return (choice?.id === null ? valid?.topic : undefined) ?? choice?.topic ?? null;
-}
-
-/**
- * Shows which member currently handles the topic's events. If the topic's state could not be refreshed, also shows how
- * old it is.
- */
-function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
-  const host = useHost((state) => state);
-  const now = useNow(1000);
-  const { owners } = topicScene(host, topic.topic, now);
-  const { error, readAt } = topic.state;
-  const isDown = owners.some(({ role }) => role === 'silent');
-  return (
-    <div className="flex h-11 shrink-0 items-center gap-2 border-y border-line-1 pr-3.5 pl-5">
-      <h2 className="overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">
-        <Named text={topic.topic} />
-      </h2>
-      {isDown ? <Chip tone="dead">owner down</Chip> : (topic.events ?? 0) > 0 && <SeverityChip of={topic.level} />}
-      <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">
-        {ownersInWords(owners)}
-      </span>
-      {error !== null && readAt !== null && (
-        <span className="ml-auto" title={error}>
-          <Chip tone="suspect">{age(now - readAt)} old</Chip>
-        </span>
-      )}
-    </div>
-  );
-}
-
-function ownersInWords(owners: readonly Owner[]): string {
-  const named = (role: Owner['role']): readonly string[] =>
-    owners.filter((owner) => owner.role === role).map(({ name }) => name);
-  const [handles, silent] = [named('delivers'), named('silent')];
-  const doNotAnswer = `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} not responding`;
-  if (owners.length === 0) return '';
-  if (silent.length === owners.length) return doNotAnswer;
-  const next = owners.find(({ role }) => role === 'standby' || role === 'waits');
-  const stepsIn = next === undefined ? '' : `, ${next.name} ${stepsInText(next)}`;
-  if (handles.length === 0) return silent.length === 0 ? counted(owners.length, 'owner') : `${doNotAnswer}${stepsIn}`;
-  const who = `${listed(handles)} ${handles.length === 1 ? 'handles' : 'handle'}`;
-  if (silent.length > 0) return `${who} while ${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} down`;
-  return `${who}${stepsIn}`;
 }

@@ -4,8 +4,9 @@ import { useState } from 'react';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
-import { topicsFrom, wiringOf } from '../../../member/handlers/routes/routes.ts';
 import type { Result } from '../../../member/base/result.ts';
+import { handlerKind } from '../../../member/handlers/registry.ts';
+import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
 import { useAddress } from '../../shared/app/lab-context.tsx';
@@ -13,11 +14,11 @@ import { openTask, useSession } from '../../shared/app/session.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import { maskedOption, defineCommand, handlerText, readHandler, type TextProblem } from './handler-text.ts';
-import type { TopicData } from './use-topic-data.ts';
-import { matcherOf } from '../../shared/alerts/handler-match.ts';
-import { publishLoop } from './who-gets-it.ts';
+import { explainRefusal, type HandlerMistake } from './handler-mistake.ts';
+import { defineCommand, handlerText, maskedOption, readHandler, type TextProblem } from './handler-text.ts';
 import { useServiceSetup, type ServiceSetup } from './service-setup.tsx';
+import type { TopicData } from './use-topic-data.ts';
+import { publishLoop } from './who-gets-it.ts';
 
 export interface Choice {
   readonly topic: string;
@@ -31,9 +32,8 @@ interface Wanted extends Choice {
 }
 
 /** Why a change was rejected. The message comes either from the member or from the app's own validation. */
-export interface Refusal {
+export interface Refusal extends HandlerMistake {
   readonly did: 'saved' | 'deleted';
-  readonly message: string;
   readonly isOurs: boolean;
 }
 
@@ -48,16 +48,15 @@ export interface Editing {
   readonly text: string;
   readonly savedText: string;
   readonly read: Result<HandlerSpec, TextProblem>;
-  /**
-   * The last definition that could be parsed and has a valid `match`. The event table uses it to show which
-   * events the handler would receive.
-   */
+  /** The last definition that could be parsed and has a valid `match`. */
   readonly valid: HandlerSpec | null;
   readonly service: Pick<ServiceSetup, 'fields' | 'dialog'>;
   readonly isEdited: boolean;
   readonly refusal: Refusal | null;
   readonly choose: (handler: HandlerSpec) => void;
   readonly create: () => void;
+  /** Selects no handler. Unsaved edits are kept. */
+  readonly close: () => void;
   readonly setText: (text: string) => void;
   readonly discard: () => void;
   /** Saves the handler. Resolves to true once the members have stored it. */
@@ -66,7 +65,7 @@ export interface Editing {
 }
 
 /** `id` is null for a handler that does not exist yet. */
-function draftName(topic: string, id: string | null): string {
+export function draftName(topic: string, id: string | null): string {
   return `handler ${JSON.stringify([topic, id])}`;
 }
 
@@ -77,8 +76,8 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
 }
 
 /**
- * `topic` is the topic being shown. Its first handler is selected until the user selects another. `show` is called with
- * the topic of a new handler, if the user has created it for another one.
+ * `topic` is the topic being shown. `show` is called with the topic of a new handler,
+ * if the user has created it for another one.
  */
 export function useEditing(data: TopicData, topic: string | null, show: (topic: string) => void): Editing {
   const api = useMemberApi();
@@ -94,15 +93,15 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const read = readHandler(text, live);
   const valid = useValid(key, read);
   const service = useServiceSetup(read.ok ? read.value : valid, key);
-  const { refusal, refuse, clearRefusal } = useLastRefusal(key);
+  const { refusal, refuse, clearRefusal } = useLastRefusal(key, text, live === null);
   const save = async (): Promise<boolean> => {
     if (!read.ok || choice === null || data.member === null) return false;
     const problem = problemOf(read.value, choice, data);
     if (problem !== null) return refuse('saved', problem, true);
     const setUp = await service.save();
-    if (!setUp.ok) return setUp.error !== null && refuse('saved', setUp.error, true);
+    if (!setUp.ok) return setUp.error !== null && refuse('saved', { message: setUp.error }, true);
     const done = await define({ api, member: data.member, address }, live, read.value);
-    if (!done.ok) return refuse('saved', done.error.message);
+    if (!done.ok) return refuse('saved', explainRefusal(done.error.message, read.value, data.member));
     clearRefusal();
     confirm(read.value);
     const { id, topic: own } = read.value;
@@ -113,6 +112,11 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     if (live === null) sayCreated(read.value, data);
     return true;
   };
+
+  const choose = ({ topic: own, id }: HandlerSpec): void => {
+    if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
+  };
+
   return {
     address,
     choice,
@@ -125,9 +129,8 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     service,
     isEdited: text !== savedText || service.isEdited,
     refusal,
-    choose: ({ topic: own, id }) => {
-      if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
-    },
+    choose,
+    close: () => setWanted(null),
     create: () => {
       if (topic === null) return;
       // If the user has already started a new handler, keep that draft.
@@ -144,20 +147,28 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     save,
     remove: async (handler) => {
       const problem = data.member === null ? null : await remove({ api, member: data.member, address }, handler);
-      if (problem !== null) refuse('deleted', problem);
-      else clearRefusal();
+      if (problem === null) clearRefusal();
+      else if (draftName(handler.topic, handler.id) === key) refuse('deleted', { message: problem });
+      else showNote({ title: `Could not delete ${handler.id}.`, original: problem, tone: 'bad' });
     },
   };
 }
 
-/** Why the last change to the handler with this key was rejected. */
-function useLastRefusal(key: string) {
-  const [refused, setRefused] = useState<{ readonly key: string; readonly refusal: Refusal } | null>(null);
-  const refuse = (did: Refusal['did'], message: string, isOurs = false): false => {
-    setRefused({ key, refusal: { did, message, isOurs } });
+/** Why the last change to the handler with this key was rejected. An error at a field ends with the next edit. */
+function useLastRefusal(key: string, text: string, isNew: boolean) {
+  const [last, setLast] = useState<{ readonly key: string; readonly text: string; readonly refusal: Refusal } | null>(
+    null,
+  );
+
+  const refuse = (did: Refusal['did'], { message, field }: HandlerMistake, isOurs = false): false => {
+    // Only the form of a new handler has these two fields.
+    const isInForm = isNew || (field !== 'id' && field !== 'topic');
+    setLast({ key, text, refusal: { did, message, isOurs, field: isInForm ? field : undefined } });
     return false;
   };
-  return { refusal: refused?.key === key ? refused.refusal : null, refuse, clearRefusal: () => setRefused(null) };
+
+  const isCurrent = last?.key === key && (last.refusal.field === undefined || last.text === text);
+  return { refusal: isCurrent ? last.refusal : null, refuse, clearRefusal: () => setLast(null) };
 }
 
 /** The next step is to see a real alert arrive, and that starts at the task. */
@@ -173,20 +184,16 @@ function sayCreated({ id, topic }: HandlerSpec, { rows }: TopicData): void {
  */
 function useChosen(data: TopicData, topic: string | null, wanted: Choice | null) {
   const [sent, setSent] = useState<{ readonly handler: HandlerSpec; readonly at: number } | null>(null);
-  const known = wanted !== null && (wanted.topic === topic || isFedBy(data, topic, wanted.topic)) ? wanted : null;
+  const known = wanted?.topic === topic ? wanted : null;
   const place = known?.topic ?? topic ?? '';
   const state = data.rows.find((row) => row.topic === place)?.state;
   const handlers = state?.handlers ?? [];
   const isSent = sent !== null && (state?.readAt ?? 0) <= sent.at && sent.handler.topic === place;
   const found = handlers.find(({ id }) => id === known?.id);
   const own = isSent && sent.handler.id === known?.id ? sent.handler : found;
-  const saved = known?.id === null ? null : (own ?? handlers[0] ?? null);
+  const saved = known?.id === null ? null : (own ?? null);
   const choice: Choice | null = known?.id === null ? known : saved === null ? null : { topic: place, id: saved.id };
   return { saved, choice, confirm: (handler: HandlerSpec) => setSent({ handler, at: wallNow() }) };
-}
-
-function isFedBy({ handlers }: TopicData, topic: string | null, fed: string): boolean {
-  return topicsFrom(topic ?? '', wiringOf([...handlers.values()].flat())).includes(fed);
 }
 
 /** Keeps the last valid definition while the text is incomplete. */
@@ -199,18 +206,30 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
 }
 
 /** Finds mistakes that would keep the handler from working, but that the members would not reject. */
-function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
-  if (handler.topic.trim() === '') return 'Choose the topic whose alerts this handler should send.';
+function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): HandlerMistake | null {
+  if (handler.topic.trim() === '')
+    return { field: 'topic', message: 'Choose the topic whose alerts this handler should send.' };
+
   const masked = maskedOption(handler);
-  if (masked !== undefined)
-    return `Enter the whole value of ${masked}. The dots only stand for a secret that stays as it is.`;
+  if (masked !== undefined) {
+    const hasField = handlerKind(handler.kind)?.form.fields.some(({ name }) => name === masked);
+    const message = `Enter the whole value of ${masked}. The dots only stand for a secret that stays as it is.`;
+    return hasField ? { field: `options.${masked}`, message } : { message };
+  }
+
   if (choice.id !== null && handler.topic !== choice.topic)
-    return `A handler can't be moved to another topic. Create a new one for ${handler.topic} and delete this one.`;
+    return {
+      message: `A handler can't be moved to another topic. Create a new one for ${handler.topic} and delete this one.`,
+    };
+
   const others = (handlers.get(handler.topic) ?? []).filter(({ id }) => id !== choice.id);
   const loop = publishLoop(handler, new Map(handlers).set(handler.topic, others));
-  return loop === null
-    ? null
-    : `This handler would create a loop: ${loop.join(' → ')}. Publish to a topic outside this chain.`;
+  if (loop === null) return null;
+
+  return {
+    field: handler.kind === 'publish' ? 'options.topics' : 'options.topic',
+    message: `This handler would create a loop: ${loop.join(' → ')}. Publish to a topic outside this chain.`,
+  };
 }
 
 interface Target extends Pick<Editing, 'address'> {
@@ -236,7 +255,7 @@ async function remove(target: Target, handler: HandlerSpec): Promise<string | nu
   const { api, member, address } = target;
   const command = kapacitorCommand(address, 'delete', 'topic-handlers', topic, id);
   const done = await api.change(member, { ...deleteHandler(topic, id), command });
-  if (!done.ok) return isCancelled(done) ? null : done.error.message;
+  if (!done.ok) return isCancelled(done) ? null : explainRefusal(done.error.message, handler, member).message;
   const undo = async (): Promise<void> => {
     const back = await define(target, null, handler);
     if (!back.ok) showNote({ title: `Could not restore ${id}.`, original: back.error.message, tone: 'bad' });

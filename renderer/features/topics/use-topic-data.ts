@@ -2,18 +2,24 @@
 import { useMemo } from 'react';
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
 import { grouped } from '../../../member/base/grouped.ts';
+import { mentionsRule } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
+import { inlineSpecs } from '../../../member/handlers/routes/inline-specs.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { isUnchecked, useFiring, useTopics } from '../../shared/alerts/use-firing.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
+import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
-import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
+import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
-import { factsOf } from '../../shared/tasks/task-facts.ts';
-import { fedTopics } from '../../../member/handlers/check/routes.ts';
-import { mentionsRule } from '../../../member/base/rule-name.ts';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
+import { useStable } from '../../ui/use-stable.ts';
+import { backlogRows, getBacklogs, type BacklogReport, type BacklogRow } from './backlogs.ts';
 import { isInlineTopic } from './who-gets-it.ts';
 
 /** Where a topic's events come from: a task, or another topic whose handler forwards them. */
@@ -30,6 +36,8 @@ export interface TopicRow extends TopicOwners {
   /** The topic's sources. Null while the tasks or handlers are still loading, unless a source is already known. */
   readonly sources: readonly Source[] | null;
   readonly state: TopicHandlers;
+  /** The handlers in a script, if this is that script's own topic. */
+  readonly inline: readonly HandlerSpec[];
 }
 
 export interface TopicData {
@@ -48,7 +56,7 @@ const mostReadAtOnce = { connection: 12, lab: 100 };
  * The members know a topic only once it has had an event or a handler. The rows also have the topics that a task or a
  * handler names, and the `own` one that the user is adding a handler to. The `shown` topics are read first.
  */
-export function useTopicData(own: string | null, shown: readonly string[]): TopicData {
+export function useTopicData(own: string | null, shown: readonly string[], backlogs: readonly BacklogRow[]): TopicData {
   const listed = useTopics();
   const alerts = useHost((host) => host.alerts);
   const answering = useAnswering();
@@ -69,7 +77,67 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
     () => named.map(({ topic }) => topic).sort((a, b) => Number(isInlineTopic(a)) - Number(isInlineTopic(b))),
     [named],
   );
-  const [isLab, areOurs] = [useIsLab(), !useLacks('alerts')];
+  const { states, isPaced } = useTopicHandlers(member, { named, names, shown });
+  const [nameOf, firing] = [useRuleNames(names.some(mentionsRule)), useFiring().lists];
+  const inline = useMemo(() => listInlineHandlers(tasks ?? [], listed), [tasks, listed]);
+
+  return useMemo(() => {
+    const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
+    const collected = countCollected(lists.values());
+    const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
+    const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
+    const feeders = listFeeders(handlers);
+    const byTopic = grouped(alerts, ({ topic }) => topic);
+    const rows = withNames(named, [...feeders.keys(), ...inline.keys(), ...backlogs.map(({ topic }) => topic)]).map(
+      (topic) => {
+        const sources = sourcesOf(
+          topic.topic,
+          byTopic.get(topic.topic) ?? [],
+          publishers.get(topic.topic) ?? [],
+          feeders.get(topic.topic) ?? [],
+        );
+        return {
+          ...topic,
+          // A member counts the handlers in a script too, but doesn't list them. The count would fall as topics are read.
+          handlers: topic.topic.startsWith('script:') ? 0 : topic.handlers,
+          name: nameOf(taskOfTopic(topic.topic) ?? topic.topic).toLowerCase(),
+          events: isUnchecked(topic, firing) ? null : (collected.get(topic.topic) ?? (isCounted ? 0 : null)),
+          sources: isLoading && sources.length === 0 ? null : sources,
+          state: states.get(topic.topic) ?? noHandlers,
+          inline: inline.get(topic.topic) ?? [],
+        };
+      },
+    );
+    return { rows: rows.sort((a, b) => (a.name < b.name ? -1 : 1)), handlers, member };
+  }, [
+    named,
+    alerts,
+    names,
+    states,
+    lists,
+    answering,
+    tasks,
+    publishers,
+    member,
+    nameOf,
+    firing,
+    isPaced,
+    inline,
+    backlogs,
+  ]);
+}
+
+interface WantedTopics {
+  readonly named: readonly TopicOwners[];
+  /** In the order in which they are read. */
+  readonly names: readonly string[];
+  readonly shown: readonly string[];
+}
+
+function useTopicHandlers(member: string | null, { named, names, shown }: WantedTopics) {
+  const isLab = useIsLab();
+  const areOurs = !useLacks('alerts');
+
   // Our members count each topic's handlers, so there is no need to ask for those of thousands that have none.
   const asked = useMemo(() => {
     if (!areOurs || names.length <= mostReadAtOnce.lab) return names;
@@ -78,43 +146,28 @@ export function useTopicData(own: string | null, shown: readonly string[]): Topi
   }, [areOurs, named, names, shown]);
   const isPaced = asked.length > mostReadAtOnce[isLab ? 'lab' : 'connection'];
   const states = useHandlers(member, asked, isPaced ? { urgent: shown.filter((name) => names.includes(name)) } : {});
-  const [nameOf, firing] = [useRuleNames(names.some(mentionsRule)), useFiring().lists];
-  return useMemo(() => {
-    const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
-    const collected = new Map<string, number>();
-    // Only a topic's owners keep an event count for it.
-    for (const { value } of lists.values())
-      for (const { id, collected: count } of value?.topics ?? [])
-        collected.set(id, Math.max(count, collected.get(id) ?? 0));
-    const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
-    const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
-    const links = [...handlers.values()]
-      .flat()
-      .flatMap((spec) => fedTopics(spec).map((to) => ({ from: spec.topic, to })));
-    const feeders = grouped(
-      links.filter(({ from, to }) => from !== to),
-      ({ to }) => to,
-    );
-    const byTopic = grouped(alerts, ({ topic }) => topic);
-    const rows = withNames(named, [...feeders.keys()]).map((topic) => {
-      const sources = sourcesOf(
-        topic.topic,
-        byTopic.get(topic.topic) ?? [],
-        publishers.get(topic.topic) ?? [],
-        feeders.get(topic.topic) ?? [],
-      );
-      return {
-        ...topic,
-        // A member counts the handlers in a script too, but doesn't list them. The count would fall as topics are read.
-        handlers: topic.topic.startsWith('script:') ? 0 : topic.handlers,
-        name: nameOf(topic.topic).toLowerCase(),
-        events: isUnchecked(topic, firing) ? null : (collected.get(topic.topic) ?? (isCounted ? 0 : null)),
-        sources: isLoading && sources.length === 0 ? null : sources,
-        state: states.get(topic.topic) ?? noHandlers,
-      };
-    });
-    return { rows: rows.sort((a, b) => (a.name < b.name ? -1 : 1)), handlers, member };
-  }, [named, alerts, names, states, lists, answering, tasks, publishers, member, nameOf, firing, isPaced]);
+
+  return { states, isPaced };
+}
+
+/** For each topic, the other topics whose handlers forward to it. */
+function listFeeders(handlers: TopicData['handlers']) {
+  const links = [...handlers.values()]
+    .flat()
+    .flatMap((spec) => fedTopics(spec).map((to) => ({ from: spec.topic, to })));
+  return grouped(
+    links.filter(({ from, to }) => from !== to),
+    ({ to }) => to,
+  );
+}
+
+/** Only a topic's owners keep an event count for it, so the highest one counts. */
+function countCollected(lists: Iterable<Live<ResponseTo<typeof listTopics>>>): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { value } of lists) {
+    for (const { id, collected } of value?.topics ?? []) counts.set(id, Math.max(collected, counts.get(id) ?? 0));
+  }
+  return counts;
 }
 
 /** Adds the topics that are missing. */
@@ -148,17 +201,41 @@ function sourcesOf(
   ];
 }
 
-/** Searches the names of topics, and the names, kinds and targets of their handlers. */
-export function filterTopics(rows: readonly TopicRow[], text: string): readonly TopicRow[] {
-  const wanted = text.trim().toLowerCase();
-  if (wanted === '') return rows;
-  return rows.filter(({ topic, name, state }) =>
-    [
-      topic,
-      name,
-      ...(state.handlers ?? []).flatMap(({ id, kind, options }) => [id, kind, JSON.stringify(options)]),
-    ].some((part) => part.toLowerCase().includes(wanted)),
-  );
+/** The handlers in the scripts of enabled tasks, by the topic that the members make for them. */
+function listInlineHandlers(
+  tasks: readonly ListedTask[],
+  listed: readonly TopicOwners[],
+): ReadonlyMap<string, readonly HandlerSpec[]> {
+  const names = new Set(listed.map(({ topic }) => topic));
+
+  const handlers = tasks
+    .filter(({ status }) => status === 'enabled')
+    .flatMap((task) =>
+      alertsIn(factsOf(task).outline).flatMap((alert) => {
+        const shared = `script:${task.id}`;
+        return inlineSpecs(alert.handlers, [], names.has(shared) ? shared : `main:${task.id}:${alert.node}`);
+      }),
+    );
+  return grouped(handlers, ({ topic }) => topic);
+}
+
+export interface Backlogs {
+  readonly rows: readonly BacklogRow[];
+  /** The members whose last reading has succeeded. */
+  readonly readFrom: readonly string[];
+}
+
+export function useBacklogs(): Backlogs {
+  const answering = useAnswering();
+  const lives = useEachLive(useLacks('members') ? [] : answering, getBacklogs);
+
+  const reports = new Map<string, BacklogReport>();
+  const readFrom: string[] = [];
+  for (const [member, { value, error }] of lives) {
+    if (value !== null) reports.set(member, value);
+    if (error === null) readFrom.push(member);
+  }
+  return useStable({ rows: backlogRows(reports), readFrom });
 }
 
 /** The member whose ID appears in an error message, for example when the message says that an owner is down. */

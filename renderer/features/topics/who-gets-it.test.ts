@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { anAlert } from '../../../electron/contract/testing/states.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { shortEvent } from '../../state/selectors/topics.ts';
 import { handlerRows, lastEvents, noteOn, publishLoop } from './who-gets-it.ts';
 
 const event = (host: string, level: 'OK' | 'WARNING' | 'CRITICAL', at: number) =>
@@ -35,7 +36,7 @@ const events = lastEvents(alerts, 'cpu-alerts', 7);
 
 describe('who gets which event', () => {
   test('shows the last events of the topic, oldest first', () => {
-    expect(events.map(({ name, level }) => `${name} ${level}`)).toEqual([
+    expect(events.map(({ id, level }) => `${shortEvent(id)} ${level}`)).toEqual([
       'web-02 WARNING',
       'web-03 CRITICAL',
       'web-03 CRITICAL',
@@ -75,14 +76,12 @@ describe('who gets which event', () => {
       ),
       events,
     );
-    expect(
-      rows.map(({ handler: { id }, through, receives, goesOn }) => [id, through.at(-1)?.id, receives, goesOn]),
-    ).toEqual([
-      ['to-on-call', undefined, [false, true, true, false], []],
-      ['mail', 'to-on-call', [false, true, false, false], []],
-      ['to-archive', 'to-on-call', [false, true, true, false], []],
-      ['file', 'to-archive', [false, true, false, false], []],
-      ['to-nowhere', 'to-archive', [false, true, true, false], ['nowhere']],
+    expect(rows.map(({ handler: { id }, through, receives }) => [id, through.at(-1)?.id, receives])).toEqual([
+      ['to-on-call', undefined, [false, true, true, false]],
+      ['mail', 'to-on-call', [false, true, false, false]],
+      ['to-archive', 'to-on-call', [false, true, true, false]],
+      ['file', 'to-archive', [false, true, false, false]],
+      ['to-nowhere', 'to-archive', [false, true, true, false]],
     ]);
   });
 

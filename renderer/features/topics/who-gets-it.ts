@@ -5,21 +5,19 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
-import type { RouteStep } from '../../../member/health/routes/route.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { topicSources } from '../../../member/handlers/check/topic-sources.ts';
 import { topicRoutes } from '../../../member/handlers/routes/routes.ts';
 import { isUntilOk } from '../../../member/handlers/until-ok.ts';
+import type { RouteStep } from '../../../member/health/routes/route.ts';
 import { contextOf, matcherOf } from '../../shared/alerts/handler-match.ts';
-import { shortEvent } from '../../state/selectors/topics.ts';
 
-export interface EventColumn {
+export interface RecentEvent {
   readonly key: string;
   readonly id: string;
-  /** The part of the event's ID that distinguishes it from others, such as `web-03`. */
-  readonly name: string;
+
   readonly level: AlertRecord['level'];
   readonly at: number;
   /** Null if no member has reported the event's details. */
@@ -27,16 +25,16 @@ export interface EventColumn {
 }
 
 /** A topic's most recent events, oldest first. `alerts` is sorted newest first. */
-export function lastEvents(alerts: readonly AlertRecord[], topic: string, count: number): readonly EventColumn[] {
+export function lastEvents(alerts: readonly AlertRecord[], topic: string, count: number): readonly RecentEvent[] {
   const own = alerts.filter((alert) => alert.topic === topic);
   return own
     .slice(0, count)
-    .map((alert, index): EventColumn => {
+    .map((alert, index): RecentEvent => {
       const { key, event, level, at } = alert;
       // If an event is new to the topic, its previous level defaults to OK, as it does on members.
       const before = own.slice(index + 1).find((other) => other.event === event)?.level ?? 'OK';
       const context = contextOf(alert, level !== before);
-      return { key, id: event, name: shortEvent(event), level, at, context };
+      return { key, id: event, level, at, context };
     })
     .reverse();
 }
@@ -64,11 +62,6 @@ export interface HandlerRow {
   /** The `publish` handlers through which events reach it. Empty for a handler of the topic on screen. */
   readonly through: readonly HandlerSpec[];
   readonly receives: readonly boolean[];
-  /**
-   * The topics that this handler forwards events to. Left empty if the table already shows those topics' handlers in
-   * the rows below this one.
-   */
-  readonly goesOn: readonly string[];
 }
 
 type HandlersByTopic = ReadonlyMap<string, readonly HandlerSpec[]>;
@@ -77,7 +70,7 @@ type HandlersByTopic = ReadonlyMap<string, readonly HandlerSpec[]>;
 export function handlerRows(
   topic: string,
   handlers: HandlersByTopic,
-  events: readonly EventColumn[],
+  events: readonly RecentEvent[],
 ): readonly HandlerRow[] {
   const specOf = (step: RouteStep) => handlers.get(step.topic)?.find(({ id }) => id === step.handler) ?? [];
   return (handlers.get(topic) ?? []).flatMap((first) => {
@@ -91,7 +84,7 @@ export function handlerRows(
         if (handler.kind !== 'publish') break;
       }
     }
-    const parents = new Set(Array.from(ways.values(), (through) => through.at(-1)));
+
     return Array.from(ways, ([handler, through]) => ({
       handler,
       through,
@@ -99,7 +92,6 @@ export function handlerRows(
         (offered, one) => receivedBy(one, events, offered),
         [],
       ),
-      goesOn: parents.has(handler) ? [] : fedTopics(handler),
     }));
   });
 }
@@ -139,7 +131,7 @@ export type MatchNote =
 export function noteOn(
   handler: HandlerSpec,
   others: readonly HandlerSpec[],
-  events: readonly EventColumn[],
+  events: readonly RecentEvent[],
   all: readonly HandlerSpec[] = [],
 ): MatchNote | null {
   if (!matcherOf(handler.match).ok) return null;
@@ -157,7 +149,7 @@ export function noteOn(
 function eventsNote(
   handler: HandlerSpec,
   others: readonly HandlerSpec[],
-  events: readonly EventColumn[],
+  events: readonly RecentEvent[],
 ): MatchNote | null {
   const contexts = events.flatMap(({ context }) => (context === null ? [] : [context]));
   if (contexts.length === 0 || contexts.some((context) => isUnknown(handler.match, context))) return null;
@@ -175,9 +167,9 @@ function eventsNote(
 }
 
 /** For each event, oldest first, whether the handler gets it. It can't get those for which `isOffered` is false. */
-function receivedBy(
+export function receivedBy(
   handler: HandlerSpec,
-  events: readonly EventColumn[],
+  events: readonly RecentEvent[],
   isOffered: readonly boolean[],
 ): readonly boolean[] {
   const followed = new Set<string>();

@@ -1,17 +1,19 @@
 import { Unlink } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
-import { clusterIdOf } from '../../../electron/contract/state.ts';
-import { useHost, useIsLab, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
-import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { select, useSession } from '../../shared/app/session.ts';
 import { eventAccounts } from '../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
+import { clusterIdOf } from '../../../electron/contract/state.ts';
+import { useAreOriginals, useHost, useIsLab, useLacks, useWorld } from '../../shared/app/lab-context.tsx';
+import { select, useSession } from '../../shared/app/session.ts';
+import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
+import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
 import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
-import { shownTopic } from '../../state/selectors/topics.ts';
+import { redundancyInEffect, settingsNote } from '../../state/selectors/owner-settings.ts';
 import { clusterSides, partedText, separateClusters } from '../../state/selectors/sides.ts';
+import { shownTopic } from '../../state/selectors/topics.ts';
 import { duration, figure, goDuration, inWords, rankWord } from '../../state/selectors/words.ts';
 import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
@@ -19,20 +21,24 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-states.tsx';
-import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
-import { FiringSection, LossesSection, MembersSection, ProblemsSection } from './status-sections.tsx';
+import { OriginalSections } from './servers/original-sections.tsx';
+import { MembersSection, ProblemsSection } from './status-sections.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
-import { redundancyInEffect, settingsNote } from '../../state/selectors/owner-settings.ts';
 
 export function ClusterInspector(): ReactElement {
   const sides = useHost((host) => clusterSides(host).sides.length);
   const isLab = useIsLab();
   const isSplit = useHost((host) => separateClusters(host).size === 0) && sides > 1;
+  const areOriginals = useAreOriginals();
+
   const down = isLab ? <DownSections /> : <UnreachableSections />;
+  const labSections = isSplit ? <SplitSections /> : <LabSections />;
+  const up = isLab ? labSections : <ConnectionSections />;
+
   return (
     <>
-      <InspectorHead title="Cluster" chips={<StateChip sides={sides} />} />
-      {sides === 0 ? down : !isLab ? <ConnectionSections /> : isSplit ? <SplitSections /> : <LabSections />}
+      {!areOriginals && <InspectorHead title="Cluster" chips={<StateChip sides={sides} />} />}
+      {sides === 0 ? down : up}
     </>
   );
 }
@@ -83,18 +89,16 @@ function SettingsSection(): ReactElement {
   );
 }
 
-/** What an admin asks first. */
 function ConnectionSections(): ReactElement {
-  const [lacksMembers, lacksAlerts] = [useLacks('members'), useLacks('alerts')];
+  const lacksMembers = useLacks('members');
+  const areOriginals = useAreOriginals();
+
   return (
     <>
-      <ProblemsSection />
-      <FiringSection />
-      <LossesSection />
-      {lacksAlerts ? <UnknownSection lacksMembers={lacksMembers} /> : <MembersSection />}
-      <Details title="Gossip and owners" hasGossip={!lacksAlerts}>
+      {areOriginals ? <OriginalSections /> : <MembersSection />}
+      <Details title="Gossip and owners" hasGossip={!areOriginals}>
         {!lacksMembers && <BeliefSection />}
-        {!lacksAlerts && <TopicSection />}
+        {!areOriginals && <TopicSection />}
       </Details>
     </>
   );
@@ -127,22 +131,6 @@ function Details({ title, hasGossip, children }: DetailsProps): ReactElement | n
       {isOpen && hasGossip && <LinksSection />}
       {isOpen && hasGossip && <GossipSection />}
     </details>
-  );
-}
-
-/**
- * Lists the information that Kapacitor 1.5.4 can't report. Just leaving it blank would suggest that everything is fine.
- */
-function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): ReactElement {
-  return (
-    <Section title="Not available" className="flex-1">
-      <ul className="flex list-disc flex-col gap-1.5 pl-4 text-xs text-ink-2">
-        {lacksMembers && (
-          <li>Links between members can’t be shown, because InfluxData’s Kapacitor has no member list.</li>
-        )}
-        <li>These servers report only each topic’s current level, not who sent an alert or how often.</li>
-      </ul>
-    </Section>
   );
 }
 

@@ -33,7 +33,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
     if (stage.current !== null) glideFromPlaces(stage.current);
   }, []);
   const { isNarrow } = useFrame();
-  const { view, isMoved, zoom, fit } = useMapView(stage);
+  const { view, zoom, fit } = useMapView(stage);
   const isGossipShown = useSession((state) => state.isGossipShown);
   const [hovered, setHovered] = useState<string | null>(null);
   const { menu, openMenu, openAt } = useMapMenu();
@@ -41,9 +41,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { links, lit, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
   const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
-  // If the map is not tall enough, the zoom buttons would cover the inbox, so they appear only after the user has
-  // panned or zoomed.
-  const hasZoom = isMoved || model.places.inbox.y + model.places.card.height / 2 < size.height - 44;
+
   return (
     <div
       ref={stage}
@@ -87,7 +85,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
       </div>
       <OutlookBanner topic={model.topic} />
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
-      {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}
+      <ZoomButtons onZoom={zoom} onFit={fit} />
       {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}
       {menu}
     </div>
@@ -105,7 +103,7 @@ interface ShownLinks {
  * With up to three members, all links are shown. Larger clusters show only links with something to report, plus the
  * hovered member's links.
  */
-function useShownLinks({ members, links, places }: MapModel, hovered: string | null): ShownLinks {
+export function useShownLinks({ members, links, places }: MapModel, hovered: string | null): ShownLinks {
   const selection = useSession((state) => state.selection);
   const lit = hovered ?? (selection.kind === 'member' ? selection.name : null);
   const isSelected = useCallback(
@@ -133,7 +131,7 @@ interface PulsesProps {
  * Shows probes and acks as pulses that travel along the links. A pulse is hidden where it would cross a fault icon, a
  * link's label or the topic label in the centre of the map.
  */
-function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
+export function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));
   const holes = useStable([...signed.map(middleOf), ...(places.kind === 'circle' ? [places.center] : [])]);
   return <PulseLayer spots={spots} radius={places.radius} width={size.width} height={size.height} holes={holes} />;

@@ -48,7 +48,7 @@ function SingleFeeds({ model: { members, places, spots, isPast }, data }: FeedPr
     const end = at.x - radius - 14;
     const start = data.y + (at.y - data.y) * 0.11;
     if (Math.abs(at.y - data.y) < 2) return `M${from} ${data.y}H${end}`;
-    const turn = from + 0.45 * (at.x - from);
+    const turn = (from + end) / 2;
     return `M${from} ${start}C${turn} ${start} ${turn} ${at.y} ${end} ${at.y}`;
   };
   return (
@@ -64,7 +64,7 @@ function SingleFeeds({ model: { members, places, spots, isPast }, data }: FeedPr
               strokeWidth="1.5"
               {...(isRead ? {} : dots)}
             />
-            {isRead && (
+            {isRead && !places.label.isLow && (
               <circle
                 cx={at.x - radius - (places.kind === 'column' ? 22 : 42)}
                 cy={at.y}
@@ -203,7 +203,7 @@ function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: bo
   const { x, y, width, height, side, caption } = area;
   const middle = x + width / 2;
   const host = useHost((state) => state);
-  const [who, belief] = sideCaption(host, side, Math.floor((width - 8) / (isLarge ? 7.6 : 6)));
+  const [who, belief] = sideCaption(host, side, Math.floor((width - 12) / (isLarge ? 7.6 : 6)));
   const isDown = side.length === 0;
   return (
     <g role="group" aria-label={isDown ? 'Not running' : `Side of ${listed(side)}`} className="appear-slowly">

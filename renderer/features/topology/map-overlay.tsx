@@ -25,7 +25,7 @@ const noteHeight = 52;
 export function MapOverlay({ model, lit, height }: MapOverlayProps): ReactElement {
   const { members, places, spots, topic } = model;
   const ages = useStaleness();
-  const noteAt = { x: places.center.x, y: places.center.y + (places.kind === 'row' ? places.radius + 44 : 130) };
+  const noteAt = { x: places.center.x, y: places.center.y + (places.label.isLow ? places.radius + 44 : 130) };
   return (
     <>
       {members.map((member) => (

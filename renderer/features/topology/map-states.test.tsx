@@ -5,6 +5,9 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 import { present } from '../../../member/base/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
+// The app lazy-loads this map. Importing it here makes it open immediately.
+import './servers/server-map.tsx';
+
 const map = () => screen.getByRole('application', { name: 'Cluster map' });
 const story = () => screen.getByRole('status', { name: 'What is happening' }).textContent;
 const onDetails = { inspectorTab: 'details' } as const;
@@ -126,7 +129,7 @@ test('the inspector sums up the links of a large cluster', async () => {
 });
 
 test('a low, narrow map marks a faulty link and offers the switches', async () => {
-  await renderLab('many-7', {}, { width: 1000, height: 280 });
+  await renderLab('many-7', {}, { width: 1000, height: 240 });
   expect(map().querySelector('[data-faulty-link="kapacitor-4~kapacitor-6"]')).not.toBeNull();
   expect(screen.getByRole('button', { name: 'Faults' })).toBeTruthy();
 });
@@ -139,14 +142,14 @@ test('does not claim that an unreachable cluster has stopped, and shows where ea
 });
 
 test('the map says for how long an unreachable member has not responded, and does not draw it as left', async () => {
-  await renderLab('remote-down');
+  await renderLab('remote-down', { isTopicOnMap: true });
   expect(within(map()).getAllByText(/^no response for 4\smin/)).toHaveLength(3);
   expect(map().querySelector('[data-member] [stroke-dasharray]')).toBeNull();
   expect(within(inspector()).getByRole('button', { name: 'Copy report' })).toBeTruthy();
 });
 
 test.each(['down', 'remote-down'])('the legend does not call the dotted lines lossy in the scene %s', async (scene) => {
-  const { user } = await renderLab(scene);
+  const { user } = await renderLab(scene, { isTopicOnMap: true });
   expect(map().textContent).not.toContain('no traffic seen');
   await user.click(screen.getByRole('button', { name: 'Legend' }));
   expect(map().textContent).toContain('no traffic seen');
@@ -215,4 +218,18 @@ test('a member’s switch cuts off its data, and the map says who still gets som
   await pass(200);
   expect(within(map()).getByRole('button', { name: 'kapacitor-2, alive, no data' })).toBeTruthy();
   expect(screen.getByRole('group', { name: 'Data source' }).textContent).toContain('to 2 of 3');
+});
+
+test('a connection opens on all topics and its problems, and a topic or a member leads to the details', async () => {
+  const { user, pass } = await renderLab('topics-read-only');
+  await pass(500);
+  expect(screen.getByRole('list', { name: 'Receivers' }).textContent).toMatch(/Slack +\d\+? task/);
+  expect(within(inspector()).getByRole('tab', { selected: true }).textContent).toMatch(/^Problems/);
+
+  await user.click(within(map()).getByRole('button', { name: /^kapacitor-1/ }));
+  expect(within(inspector()).getByText('What if it fails?')).toBeTruthy();
+
+  await user.click(screen.getByRole('button', { name: 'Topic shown' }));
+  await user.click(screen.getByRole('menuitem', { name: 'cpu-alerts' }));
+  expect(map().textContent).toContain('1st');
 });

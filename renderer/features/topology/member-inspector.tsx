@@ -2,15 +2,17 @@ import { LogOut, Route, ScrollText, SquareTerminal, Undo2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { LabMember, TopicOwners } from '../../../electron/contract/state.ts';
 import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
-import { badgeIcons } from '../../shared/map/member-ring.tsx';
 import { openAlert, openLog, openTerminal } from '../../shared/app/session.ts';
-import { Time } from '../../shared/text/time.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
+import { badgeIcons } from '../../shared/map/member-ring.tsx';
+import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
+import { Time } from '../../shared/text/time.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
-import { faultWords, statusWord } from '../../state/selectors/member-words.ts';
-import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
-import { memberOf } from '../../state/selectors/names.ts';
 import { allWaits } from '../../state/selectors/deliveries.ts';
+import { faultWords, statusWord } from '../../state/selectors/member-words.ts';
+import { memberFacts, shownStatus, type MemberFacts } from '../../state/selectors/members.ts';
+import { memberOf } from '../../state/selectors/names.ts';
 import { releaseOf } from '../../state/selectors/releases.ts';
 import { ranksOf } from '../../state/selectors/topics.ts';
 import {
@@ -29,13 +31,11 @@ import { Chip, RoundFigure, StatusChip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 import { BeliefSection } from './belief-matrix.tsx';
 import { OutlookButton } from './failover/outlook-menu.tsx';
-import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
 import { MemberProblems } from './status-sections.tsx';
-import { Named } from '../../shared/tasks/rule-names.tsx';
-import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
@@ -63,7 +63,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
 function Chips({ facts }: { readonly facts: MemberFacts }): ReactElement {
   return (
     <>
-      <StatusChip of={facts.status}>{statusWord(facts)}</StatusChip>
+      <StatusChip of={shownStatus(facts)}>{statusWord(facts)}</StatusChip>
       {facts.badge !== null && (
         <Chip tone={facts.byFault ? 'fault' : 'dead'}>
           <Icon of={badgeIcons[facts.badge]} size={11} />

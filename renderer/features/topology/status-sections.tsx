@@ -1,20 +1,22 @@
-/** The inspector's sections that show what the members report: problems, open alerts, and each member's figures. */
+/** The inspector's sections that show what the members report: problems, losses, and each member's figures. */
+import { ChevronRight } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { losses as takenAway } from '../../../electron/contract/change-lines.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
-import { openWords, useFiring } from '../../shared/alerts/use-firing.ts';
 import { useMemberEvents } from '../../shared/api/member-events.ts';
-import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import { goTo, select } from '../../shared/app/session.ts';
+import { useHost } from '../../shared/app/lab-context.tsx';
+import { select } from '../../shared/app/session.ts';
 import { Section } from '../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
 import { ProblemList } from '../../shared/verdict/problem-list.tsx';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
+import { problemTitle } from '../../state/selectors/problem-words.ts';
 import { membersByRelease, releaseOf } from '../../state/selectors/releases.ts';
 import { age, bytes, counted, dayAndTime, figure, percent } from '../../state/selectors/words.ts';
-import { SeverityGlyph } from '../../ui/glyphs.tsx';
+import { StatusGlyph } from '../../ui/glyphs.tsx';
+import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Named } from '../../shared/tasks/rule-names.tsx';
 
 const mostLosses = 3;
 
@@ -23,11 +25,10 @@ const isAboutSample = ({ code, subjects }: Problem): boolean =>
   code === 'task-disabled' && subjects.join() === 'cpu_inline';
 
 export function ProblemsSection(): ReactElement | null {
-  const isLab = useIsLab();
-  const all = useVerdict(({ roots }) => roots).filter((one) => !(isLab && isAboutSample(one)));
-  const unlisted = useHost(({ members }) => Math.max(0, ...members.map(({ report }) => report?.unlisted ?? 0)));
+  const all = useVerdict(({ roots }) => roots).filter((one) => !isAboutSample(one));
+
   const problems = all.filter(({ weight }) => weight !== 'note');
-  if (isLab && all.length === 0) return null;
+  if (all.length === 0) return null;
   return (
     <Section title="Problems">
       {problems.length === 0 ? (
@@ -36,11 +37,16 @@ export function ProblemsSection(): ReactElement | null {
         <ProblemList problems={problems} />
       )}
       <Notes notes={all.filter(({ weight }) => weight === 'note')} />
-      {unlisted > 0 && (
-        <p className="mt-1.5 text-xs text-ink-3">The members have {counted(unlisted, 'more warning')}.</p>
-      )}
+      <UnlistedWarnings />
     </Section>
   );
+}
+
+export function UnlistedWarnings(): ReactElement | null {
+  const count = useHost(({ members }) => Math.max(0, ...members.map(({ report }) => report?.unlisted ?? 0)));
+  if (count === 0) return null;
+
+  return <p className="mt-1.5 text-xs text-ink-3">The members have {counted(count, 'more warning')}.</p>;
 }
 
 export function Notes({
@@ -50,14 +56,18 @@ export function Notes({
   readonly notes: readonly Problem[];
   readonly isOpen?: boolean;
 }): ReactElement | null {
-  if (notes.length === 0) return null;
+  const [first] = notes;
+  if (first === undefined) return null;
+
   return (
-    <details open={isOpen} className="group/notes mt-1.5 text-xs">
-      <summary className="cursor-pointer truncate py-1 text-ink-2">
-        {counted(notes.length, 'note')}
-        <span className="text-ink-3 group-open/notes:hidden">
-          : <Named text={notes[0]?.text ?? ''} />
+    <details open={isOpen} className="group/notes">
+      <summary className="flex items-center gap-2 rounded-sm py-1 text-ink-2">
+        <StatusGlyph of="ghost" size={14} />
+        <span className="shrink-0">{counted(notes.length, 'note')}</span>{' '}
+        <span className="truncate text-xs text-ink-3 group-open/notes:hidden">
+          <Named text={problemTitle(first)} />
         </span>
+        <Icon of={ChevronRight} size={14} className="ml-auto group-open/notes:rotate-90" />
       </summary>
       <ProblemList problems={notes} label="Notes" mostShown={8} />
     </details>
@@ -93,44 +103,6 @@ export function MemberProblems({ name }: { readonly name: string }): ReactElemen
   return own.length === 0 ? null : (
     <Section title="Problems and notes">
       <ProblemList problems={own} />
-    </Section>
-  );
-}
-
-export function FiringSection({ mostAlerts = 3 }: { readonly mostAlerts?: number }): ReactElement {
-  const firing = useFiring();
-  const { alerts, isWhole, topics } = firing;
-  const progress =
-    topics.unread === 0
-      ? ''
-      : ` No alert is open in the ${figure(topics.all - topics.unread)} of ${counted(topics.all, 'topic')} read so far.`;
-  if (alerts === null || alerts.length === 0)
-    return (
-      <Section title="Firing">
-        <p className="text-xs text-ink-2">{isWhole ? 'Nothing is firing.' : `Not known yet.${progress}`}</p>
-      </Section>
-    );
-  const isUndelivered = ({ delivery }: (typeof alerts)[number]): boolean =>
-    delivery === 'failing' || delivery === 'waiting';
-  const undelivered = alerts.filter(isUndelivered).length;
-  const note = `${openWords(firing)}${undelivered > 0 ? `, ${figure(undelivered)} not delivered` : ''}`;
-  return (
-    <Section title="Firing" note={<span className={undelivered > 0 ? 'text-suspect' : 'text-ink-2'}>{note}</span>}>
-      {alerts.slice(0, mostAlerts).map((alert) => (
-        <button
-          key={alert.key}
-          type="button"
-          title={alert.message}
-          onClick={() => goTo('alerts', 'firing')}
-          className="flex h-6 w-full items-center gap-2 text-xs hover:underline"
-        >
-          <SeverityGlyph of={alert.level} size={12} />
-          <span className="truncate">
-            <Named text={alert.id} />
-          </span>
-          {isUndelivered(alert) && <span className="ml-auto shrink-0 text-suspect">not delivered</span>}
-        </button>
-      ))}
     </Section>
   );
 }

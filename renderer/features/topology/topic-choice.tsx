@@ -7,7 +7,7 @@ import { use, useEffect, useState, type ReactElement } from 'react';
 import { grouped } from '../../../member/base/grouped.ts';
 import { mentionsRule } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { useWorld } from '../../shared/app/lab-context.tsx';
+import { useAreOriginals, useIsLab, useIsPast, useWorld } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { Named, useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import type { Point } from '../../state/layout/map-geometry.ts';
@@ -18,24 +18,40 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { ShownReceivers } from './shown-receivers.ts';
 
+const allTopics = 'All topics';
+
+/** Whether the map shows all topics. Originals have no owners to show, and the past has no scripts and handlers. */
+export function useIsOverview(): boolean {
+  const isTopicOnMap = useSession((state) => state.isTopicOnMap);
+  const hasOverview = useHasOverview();
+  return useAreOriginals() || (hasOverview && !isTopicOnMap);
+}
+
+function useHasOverview(): boolean {
+  const isPast = useIsPast();
+  return !useIsLab() && !isPast;
+}
+
 export function TopicChoice(): ReactElement | null {
   const name = useTopic();
+  const isOverview = useIsOverview();
   useSteadyTopic();
   if (name === null) return null;
+
   return (
     <TopicMenu
-      name={name}
+      name={isOverview ? null : name}
       trigger={
         <button
           type="button"
           className={classes(
-            'flex !h-[26px] items-center gap-2 rounded-sm bg-sunken px-[9px] !leading-normal text-ink-1',
+            'flex items-center gap-2 rounded-sm bg-raised px-2.5 font-medium !leading-normal text-ink-1',
             'shadow-line hover:bg-overlay',
           )}
         >
           <Spoken name="Topic shown">
             <Icon of={Split} size={13} />
-            <Named text={labelOf(name)} />
+            <Named text={isOverview ? allTopics : labelOf(name)} />
             <Icon of={ChevronDown} size={13} />
           </Spoken>
         </button>
@@ -99,7 +115,7 @@ function labelOf(topic: string, byTask?: ReadonlyMap<string, readonly string[]>)
   return `rule ${task}${hasSeveral ? `, ${topic.slice(topic.lastIndexOf(':') + 1)}` : ''}`;
 }
 
-function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger: ReactElement }): ReactElement {
+function TopicMenu({ name, trigger }: { readonly name: string | null; readonly trigger: ReactElement }): ReactElement {
   const shared = useWorld((world) => world.host?.topics ?? []);
   const topics = [...shared.map(({ topic }) => topic), ...(use(ShownReceivers)?.scripts ?? [])];
   const named = useRuleNames(topics.some(mentionsRule));
@@ -112,8 +128,11 @@ function TopicMenu({ name, trigger }: { readonly name: string; readonly trigger:
       id: topic,
       name: named(labelOf(topic, byTask)),
       isChecked: topic === name,
-      run: () => session.setState({ topic }),
+      run: () => session.setState({ topic, isTopicOnMap: true }),
     }))
     .sort((a, b) => a.name.localeCompare(b.name));
-  return <ButtonMenu label="Topic shown" groups={[items]} trigger={trigger} isOpen={isOpen} onOpenChange={setOpen} />;
+  const overview = { name: allTopics, isChecked: name === null, run: () => session.setState({ isTopicOnMap: false }) };
+  const groups = useHasOverview() ? [[overview], items] : [items];
+
+  return <ButtonMenu label="Topic shown" groups={groups} trigger={trigger} isOpen={isOpen} onOpenChange={setOpen} />;
 }

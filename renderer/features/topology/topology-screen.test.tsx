@@ -181,13 +181,13 @@ describe('the selected topic', () => {
   });
 });
 
-test('on a low map, zoom buttons do not cover the inbox', async () => {
+test('a very low map is drawn smaller, and keeps the links of its triangle', async () => {
   const { pass } = await renderLab('topology', { screen: 'alerts' });
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(124);
   act(() => goTo('topology'));
   await pass(50);
   expect(ring('kapacitor-1, alive')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Zoom out' })).toBeNull();
+  expect(screen.getAllByRole('button', { name: /^Link / })).toHaveLength(3);
 });
 
 test('the status bar does not count members that are known to be down, nor points that nobody reads', async () => {

@@ -1,36 +1,43 @@
 import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
-import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
+import { lazy, Suspense, useMemo, useRef, type ReactElement, type ReactNode } from 'react';
 import { stirTopic } from '../../../electron/contract/stir.ts';
 import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { openFaults } from '../../shared/app/session.ts';
-import { StoryLine } from '../../shared/screen/story-line.tsx';
-import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
+import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
+import { useSharedInflux } from '../../shared/backtest/influx-choice.tsx';
+import { PlayerCard } from '../../shared/player/player-card.tsx';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { StoryLine } from '../../shared/screen/story-line.tsx';
+import { fitMap } from '../../state/layout/map-places.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
+import { classes } from '../../ui/class-names.ts';
 import { useSize, type Size } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
 import { Inspector } from './inspector.tsx';
 import { RaiseButton } from './raise-button.tsx';
-import { ServersScreen } from './servers/servers-screen.tsx';
 import { ShownReceivers } from './shown-receivers.ts';
 import { StirCard } from './stir-card.tsx';
-import { TopicChoice, useTopic } from './topic-choice.tsx';
-import { PlayerCard } from '../../shared/player/player-card.tsx';
+import { TopicChoice, useIsOverview, useTopic } from './topic-choice.tsx';
+
+// It needs the compiler, which a lab's first screen should not wait for.
+const ServerMap = lazy(() => import('./servers/server-map.tsx'));
 
 /** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
 const lowBelow = 220;
 /** In a slim window, a card takes its room from the map's height. */
 const slimLowBelow = 300;
 
+/** One column of faults scrolls below this height. Two need this width, together with the map. */
+const twoColumns = { belowHeight: 517, fromWidth: 1_060 };
+
 export function TopologyScreen(): ReactElement {
-  return useAreOriginals() ? (
-    <ServersScreen />
-  ) : (
+  useSharedInflux();
+  return (
     <WithReceivers>
       <ClusterScreen />
     </WithReceivers>
@@ -39,7 +46,8 @@ export function TopologyScreen(): ReactElement {
 
 function WithReceivers({ children }: { readonly children: ReactNode }): ReactElement {
   const topic = useTopic() ?? '';
-  const all = useReceivers(topic);
+  const isOverview = useIsOverview();
+  const all = useReceivers(isOverview ? undefined : topic, isOverview ? { everyMs: 60_000 } : {});
   // A student must find out where the alerts go. A stir sends to the inbox, and has removed its handler when its verdict shows.
   const isAboutInbox = useHost(({ exercise }) => exercise !== undefined) || topic === stirTopic;
   return <ShownReceivers value={isAboutInbox ? null : all}>{children}</ShownReceivers>;
@@ -58,6 +66,15 @@ function ClusterScreen(): ReactElement {
   // A short map needs its full width, so the inspector is hidden, unless it has the fault switches. In a narrow window,
   // it starts closed, so it is open only because the user wants it.
   const isInspectorShown = isInspectorOpen && (isNarrow || canBreak || !isLow);
+  const isWide =
+    canBreak &&
+    isInspectorShown &&
+    size !== null &&
+    size.height < twoColumns.belowHeight &&
+    size.width >= twoColumns.fromWidth;
+  const ShownMap = useIsOverview() ? ServerMap : FittedMap;
+  const areOriginals = useAreOriginals();
+
   const cards = (
     <>
       <PlayerCard />
@@ -66,34 +83,39 @@ function ClusterScreen(): ReactElement {
   );
   return (
     <>
-      <ScreenHeader title="Topology" facts={<TopicChoice />} actions={<TopologyActions isLow={isLow} />} />
+      <ScreenHeader
+        title="Topology"
+        facts={!areOriginals && <TopicChoice />}
+        actions={<TopologyActions isLow={isLow} />}
+      />
       <StoryLine />
-      <div className="relative flex min-h-31 flex-1 overflow-hidden">
-        <div ref={area} className="relative flex min-w-0 flex-1 flex-col">
+      <div ref={area} className="relative flex min-h-31 flex-1 overflow-hidden">
+        <div className="relative flex min-w-0 flex-1 flex-col">
           <div ref={map} className="flex min-h-0 flex-1">
-            {mapSize !== null && <FittedMap size={mapSize} />}
+            <Suspense>{mapSize !== null && <ShownMap size={mapSize} />}</Suspense>
           </div>
           {isSlim && cards}
         </div>
         {/* The cards share the inspector's column, so they never cover the map or take more of its room. */}
-        <div className="flex w-(--kl-w-inspector) shrink-0 flex-col border-l border-line-1 bg-raised empty:hidden">
+        <div
+          className={classes(
+            'flex shrink-0 flex-col border-l border-line-1 bg-raised empty:hidden',
+            isWide ? 'w-120' : 'w-(--kl-w-inspector)',
+          )}
+        >
           {!isSlim && cards}
-          {isInspectorShown && <Inspector />}
+          {isInspectorShown && <Inspector isWide={isWide} />}
         </div>
       </div>
     </>
   );
 }
 
-/** In less width than this, the members would overlap. So a narrower map is drawn smaller. */
-const mapWidth = 620;
-
 function FittedMap({ size: { width, height } }: { readonly size: Size }): ReactElement {
-  const zoom = width > 0 ? Math.min(1, width / mapWidth) : 1;
-  const size = useMemo(() => ({ width: width / zoom, height: height / zoom }), [width, height, zoom]);
+  const { zoom, room } = useMemo(() => fitMap({ width, height }), [width, height]);
   return (
     <div style={{ zoom }} className="flex min-w-0 flex-1">
-      <ClusterMap size={size} />
+      <ClusterMap size={room} />
     </div>
   );
 }
@@ -126,7 +148,9 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
         </Button>
       )}
       {!isInspectorOpen && !canBreak && (isNarrow || !isLow) && (
-        <Button bare icon={PanelRightOpen} aria-label="Open inspector" onClick={() => setInspector(true, isNarrow)} />
+        <Button icon={PanelRightOpen} onClick={() => setInspector(true, isNarrow)}>
+          {isLab ? 'Details' : 'Problems'}
+        </Button>
       )}
     </>
   );

@@ -1,18 +1,19 @@
 import { use, useMemo } from 'react';
+import { areOriginals } from '../../../electron/contract/originals.ts';
 import type { ListedReceivers } from '../../../member/api/receivers.ts';
-import { useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
+import { useIsLab, useMemberNames, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
+import { noScene, useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../state/layout/delivery-routes.ts';
+import { midpoint, type Point, type Spot } from '../../state/layout/map-geometry.ts';
+import { placeMap, placeMemberCard, type MapPlaces } from '../../state/layout/map-places.ts';
+import { mapGroups, type Group } from '../../state/layout/split-places.ts';
 import type { Owner, TopicScene } from '../../state/selectors/deliveries.ts';
 import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
-import { midpoint, type Point, type Spot } from '../../state/layout/map-geometry.ts';
-import { placeMap, type MapPlaces } from '../../state/layout/map-places.ts';
 import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
-import { mapGroups, type Group } from '../../state/layout/split-places.ts';
 import { ranksOf, shownTopic, type Ranks } from '../../state/selectors/topics.ts';
 import type { Size } from '../../ui/use-size.ts';
-import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { sceneWithout, useShownOutlook } from './failover/shown-outlook.ts';
 import { bypassesInbox, drawnReceivers, placeText, ShownReceivers } from './shown-receivers.ts';
@@ -43,16 +44,9 @@ export interface MapModel {
 
 export function useMapModel({ width, height }: Size): MapModel {
   const host = useWorld((world) => world.host);
-  const facts = useWorld((world) => world.facts);
+
   const wanted = useSession((state) => state.topic);
-  const members = useMemo(() => (host === null ? [] : allMembers(host)), [host]);
-  const isPast = useWorld((world) => world.connection === 'lost');
-  const links = useMemo(() => {
-    // Draw no links if the remote cluster's API provides no member list, because its servers may not know about each
-    // other.
-    const all = host === null || host.connection?.lacks.includes('members') === true ? [] : allLinks(host, facts);
-    return isPast ? all.map(stilled) : all;
-  }, [host, facts, isPast]);
+  const { members, links, isPast } = useMembersAndLinks();
   const topic = host === null ? null : shownTopic(host, wanted);
   const ranks = useMemo(() => (host === null ? {} : ranksOf(host, topic)), [host, topic]);
   const isLab = useIsLab();
@@ -96,6 +90,48 @@ export function useMapModel({ width, height }: Size): MapModel {
       },
     };
   }, [members, links, topic, receivers, ranks, scene, places, routes, isPast]);
+}
+
+/** The members and their links, without a topic. */
+export function useMemberCardModel({ width, height }: Size): MapModel {
+  const { members, links, isPast } = useMembersAndLinks();
+  const names = useMemberNames();
+  const places = useMemo(() => placeMemberCard(names, { width, height }), [names, width, height]);
+  const { spots, center } = places;
+
+  return {
+    members,
+    links,
+    isPast,
+    places,
+    spots,
+    topic: null,
+    receivers: null,
+    ranks: {},
+    scene: noScene,
+    routes: [],
+    ownerOf: () => undefined,
+    isSender: () => false,
+    middleOf: ({ a, b }) => midpoint(spots.get(a) ?? center, spots.get(b) ?? center),
+  };
+}
+
+function useMembersAndLinks(): Pick<MapModel, 'members' | 'links' | 'isPast'> {
+  const host = useWorld((world) => world.host);
+  const facts = useWorld((world) => world.facts);
+  const members = useMemo(() => (host === null ? [] : allMembers(host)), [host]);
+  const isPast = useWorld((world) => world.connection === 'lost');
+  const links = useMemo(() => {
+    // Draw no links if the remote cluster's API provides no member list, because its servers may not know about each
+    // other.
+    const all =
+      host === null || areOriginals(host) || host.connection?.lacks.includes('members') === true
+        ? []
+        : allLinks(host, facts);
+    return isPast ? all.map(stilled) : all;
+  }, [host, facts, isPast]);
+
+  return { members, links, isPast };
 }
 
 function stilled(link: LinkFacts): LinkFacts {

@@ -18,7 +18,7 @@ function zoomAbout(view: MapView, factor: number, x: number, y: number): MapView
 
 export interface MapViewControl {
   readonly view: MapView;
-  readonly isMoved: boolean;
+
   readonly zoom: (factor: number) => void;
   readonly fit: () => void;
 }
@@ -65,5 +65,5 @@ export function useMapView(stage: RefObject<HTMLElement | null>): MapViewControl
     [stage],
   );
   const fit = useCallback(() => setView(home), []);
-  return { view, isMoved: view !== home, zoom, fit };
+  return { view, zoom, fit };
 }

@@ -8,12 +8,12 @@ import { useAnswering, useLive } from './use-live.ts';
  * Where the alerts of a topic go, or those of all topics. Only a member knows that, because addresses are secret. Null
  * until one has said, in the past, and for members before 0.8.0.
  */
-export function useReceivers(topic?: string): ListedReceivers | null {
+export function useReceivers(topic?: string, { everyMs = 4_000, isNeeded = true } = {}): ListedReceivers | null {
   const inbox = useHost(({ lab }) => (lab.inbox === null ? '' : new URL(lab.inbox).origin));
   const [[member = null], isPast, areOriginals] = [useAnswering(), useIsPast(), useAreOriginals()];
   const request = listReceivers({ topic, inbox });
   const { path } = request;
-  const { value } = useLive(isPast || areOriginals ? null : member, request, { everyMs: 4_000 });
+  const { value } = useLive(isPast || areOriginals || !isNeeded ? null : member, request, { everyMs });
   // The answer stands while the member that gave it crashes, and another one is asked.
   const [last, setLast] = useState({ path, value });
   if (value !== null && (last.value !== value || last.path !== path)) setLast({ path, value });

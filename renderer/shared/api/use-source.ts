@@ -39,8 +39,9 @@ class Readings<T> {
     const known = this.polls.get(key);
     const polled = known ?? this.start(member, part, [needs]);
     this.polls.set(key, polled);
+    const wasInBackground = known?.users.every(({ isBackground }) => isBackground) === true;
     known?.users.push(needs);
-    if (part !== '' && needs.isBackground !== true) known?.hurry();
+    if ((part !== '' || wasInBackground) && needs.isBackground !== true) known?.hurry();
     const leave = (): void => {
       polled.users.splice(polled.users.indexOf(needs), 1);
       if (polled.users.length > 0) return;

@@ -2,13 +2,14 @@
  * The UI state: screen, selection, panes and appearance. Part of it is saved in the host's settings. The lab's state is
  * in `renderer/state/world.ts`.
  */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
-import { useStore } from 'zustand';
-import { chooseUtc, clockParts } from '../../state/selectors/words.ts';
-import { setClockFace } from '../../ui/clock.ts';
 import { defaultValues, type FaultValues } from '../../state/selectors/fault-switches.ts';
 import type { FaultTargets } from '../../state/selectors/fault-targets.ts';
+import { chooseUtc, clockParts } from '../../state/selectors/words.ts';
+import { setClockFace } from '../../ui/clock.ts';
 
 export type Screen =
   | 'topology'
@@ -54,6 +55,8 @@ export interface Session {
   readonly selection: Selection;
   readonly alertKey: string | null;
   readonly topic: string | null;
+  /** Whether a connection's map shows `topic`. It opens on all topics. */
+  readonly isTopicOnMap: boolean;
   /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
   readonly task: string | null;
   /** Whether the task list fills the screen. Null until the user has chosen. */
@@ -99,6 +102,10 @@ export interface Session {
   readonly wantedTerminal: string | null;
   /** The topic for which the Topics screen should begin a new handler next. */
   readonly wantedHandler: string | null;
+  /** The topic whose drawer the Topics screen should open next. */
+  readonly wantedTopic: string | null;
+  /** What the screen that opens next should search for. */
+  readonly wantedSearch: string;
   /** The member that the log tab is filtered to; null shows all. */
   readonly logMember: string | null;
   /** The member that will be removed from the cluster once the user confirms. */
@@ -119,6 +126,7 @@ export const freshSession: Session = {
   selection: { kind: 'cluster' },
   alertKey: null,
   topic: null,
+  isTopicOnMap: false,
   task: null,
   isTaskTable: null,
   dockTab: 'timeline',
@@ -159,6 +167,8 @@ export const freshSession: Session = {
   manualPlace: null,
   wantedTerminal: null,
   wantedHandler: null,
+  wantedTopic: null,
+  wantedSearch: '',
   logMember: null,
   removing: null,
   isStopAsked: false,
@@ -271,6 +281,23 @@ export function openTask(task: string): void {
   openScripts();
 }
 
+export function openTopic(topic: string): void {
+  session.setState({ wantedTopic: topic });
+  goTo('topics');
+}
+
+/** Opens another screen with this text in its search field. */
+export function openSearch(wantedSearch: string, screen: Screen, view?: string): void {
+  session.setState({ wantedSearch });
+  goTo(screen, view);
+}
+
+/** The text with which a screen's search field starts. It is given only once. */
+export function useWantedSearch(): string {
+  useEffect(() => session.setState({ wantedSearch: '' }), []);
+  return session.getState().wantedSearch;
+}
+
 export function openNewHandler(topic: string): void {
   session.setState({ topic, wantedHandler: topic });
   goTo('topics');
@@ -293,6 +320,7 @@ const tabKeys = [
   'selection',
   'alertKey',
   'topic',
+  'isTopicOnMap',
   'task',
   'isTaskTable',
   'dockTab',

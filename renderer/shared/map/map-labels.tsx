@@ -4,11 +4,11 @@
  */
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { Owner } from '../../state/selectors/deliveries.ts';
-import type { LabelLook, Spot } from '../../state/layout/map-geometry.ts';
-import { faultWords, memberWord, statusWord } from '../../state/selectors/member-words.ts';
-import { isOutOfReach, type MemberFacts } from '../../state/selectors/members.ts';
 import type { Waiting } from '../../../electron/contract/alert-turns.ts';
+import type { LabelLook, Spot } from '../../state/layout/map-geometry.ts';
+import type { Owner } from '../../state/selectors/deliveries.ts';
+import { faultWords, memberWord, statusWord } from '../../state/selectors/member-words.ts';
+import { isOutOfReach, shownStatus, type MemberFacts } from '../../state/selectors/members.ts';
 import { shortEvent } from '../../state/selectors/topics.ts';
 import { age, countdown } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -82,7 +82,7 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
   if (spot === undefined || (look.lines === 0 && !isLit)) return null;
   const { x, y } = spot.text;
   const isFaulty = facts.badge !== null || faultWords(facts).length > 0;
-  const hasNews = facts.status !== 'alive' || isFaulty || owner?.role === 'waits' || isTaker(owner);
+  const hasNews = shownStatus(facts) !== 'alive' || isFaulty || owner?.role === 'waits' || isTaker(owner);
   const gap = radius + (facts.status === 'suspect' || hasArc ? 16 : 8) + (scale === 'map' ? 0 : 4);
   const side = `translate(${50 * grow(x) - 50}%, ${50 * grow(y) - 50}%)`;
   return (
@@ -90,6 +90,7 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
       aria-hidden="true"
       className={classes(
         'map-label pointer-events-none absolute top-0 left-0 flex flex-col whitespace-nowrap',
+        look.isLow && Math.abs(x) < 0.05 && '*:nth-2:absolute *:nth-2:left-full *:nth-2:ml-2',
         x > 0.5 ? 'items-start' : x < -0.5 ? 'items-end' : 'items-center',
         look.lines === 0 && 'z-10 rounded-sm bg-overlay px-2 py-0.5 shadow-line',
       )}
@@ -98,7 +99,7 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
       <span className={classes(nameLook(look, scale, isLit || hasNews), facts.status === 'ghost' && 'text-ink-2')}>
         {facts.name}
       </span>
-      {(look.lines === 2 || hasNews) && <State {...props} />}
+      {(look.lines === 2 || hasNews || (look.isLow && typeof props.staleMs === 'number')) && <State {...props} />}
     </div>
   );
 }
@@ -162,10 +163,10 @@ function Word({ facts, type, isLoud }: WordProps): ReactElement {
       className={classes(
         'num flex items-center gap-[5px]',
         type.state,
-        hasInk ? statusInk(facts.status) : 'text-ink-2',
+        hasInk ? statusInk(shownStatus(facts)) : 'text-ink-2',
       )}
     >
-      {!isLoud && <StatusGlyph of={facts.status} size={10} />}
+      {!isLoud && <StatusGlyph of={shownStatus(facts)} size={10} />}
       {memberWord(facts, now)}
     </span>
   );

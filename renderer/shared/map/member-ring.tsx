@@ -140,6 +140,7 @@ const figureSizes: readonly (readonly [number, number, number])[] = [
   [51, 36, 16],
   [40, 28, 14],
   [32, 22, 12],
+  [28, 20, 11],
   [26, 17, 11],
   [0, 14, 11],
 ];
@@ -160,8 +161,8 @@ function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   const [, usual, small] = figureSizes.find(([least]) => radius >= least) ?? [0, 14, 11];
   // A remote member's name might not contain a number. In that case, the whole name must fit inside the ring.
   const size = Math.min(usual, (radius * 2.7) / facts.number.length);
-  const hasRank = rank !== null && radius >= 32;
-  const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 25 : 19;
+  const hasRank = rank !== null && radius >= 28;
+  const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 25 : Math.min(19, radius - 12);
   return (
     <>
       <text

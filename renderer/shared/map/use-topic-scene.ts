@@ -8,7 +8,7 @@ import { useWorld } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { useStable } from '../../ui/use-stable.ts';
 
-const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null, inlineSenders: [] };
+export const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null, inlineSenders: [] };
 
 /** Neither the inbox's faults nor what it has got say anything about alerts that go elsewhere. */
 function withoutInbox(host: HostState): HostState {

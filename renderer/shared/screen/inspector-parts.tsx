@@ -1,11 +1,13 @@
-import { PanelRightClose } from 'lucide-react';
+import { ChevronRight, PanelRightClose, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useFrame } from '../app/frame-context.tsx';
-import { setInspector } from '../app/use-inspector.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
-import { useCanBreak } from '../app/lab-context.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { useFrame } from '../app/frame-context.tsx';
+import { useHost } from '../app/lab-context.tsx';
+import { setInspector } from '../app/use-inspector.ts';
+import { Named } from '../tasks/rule-names.tsx';
 
 export function InspectorHead({
   title,
@@ -16,8 +18,8 @@ export function InspectorHead({
   readonly chips?: ReactNode;
   readonly id?: string | null;
 }): ReactElement {
-  // In a lab, the tabs above have the button.
-  const hasTabs = useCanBreak();
+  // Except in an exercise, the tabs above have the button.
+  const hasTabs = useHost(({ exercise }) => exercise === undefined);
   return (
     <div className="border-b border-line-1 px-4 pt-2.5 pb-[9px]">
       <div className="flex items-center gap-2">
@@ -71,5 +73,28 @@ export function Section({
       )}
       {children}
     </section>
+  );
+}
+
+interface LinkRowProps {
+  readonly icon: LucideIcon;
+  readonly text: string;
+  readonly onClick: () => void;
+}
+
+/** A row that leads to another screen. */
+export function LinkRow({ icon, text, onClick }: LinkRowProps): ReactElement {
+  return (
+    <button
+      type="button"
+      onClick={onClick}
+      className="flex w-full items-center gap-2 rounded-sm py-[5px] text-xs whitespace-normal -outline-offset-2 hover:bg-hover"
+    >
+      <Icon of={icon} size={13} className="text-ink-3" />
+      <span className="min-w-0 flex-1 break-words">
+        <Named text={text} />
+      </span>
+      <Icon of={ChevronRight} size={13} className="text-ink-3" />
+    </button>
   );
 }

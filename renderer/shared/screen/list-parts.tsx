@@ -1,5 +1,5 @@
 /** The parts around a long list: its one-sentence summary, its filters, and the age of its data. */
-import { ChevronDown, CircleAlert, CircleX, SearchX } from 'lucide-react';
+import { ChevronDown, CircleAlert, CircleX, SearchX, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { staleMs } from '../../state/selectors/remote-story.ts';
 import { age, figure } from '../../state/selectors/words.ts';
@@ -10,26 +10,22 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { useWallNow } from '../../ui/use-now.ts';
 
-export function TroubleLine({
-  isBad,
-  children,
-}: {
+interface TroubleLineProps {
   readonly isBad: boolean;
+  readonly icon?: LucideIcon;
   readonly children: ReactNode;
-}): ReactElement {
+}
+
+export function TroubleLine({ isBad, icon = isBad ? CircleX : CircleAlert, children }: TroubleLineProps): ReactElement {
   return (
     <div
       role="status"
       className={classes(
-        'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 bg-linear-to-r to-transparent to-70% py-1.5 pr-4 pl-5 text-md',
-        isBad ? 'from-dead-soft' : 'from-suspect-soft',
+        'flex min-h-10 shrink-0 items-center gap-2 border-b border-line-1 py-1 pr-4 pl-5',
+        isBad ? 'bg-dead-soft' : 'bg-suspect-soft',
       )}
     >
-      <Icon
-        of={isBad ? CircleX : CircleAlert}
-        size={16}
-        className={classes('shrink-0', isBad ? 'text-dead' : 'text-suspect')}
-      />
+      <Icon of={icon} size={14} className={isBad ? 'text-dead' : 'text-suspect'} />
       {children}
     </div>
   );
@@ -97,11 +93,13 @@ export function NoMatches({ what, onClear }: { readonly what: string; readonly o
   );
 }
 
-/** Carries the attribute `data-stale` once the data is old, so that a parent can turn its list grey. */
-export function ReadAge({ at }: { readonly at: number }): ReactElement {
+/** Appears once the data is overdue. It carries `data-stale`, so that a parent can turn its list grey. */
+export function ReadAge({ at }: { readonly at: number }): ReactElement | null {
   const ms = useWallNow(1000) - at;
+  if (ms <= staleMs) return null;
+
   return (
-    <span data-stale={ms > staleMs || undefined} className="num data-stale:font-medium data-stale:text-suspect">
+    <span data-stale className="num font-medium text-suspect">
       read {age(ms)} ago
     </span>
   );

@@ -84,7 +84,7 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
           role="row"
           aria-rowindex={1}
           style={{ gridTemplateColumns: columns, height: headPx }}
-          className="sticky top-0 z-10 grid items-center gap-x-3 border-b border-line-1 bg-canvas pr-4 pl-5 text-2xs text-ink-3"
+          className="sticky top-0 z-10 grid items-center gap-x-3 border-b border-line-1 bg-canvas pr-4 pl-5 text-xs text-ink-3"
         >
           {head}
         </div>

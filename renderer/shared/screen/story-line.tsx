@@ -4,8 +4,9 @@
  */
 import { History, MailWarning } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { storyLine } from '../../state/selectors/story.ts';
+import { inboxFaults } from '../../state/selectors/inbox.ts';
 import type { Story } from '../../state/selectors/story-parts.ts';
+import { storyLine } from '../../state/selectors/story.ts';
 import { clock, span } from '../../state/selectors/words.ts';
 import type { World } from '../../state/world.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -13,13 +14,14 @@ import { TakeoverGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { RemedyButton } from '../alerts/remedy.tsx';
+import { useReceivers } from '../api/use-receivers.ts';
 import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
+import { useSession } from '../app/session.ts';
+import { usePresent } from '../playback/use-present.ts';
+import { Sentence } from '../text/sentence.tsx';
 import { OwnFaults } from '../verdict/own-faults.tsx';
 import { VerdictGlyph } from '../verdict/verdict-glyph.tsx';
 import { FolderBanner, StartAgain } from './lost-banner.tsx';
-import { Sentence } from '../text/sentence.tsx';
-import { useSession } from '../app/session.ts';
-import { usePresent } from '../playback/use-present.ts';
 
 export function useStory(): Story {
   const world = useWorld((each) => each);
@@ -28,7 +30,13 @@ export function useStory(): Story {
   const alertKey = useSession((state) => (isPast ? state.alertKey : null));
   // Updates every tenth of a second during a countdown, otherwise once a second.
   const now = useNow(useWorld(hasCountdown) ? 100 : 1000);
-  return useMemo(() => storyLine(world, now, { topic, alertKey }), [world, now, topic, alertKey]);
+  const hasInboxFault = world.host !== null && inboxFaults(world.host).length > 0;
+  const receiverPlaces = useReceivers(undefined, { isNeeded: hasInboxFault })?.places;
+
+  return useMemo(
+    () => storyLine(world, now, { topic, alertKey, receiverPlaces }),
+    [world, now, topic, alertKey, receiverPlaces],
+  );
 }
 
 export function StoryLine(): ReactElement {
@@ -42,7 +50,7 @@ export function StoryLine(): ReactElement {
           // Two lines are as high as one, so that a fault's news doesn't move the switches under the pointer.
           'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-0.5 text-md leading-[19px] tracking-[-.006em]',
           isPast && 'bg-focus-soft',
-          !isPast && story.tone === 'wrong' && 'bg-linear-to-r from-suspect-soft to-transparent to-70%',
+          !isPast && story.tone === 'wrong' && (story.glyph === 'failing' ? 'bg-dead-soft' : 'bg-suspect-soft'),
         )}
       >
         <div

@@ -1,6 +1,6 @@
 /** What a task's script says about it, from its outline. */
-import { alertsIn, topicsIn } from '../../../member/health/routes/outline.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { alertsIn, topicsIn, type Outline } from '../../../member/health/routes/outline.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { ListedTask } from '../api/tasks.ts';
 
@@ -12,6 +12,7 @@ export interface TaskFacts {
   readonly measurements: readonly string[];
   /** True if the script has a handler of its own, such as `.slack()`. */
   readonly hasHandlers: boolean;
+  readonly outline: Outline;
 }
 
 type Task = Pick<ListedTask, 'id' | 'script' | 'vars'>;
@@ -40,6 +41,7 @@ function readFacts(task: Task): TaskFacts {
     topics: topicsIn(outline),
     measurements: [...new Set(sources.flatMap(({ measurement }) => measurement || []))],
     hasHandlers: alertsIn(outline).some(({ handlers }) => handlers.length > 0),
+    outline,
   };
 }
 

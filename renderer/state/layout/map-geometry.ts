@@ -33,6 +33,8 @@ export interface LabelLook {
   readonly isStrong: boolean;
   /** True if a line of text below a member's name would touch the next member's ring. */
   readonly isCrowded?: boolean;
+  /** True if there is room for only one line above and below the rings, so a state stands beside its name. */
+  readonly isLow?: boolean;
 }
 
 /** The map area for one side of a split cluster. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { memberName } from '../../../electron/contract/testing/states.ts';
-import { deliveryRoutes, signPlace } from './delivery-routes.ts';
 import type { Owner, OwnerRole } from '../selectors/deliveries.ts';
+import { deliveryRoutes, signPlace } from './delivery-routes.ts';
 import type { Point, Spot } from './map-geometry.ts';
-import { placeMap, placeStage, type MapPlaces, type MapRoom } from './map-places.ts';
+import { fitMap, placeMap, placeStage, type MapPlaces, type MapRoom } from './map-places.ts';
 import { mapGroups, type Group } from './split-places.ts';
 
 /**
@@ -93,7 +93,9 @@ function outside(places: MapPlaces, { width, height }: MapRoom): readonly string
     .map((box) => box.what);
 }
 
-describe.each(rooms)('a canvas of %s', (_, room) => {
+describe.each(rooms)('a canvas of %s', (_, size) => {
+  const { room } = fitMap(size);
+
   test.each(counts)('%i members: nothing overlaps, nothing is cut off, and text has at least 11 px', (count) => {
     const places = placeMap(whole(count), room);
     expect([overlaps(places), outside(places, room)]).toEqual([[], []]);
@@ -313,4 +315,14 @@ test('a sign is in the middle of its link unless a line of the topic passes ther
       ],
     ]).x,
   ).toBe(64);
+});
+
+test.each([
+  [3, 230, 'triangle'],
+  [3, 296, 'triangle'],
+  [5, 296, 'circle'],
+  [7, 296, 'circle'],
+])('%i members in a map of %i px form a %s', (count, height, kind) => {
+  const members = Array.from({ length: count }, (_, index) => `kapacitor-${index + 1}`);
+  expect(placeMap([{ members }], { width: 592, height }).kind).toBe(kind);
 });

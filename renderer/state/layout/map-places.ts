@@ -1,5 +1,5 @@
 /**
- * Lays out members to fit the map's actual size. Nothing is scaled afterwards, so text keeps its size. Up to three
+ * Lays out members to fit the map's actual size. Only a very small map is scaled, along with its text. Up to three
  * members form a triangle that points at the inbox. Larger clusters form a circle, with a gap facing the inbox for
  * outgoing alerts. If there is no room for a circle, the members form rows. During a split, each side has its own area.
  */
@@ -24,13 +24,26 @@ export const mapCard = { width: 128, height: 74 } as const;
 const edge = { left: 20, right: 16 };
 /** Space for the legend below the map. */
 const foot = 40;
-/** If the map is less than this many pixels high, members are laid out in rows. */
+/** If the map is less than this many pixels high, rings shrink, and labels leave out "alive". */
 const lowBelow = 400;
+const lowLabel: LabelLook = { size: 12, lines: 1, isStrong: true, isLow: true };
+/** The room for such a label, and for a countdown arc between it and its ring. */
+const lowLabelPx = 34;
 const ringLimits = { least: 20, most: 44 };
 
 const above: Point = { x: 0, y: -1 };
 const below: Point = { x: 0, y: 1 };
 const spot = (x: number, y: number, out: Point): Spot => ({ x, y, out, text: out });
+
+/** In less room than this, the members would overlap. */
+const leastRoom: MapRoom = { width: 590, height: 190 };
+
+/** A map with too little room is drawn smaller. Returns its zoom, and the room in which to lay it out. */
+export function fitMap({ width, height }: MapRoom): { readonly zoom: number; readonly room: MapRoom } {
+  const isHidden = width === 0 || height === 0;
+  const zoom = isHidden ? 1 : Math.min(1, width / leastRoom.width, height / leastRoom.height);
+  return { zoom, room: { width: width / zoom, height: height / zoom } };
+}
 
 /**
  * Lays out the map. If the network is split, `groups` has one entry per side, listing the members on that side.
@@ -52,7 +65,7 @@ export function placeMap(groups: readonly Group[], room: MapRoom): MapPlaces {
     data: isWider ? null : { x: edge.left, y },
     inbox: { x: frame.right, y },
     card: mapCard,
-    labelPx: 68,
+    labelPx: layout.label.isLow ? 48 : 68,
   };
 }
 
@@ -116,10 +129,73 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
 }
 
 function placeTogether(names: readonly string[], frame: Frame): Layout {
-  if (frame.height < lowBelow) return placeRows(names, frame);
+  if (frame.height < lowBelow) return placeCompactly(names, frame);
   if (names.length <= 3) return placeTriangle(names, frame);
   const [usual, wide] = [placeCircle(names, frame), placeWideCircle(names, frame)];
   return (wide !== null && wide.radius > (usual?.radius ?? 0) ? wide : usual) ?? placeRows(names, frame);
+}
+
+/** Lays out the members alone, for the card between a connection's data and its receivers. */
+export function placeMemberCard(names: readonly string[], { width, height }: MapRoom): MapPlaces {
+  const layout = placeCompactly(names, { left: 0, right: width, width, height });
+  const { x, y } = layout.center;
+  const pair = [spot(x, y - height / 4, above), spot(x, y + height / 4, below)];
+  const spots = names.length === 2 ? named(names, pair) : layout.spots;
+
+  return { ...layout, spots, data: null, inbox: { x: width, y }, card: mapCard, labelPx: lowLabelPx };
+}
+
+function placeCompactly(names: readonly string[], frame: Frame): Layout {
+  if (names.length <= 3) return placeSmallTriangle(names, frame);
+  return placeSmallCircle(names, frame) ?? placeRows(names, frame);
+}
+
+function placeSmallTriangle(names: readonly string[], { left, right, height }: Frame): Layout {
+  const radius = Math.round(Math.min(34, Math.max(ringLimits.least, (height - 100) / 7)));
+  const center = { x: (left + right) / 2, y: height / 2 };
+  const halfHeight = Math.max(radius + 4, center.y - radius - lowLabelPx);
+  const halfWidth = Math.min(Math.max(64, 0.75 * halfHeight), (right - left) / 2 - radius - 32);
+
+  const corners = [
+    spot(center.x - halfWidth, center.y - halfHeight, above),
+    // This name is moved aside, because a link passes below the ring.
+    { ...spot(center.x + halfWidth, center.y, below), text: { x: 0.1, y: 1 } },
+    spot(center.x - halfWidth, center.y + halfHeight, below),
+  ];
+  const spots = names.length === 1 ? [spot(center.x, center.y, below)] : corners;
+  return { kind: 'triangle', radius, spots: named(names, spots), center, label: lowLabel, areas: [] };
+}
+
+/** Half the width of the topic's label in the middle of a circle. */
+const hubPx = 60;
+
+/** Returns null if the rings would touch each other or the topic's label. Names are left out if they don't fit. */
+function placeSmallCircle(names: readonly string[], { left, right, height }: Frame): Layout | null {
+  const count = names.length;
+  const radius = count <= 5 ? 24 : ringLimits.least;
+  const center = { x: (left + right) / 2, y: height / 2 };
+  const halfWidth = (right - left) / 2;
+  const around = Math.min(center.y - lowLabelPx, halfWidth - 24) - radius;
+  const pitch = 2 * around * Math.sin(Math.PI / count);
+  if (around - radius < hubPx || pitch < 2 * radius + 8) return null;
+
+  const fitsBeside = halfWidth - around - radius >= nameRoom[12];
+  const spots = circleDirections(count).map((out): Spot => {
+    const beside = out.x > -0.99 ? out : { x: -1, y: -0.4 };
+    const upright = out.y < -0.1 ? above : below;
+    return { x: center.x + around * out.x, y: center.y + around * out.y, out, text: fitsBeside ? beside : upright };
+  });
+  const label: LabelLook = { ...lowLabel, lines: fitsBeside || count <= 6 ? 1 : 0 };
+  return { kind: 'circle', radius, spots: named(names, spots), center, label, areas: [] };
+}
+
+/** Member 1 is at the top or just left of it. No member is at 3 o'clock, so the path to the inbox stays clear. */
+function circleDirections(count: number): readonly Point[] {
+  const first = Math.ceil(count / 4 + 0.5);
+  return Array.from({ length: count }, (_, index) => {
+    const angle = (Math.PI / count) * (2 * (index - first) + 1);
+    return { x: Math.cos(angle), y: Math.sin(angle) };
+  });
 }
 
 function placeTriangle(names: readonly string[], { left, right, width, height }: Frame): Layout {
@@ -167,17 +243,11 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
   const pitch = 2 * around * half;
   if (pitch < 2 * radius + 8) return null;
   const hasRoomBelow = pitch > 2 * radius + 12 + (isFew ? 38 : 16);
-  // Member 1 is at the top or just left of it. No member is ever at 3 o'clock (angle 0), so the path to the inbox on
-  // the right stays clear.
-  const first = Math.ceil(count / 4 + 0.5);
-  const spots = names.map((_, index): Spot => {
-    const angle = (Math.PI / count) * (2 * (index - first) + 1);
-    const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
-    const out = { x: ux, y: uy };
+  const spots = circleDirections(count).map((out): Spot => {
     // A name normally sits beside its ring, on the outside of the circle. The arrow for incoming data is in the way of
     // the leftmost member's name, so that name goes below the ring, or above the arrow if the next ring is too close.
-    const text = ux > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
-    return { x: center.x + around * ux, y: center.y + around * uy, out, text };
+    const text = out.x > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
+    return { x: center.x + around * out.x, y: center.y + around * out.y, out, text };
   });
   return {
     kind: 'circle',

@@ -2,14 +2,14 @@
 import { clockError } from '../../../electron/contract/member-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { Owner } from './deliveries.ts';
-import type { MemberFacts } from './members.ts';
+import { shownStatus, type MemberFacts } from './members.ts';
 import { clusterSides, separateClusters, thoughtDead } from './sides.ts';
 import { shortEvent } from './topics.ts';
 import { age, capital, countdown, inWords, listed, numberOf, rankWord } from './words.ts';
 
 /** The status in one or two words: `alive`, `suspect`, `not running`, `joining`. */
 export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'process'>): string {
-  switch (status) {
+  switch (shownStatus({ status, process })) {
     case 'unknown':
       // A member on another computer may still be running even if it does not respond.
       return process === 'running' || process === 'frozen' || process === 'unreachable' ? 'no response' : 'not running';

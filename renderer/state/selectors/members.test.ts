@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { HostState, LabMember } from '../../../electron/contract/state.ts';
 import { agreeingMembers, aHost, aMember, aView, memberName } from '../../../electron/contract/testing/states.ts';
-import { beliefMatrix, memberFacts } from './members.ts';
+import { beliefMatrix, memberFacts, shownStatus } from './members.ts';
 
 const two = memberName(2);
 
@@ -95,4 +95,11 @@ describe('who believes what', () => {
       ],
     );
   });
+});
+
+test('a member that the app cannot reach is not shown as alive, but is shown as dead', () => {
+  expect(['alive', 'dead'].map((status) => shownStatus({ status, process: 'unreachable' }))).toEqual([
+    'unknown',
+    'dead',
+  ]);
 });

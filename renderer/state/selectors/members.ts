@@ -134,9 +134,14 @@ function sinceOf(member: LabMember, status: MapStatus, believers: readonly ViewO
   return Math.max(Math.min(...times), badgeOf(member.process) === null ? 0 : member.processSince);
 }
 
-/** True for an unreachable remote member whose status no other member reports. The member may still be running. */
-export function isOutOfReach({ status, process }: MemberFacts): boolean {
-  return status === 'unknown' && process === 'unreachable';
+/** True for a remote member that the app can't reach, and that no other member misses. It may still be running. */
+export function isOutOfReach({ status, process }: Pick<MemberFacts, 'status' | 'process'>): boolean {
+  return process === 'unreachable' && (status === 'unknown' || status === 'alive');
+}
+
+/** The status to draw. A member that is out of reach is never green, because its own problems are unknown. */
+export function shownStatus(facts: Pick<MemberFacts, 'status' | 'process'>): MapStatus {
+  return isOutOfReach(facts) ? 'unknown' : facts.status;
 }
 
 export function carriesOn(facts: MemberFacts): boolean {

@@ -299,9 +299,12 @@ describe('the first sentence says whether alerts are getting through', () => {
     );
   });
 
-  test('a fault that no member has met yet stands only beside the headline', () => {
+  test('an inbox that is down is in the headline before a member has met it', () => {
     const faults = [{ id: 'i', kind: 'inbox-down' as const, members: [], since: 0 }];
-    expect([headline({ faults }), ownFaults(aHost({ faults }))]).toEqual([headline({}), ['The inbox is down.']]);
+    expect([headline({ faults }), ownFaults(aHost({ faults }))]).toEqual([
+      'The next alert will fail: the inbox is down. The members don’t know yet.',
+      ['The inbox is down.'],
+    ]);
   });
 
   test('a takeover is no delivery', () => {

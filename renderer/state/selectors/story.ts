@@ -3,15 +3,19 @@
  * alerts is added while there is room, and never makes it greener. The caller passes in the current time.
  */
 import { accountOf } from '../../../electron/contract/alert-account.ts';
+import { inboxState } from '../../../electron/contract/inbox-faults.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
 import { quietText, type Verdict } from '../../../electron/contract/verdict/verdict.ts';
+import type { ListedReceivers } from '../../../member/api/receivers.ts';
 import { hasEnded, type World } from '../world.ts';
 import { alertFlow } from './alert-flow.ts';
 import { accountStory, flowStory } from './alert-story.ts';
 import { justMs } from './deliveries.ts';
+import { refusalOf } from './inbox.ts';
 import { agreementStory, failedStart, troubleStory, type MembersStory, type Scene } from './members-story.ts';
 import { allMembers } from './members.ts';
+import { causeHeadline } from './problem-words.ts';
 import { isLoginRefused, remoteStory } from './remote-story.ts';
 import { shownVerdict } from './shown-verdict.ts';
 import { strong, wrong, type Remedy, type Story } from './story-parts.ts';
@@ -23,6 +27,8 @@ export interface StoryRoom {
   readonly topic?: string | null;
   /** The alert that the user has jumped to. */
   readonly alertKey?: string | null;
+  /** How many of a lab's receivers are in each place. Until that is known, all count as being in the inbox. */
+  readonly receiverPlaces?: ListedReceivers['places'] | undefined;
 }
 
 /** What is optional is left out above this length. */
@@ -38,14 +44,44 @@ const glyphs = {
 
 export const verdictGlyph = (state: Verdict['state']) => glyphs[state];
 
-export function storyLine(world: World, now: number, { topic = null, alertKey = null }: StoryRoom = {}): Story {
+export function storyLine(
+  world: World,
+  now: number,
+  { topic = null, alertKey = null, receiverPlaces = {} }: StoryRoom = {},
+): Story {
   if (world.host === null) return { tone: 'calm', glyph: 'starting', parts: ['Connecting to the lab.'] };
   const { host } = world;
   if (world.connection === 'lost') return lost(world, now);
   const scene = { host, members: allMembers(host), topic: shownTopic(host, topic)?.topic ?? null, now };
-  return (
-    elsewhere(scene) ?? labNotUp(scene) ?? nobodyRuns(scene) ?? verdictStory(scene, shownVerdict(world, now), alertKey)
-  );
+  const verdict = shownVerdict(world, now);
+  const forecast = alertKey === null ? inboxForecast(scene, verdict, receiverPlaces) : null;
+
+  return elsewhere(scene) ?? labNotUp(scene) ?? nobodyRuns(scene) ?? forecast ?? verdictStory(scene, verdict, alertKey);
+}
+
+/** The members find out that the inbox is broken only when they next send to it. The lab knows at once. */
+function inboxForecast(scene: Scene, { state, cause }: Verdict, places: ListedReceivers['places']): Story | null {
+  const { host, now } = scene;
+  const looksWell = state === 'good' || state === 'degraded';
+  if (!looksWell || host.exercise !== undefined) return null;
+
+  const hasOtherReceivers = Object.keys(places).some((place) => place !== 'inbox');
+  if (hasOtherReceivers && places['inbox'] === undefined) return null;
+
+  const refusals = host.members.filter(({ process }) => process === 'running').map(({ name }) => refusalOf(host, name));
+  const [refusal] = refusals;
+  if (!refusal || refusals.includes(null)) return null;
+
+  // An alert that is overdue or has failed has its own story.
+  const { kind } = alertFlow(host, now);
+  if (kind === 'turn' || kind === 'waiting' || kind === 'undelivered') return null;
+
+  const lead = hasOtherReceivers ? 'Some alerts will fail' : 'The next alert will fail';
+  const parts = [strong(`${lead}: the inbox ${inboxState(refusal)}.`), ' The members don’t know yet.'];
+  if (cause === null) return wrong('undelivered', parts);
+
+  const trouble = aboutMembers.has(cause.code) ? troubleStory(scene) : null;
+  return wrong('undelivered', sentences([parts, trouble?.parts ?? [cause.headline]], []));
 }
 
 function verdictStory(scene: Scene, { state, words, cause, problems, quiet }: Verdict, alertKey: string | null): Story {
@@ -55,7 +91,7 @@ function verdictStory(scene: Scene, { state, words, cause, problems, quiet }: Ve
   const head = [strong(`${words}.`)];
   // Originals tell nothing of gossip or of single alerts.
   if (host.connection?.lacks.includes('alerts') === true)
-    return { ...look, parts: [...head, ` ${cause?.headline ?? ''}`] };
+    return { ...look, parts: [...head, ` ${cause === null ? '' : causeHeadline(cause, host)}`] };
   const [flow, chosen] = [alertFlow(host, now), shownAlert(host, alertKey, now)];
   const news = chosen ?? flowStory(host, flow, now);
   // If a missing member stops alerts, the headline says that, and not how gossip stands.
@@ -63,7 +99,7 @@ function verdictStory(scene: Scene, { state, words, cause, problems, quiet }: Ve
   const why: MembersStory =
     cause === null
       ? { ...agreementStory(scene), ...(quiet > 0 && { parts: [quietText({ quiet })] }) }
-      : ((isAboutMembers ? troubleStory(scene) : null) ?? wrong(glyphs[state], [cause.headline]));
+      : ((isAboutMembers ? troubleStory(scene) : null) ?? wrong(glyphs[state], [causeHeadline(cause, host)]));
   if (host.exercise !== undefined) return { ...look, parts: head };
   // A heartbeat is delivered while half a cluster is dead, so on a connection no news stands in for the verdict.
   const isLed = host.connection !== null && chosen === null;

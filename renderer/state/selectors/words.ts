@@ -226,3 +226,7 @@ const ordinalEndings: Partial<Record<Intl.LDMLPluralRule, string>> = { one: 'st'
 export function rankWord(rank: number): string {
   return `${rank + 1}${ordinalEndings[ordinalRules.select(rank + 1)] ?? 'th'}`;
 }
+
+export function pointRateText(rate: number): string {
+  return `${rate > 0 && rate < 10 ? rate.toFixed(1) : figure(rate)} points/s`;
+}

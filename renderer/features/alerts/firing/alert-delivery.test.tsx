@@ -13,7 +13,7 @@ test('lists the handlers of the chosen alert, without a request for every alert 
   await lab.user.keyboard('{Home}{End}'.repeat(4));
   expect(reads() - before).toBeLessThanOrEqual(1);
   await lab.pass(4_500);
-  expect(screen.getByRole('list', { name: 'Handlers' }).textContent).toContain('mail-lead Mail unknown');
+  expect(screen.getByRole('list', { name: 'Handlers' }).textContent).toContain('Mail mail-lead unknown');
 });
 
 test('Send again shows why the member has refused it', async () => {

@@ -3,9 +3,10 @@ import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { deliveryState, type Firing } from '../../../../member/api/firing-account.ts';
 import { forwardingKinds } from '../../../../member/base/history-words.ts';
-import { listed } from '../../../state/selectors/words.ts';
+import { counted, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
+import { Fold } from '../../../ui/fold.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { hasGivenUp } from '../history/entry-words.ts';
@@ -50,6 +51,23 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
         Send again
       </Button>
     );
+
+  const unmatched = reports.filter(({ outcome }) => outcome === 'not-matched');
+  const matched = reports.filter(({ outcome }) => outcome !== 'not-matched');
+  if (matched.length > 0 && matched.every(({ outcome }) => outcome === 'accepted')) states.delete('delivered');
+
+  const handlerItem = (report: HandlerReport): ReactElement => (
+    <HandlerItem
+      key={`${report.id} ${report.member}`}
+      {...report}
+      options={topic?.handlers?.find(({ id }) => id === report.id)?.options}
+      isBad={report.isFailing}
+    >
+      {report.note && <p>{report.note}</p>}
+      {sendAgain(report)}
+    </HandlerItem>
+  );
+
   return (
     <div className="grid gap-1.5">
       {Array.from(states, (one) => (
@@ -66,13 +84,13 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
         </p>
       )}
       <ul aria-label="Handlers" className="grid gap-1.5 empty:hidden">
-        {reports.map((report) => (
-          <HandlerItem key={`${report.id} ${report.member}`} {...report} isBad={report.isFailing}>
-            {report.note && <p>{report.note}</p>}
-            {sendAgain(report)}
-          </HandlerItem>
-        ))}
+        {matched.map(handlerItem)}
       </ul>
+      {unmatched.length > 0 && (
+        <Fold summary={`${counted(unmatched.length, 'handler does', 'handlers do')} not match`}>
+          <ul className="grid gap-1.5">{unmatched.map(handlerItem)}</ul>
+        </Fold>
+      )}
       {!topic?.handlers && !topic?.error && <p className="text-ink-2">Reading the topic’s handlers</p>}
       {topic?.error && <p className="text-ink-2">The topic’s handlers could not be read: {topic.error}</p>}
       {error !== null && <p className="text-ink-2">The history could not be read: {error}</p>}

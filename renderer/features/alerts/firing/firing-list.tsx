@@ -1,21 +1,25 @@
 import { ArrowUp, ChevronDown, ChevronRight, SquareCheck } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
+import { mentionsRule } from '../../../../member/base/rule-name.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
-import { age, counted, figure } from '../../../state/selectors/words.ts';
+import { age, dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openSilence } from '../silences/silence-draft.ts';
+import { alertTitle, shortMessage } from './alert-words.ts';
 import { firingRows, groupKey, inHeldOrder, type FiringRow, type Grouping, type Opening } from './firing-rows.ts';
-import { groupText, stateLooks, stateText } from './state-words.ts';
+import { groupText, shortStateText, stateLooks, stateText } from './state-words.ts';
 import type { AlertActions } from './use-alert-actions.tsx';
+import type { FiringLabels } from './use-firing-labels.ts';
 
 export interface Selection {
   /** The key of the row that the keyboard is on. */
@@ -31,6 +35,7 @@ interface FiringListProps {
   readonly isSearching: boolean;
   readonly hasStates: boolean;
   readonly nameOf: (task: string) => string;
+  readonly labels: FiringLabels;
   readonly selection: Selection;
   readonly onSelect: (selection: Selection) => void;
   /** Called when the user opens an alert. */
@@ -40,7 +45,7 @@ interface FiringListProps {
 }
 
 export function FiringList(props: FiringListProps): ReactElement {
-  const { alerts, unread, grouping, isSearching, hasStates, nameOf, selection, onSelect, onOpen, actions } = props;
+  const { alerts, unread, grouping, isSearching, hasStates, selection, onSelect, onOpen, actions } = props;
   const { chosen, marked } = selection;
   const { isSlim } = useFrame();
   const [openings, setOpenings] = useState<ReadonlyMap<string, Opening>>(new Map());
@@ -105,37 +110,27 @@ export function FiringList(props: FiringListProps): ReactElement {
       <RowGrid
         label="Firing alerts"
         isTree={grouping !== 'none'}
-        columns={`minmax(0,5fr) ${isSlim ? '' : 'minmax(0,5fr)'} ${hasStates ? 'minmax(0,5fr)' : ''} 92px`}
+        columns={gridColumns(layout)}
         head={
           <>
-            <HeadCell className="text-ink-1">Alert, worst first</HeadCell>
+            <HeadCell className="pl-[22px]">Alert, worst first</HeadCell>
             {!isSlim && <HeadCell>Message</HeadCell>}
             {hasStates && <HeadCell>State</HeadCell>}
             <HeadCell className="text-right">Firing for</HeadCell>
           </>
         }
         rows={rows}
-        rowPx={32}
+        rowPx={36}
         chosen={chosen}
         onChoose={choose}
         onKey={onKey}
         propsOf={(row) => ({
           onClick: (event) => (choose(row, event), activate(row)),
-          ...(row.kind === 'group' ? { 'aria-expanded': row.isOpen, className: 'bg-sunken' } : {}),
+          ...(row.kind === 'group' ? { 'aria-expanded': row.isOpen, className: 'min-h-[30px]! bg-backdrop' } : {}),
           ...(marked.has(row.key) ? { 'aria-selected': true, className: 'bg-focus-soft' } : {}),
         })}
       >
-        {(row) =>
-          row.kind === 'more' ? (
-            <Cell className="col-span-full pl-11 text-xs text-ink-2">Show {figure(row.count)} more</Cell>
-          ) : row.kind === 'unread' ? (
-            <UnreadCells of={row} name={nameOf(row.topic)} />
-          ) : row.kind === 'group' ? (
-            <GroupCells row={row} name={nameOf(row.group)} {...layout} />
-          ) : (
-            <AlertCells alert={row.alert} isMarked={marked.has(row.key)} {...layout} />
-          )
-        }
+        {(row) => <RowCells row={row} list={props} {...layout} />}
       </RowGrid>
     </div>
   );
@@ -153,30 +148,56 @@ interface Layout {
   readonly hasStates: boolean;
 }
 
+function gridColumns({ hasMessage, hasStates }: Layout): string {
+  return classes('minmax(0,5fr)', hasMessage && 'minmax(0,8fr)', hasStates && 'minmax(0,5fr)', '56px');
+}
+
+interface CellsProps<Row = FiringRow> extends Layout {
+  readonly row: Row;
+  readonly list: FiringListProps;
+}
+
+function RowCells({ row, ...rest }: CellsProps): ReactElement {
+  switch (row.kind) {
+    case 'more':
+      return <Cell className="col-span-full pl-[22px] text-xs text-ink-2">Show {figure(row.count)} more</Cell>;
+    case 'unread':
+      return <UnreadCells of={row} name={rest.list.nameOf(row.topic)} />;
+    case 'group':
+      return <GroupCells row={row} {...rest} />;
+    case 'alert':
+      return <AlertCells row={row} {...rest} />;
+  }
+}
+
+const twoLines = 'line-clamp-2 whitespace-normal [overflow-wrap:anywhere]';
+
 function GroupCells({
   row,
-  name,
+  list,
   hasMessage,
   hasStates,
-}: Layout & { readonly row: Extract<FiringRow, { kind: 'group' }>; readonly name: string }): ReactElement {
+}: CellsProps<Extract<FiringRow, { kind: 'group' }>>): ReactElement {
   const { alerts, isOpen, group } = row;
+  const name = list.nameOf(taskOfTopic(group) ?? group);
   const oldest = useMemo(() => alerts.reduce((since, { sinceMs }) => Math.min(since, sinceMs), Infinity), [alerts]);
+
   return (
     <>
-      <Cell title={group} className="font-semibold">
-        <Icon of={isOpen ? ChevronDown : ChevronRight} size={14} className="mr-2 inline align-[-2px] text-ink-2" />
-        {name}
-        {name !== group && <span className="ml-2 text-xs font-normal text-ink-2">Chronograf</span>}
+      <Cell title={group} className="flex items-center gap-2 py-1">
+        <Icon of={isOpen ? ChevronDown : ChevronRight} size={14} className="text-ink-2" />
+        <span className={classes(twoLines, 'font-semibold')}>{name}</span>{' '}
+        {alerts.length > 1 && <span className="num text-xs text-ink-2">{figure(alerts.length)}</span>}
       </Cell>
       {hasMessage && (
-        <Cell>
-          <LevelCounts of={alerts} />
+        <Cell className="flex items-center gap-3 text-xs text-ink-2">
+          {!isOpen && <LevelCounts of={alerts} />}
+          {mentionsRule(group) && 'Chronograf'}
+          {list.grouping === 'task' && list.labels.watched(group)}
         </Cell>
       )}
       {hasStates && <Cell className="text-xs text-ink-2">{!isOpen && groupText(alerts)}</Cell>}
-      <Cell className="num text-right text-xs text-ink-2">
-        {hasMessage ? !isOpen && <Age since={oldest} isMost /> : counted(alerts.length, 'alert')}
-      </Cell>
+      <Cell className="num text-right text-xs text-ink-2">{!isOpen && <Age since={oldest} />}</Cell>
     </>
   );
 }
@@ -199,47 +220,61 @@ function UnreadCells({
   );
 }
 
-function Age({ since, isMost = false }: { readonly since: number; readonly isMost?: boolean }): string {
-  const text = age(useNow(1000) - since);
-  return isMost ? `up to ${text.split(' ').slice(0, 2).join(' ')}` : text;
+/** Only the largest unit, such as `3 h`. */
+function Age({ since }: { readonly since: number }): string {
+  return age(useNow(1000) - since)
+    .split(' ')
+    .slice(0, 2)
+    .join(' ');
 }
 
 function AlertCells({
-  alert,
-  isMarked,
+  row: { alert, group },
+  list,
   hasMessage,
   hasStates,
-}: Layout & { readonly alert: Firing; readonly isMarked: boolean }): ReactElement {
-  const now = useNow(1000);
-  const { id, level, message, state, sinceMs } = alert;
+}: CellsProps<Extract<FiringRow, { kind: 'alert' }>>): ReactElement {
+  const now = useNow(5000);
   useReadFirst(alert.topic);
+
+  const { key, id, task, level, message, state, sinceMs } = alert;
+  const [title = id, ...moreTags] = alertTitle(alert);
+  const isUnderItsTask = list.grouping === 'task' || taskOfTopic(group ?? '') === task;
+  const { text, limit } = shortMessage(alert);
   const [icon, ink] = stateLooks[state];
+
   return (
     <>
-      <Cell
-        title={id}
-        className={classes(
-          'flex items-center gap-2',
-          state === 'silenced' || state === 'stale' ? 'text-ink-2' : 'font-[550]',
-        )}
-      >
-        <span className="w-3.5 shrink-0">{isMarked && <Icon of={SquareCheck} size={14} className="text-focus" />}</span>
+      <Cell title={id} className="flex items-center gap-2 py-1.5">
+        {list.selection.marked.has(key) && <Icon of={SquareCheck} size={14} className="text-focus" />}
         <SeverityGlyph of={level} size={14} />
-        <span className="sr-only">{level} </span>
-        <span className="truncate">{id}</span>
+        <span className="sr-only">
+          {level} {title !== id && id}{' '}
+        </span>
+        <span className="min-w-0 text-ink-2">
+          <span className={twoLines}>
+            <b className="font-semibold text-ink-1">{list.nameOf(title)}</b> {moreTags.join(' ')}
+          </span>
+          {!isUnderItsTask && task && <span className="block truncate text-xs">{list.nameOf(task)}</span>}
+        </span>
       </Cell>
       {hasMessage && (
-        <Cell title={message} className="text-xs text-ink-2">
-          {message}
+        <Cell title={message} className="py-1.5">
+          <span className={twoLines}>
+            {text}
+            <span className="text-ink-2">{limit}</span>
+          </span>
         </Cell>
       )}
       {hasStates && (
-        <Cell className={classes('text-xs', ink)}>
-          <Icon of={icon} size={13} className="mr-1.5 inline align-[-2px]" />
-          {stateText(alert, now)}
+        <Cell title={stateText(alert, now)} className={classes('flex items-center gap-1.5 text-xs', ink)}>
+          <Icon of={icon} size={13} />
+          <span className={twoLines}>{shortStateText(alert, list.labels.failingReceiver(alert), now)}</span>
         </Cell>
       )}
-      <Cell className="num text-right text-xs">{age(now - sinceMs)}</Cell>
+      <Cell title={`Since ${dayAndTime(sinceMs, now)}`} className="num text-right text-xs text-ink-2">
+        <Age since={sinceMs} />
+      </Cell>
     </>
   );
 }

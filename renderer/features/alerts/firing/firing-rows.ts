@@ -23,6 +23,8 @@ export type Opening = 'closed' | 'some' | 'all';
 
 const firstRows = 5;
 const mostOpen = 50;
+/** With so few alerts, every group starts open. */
+const fewAlerts = 20;
 
 export function groupOf({ task, topic, tags }: Firing, grouping: Grouping): string {
   if (grouping === 'topic') return topic;
@@ -47,9 +49,10 @@ export function firingRows(
   const waiting = unread.map((one): FiringRow => ({ kind: 'unread', key: groupKey(one.topic), group: null, ...one }));
   if (grouping === 'none') return [...alerts.map((alert) => rowOf(alert, null)), ...waiting];
   const groups = grouped(alerts, (alert) => groupOf(alert, grouping));
+  const areAllOpen = isSearching || groups.size === 1 || alerts.length + unread.length <= fewAlerts;
   const read = Array.from(groups, ([group, own]): readonly FiringRow[] => {
     const isUrgent = own.length <= mostOpen && own.some(({ level }) => level === 'CRITICAL');
-    const opening = openings.get(group) ?? (isUrgent || isSearching || groups.size === 1 ? 'some' : 'closed');
+    const opening = openings.get(group) ?? (isUrgent || areAllOpen ? 'some' : 'closed');
     const shown = opening === 'all' ? own : own.slice(0, opening === 'some' ? firstRows : 0);
     const count = opening === 'some' ? own.length - shown.length : 0;
     return [

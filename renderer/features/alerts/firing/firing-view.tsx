@@ -1,5 +1,5 @@
 /** The alerts that are not OK at the moment, as the members list them. */
-import { CircleCheck, CircleHelp } from 'lucide-react';
+import { ChevronRight, CircleCheck, CircleHelp, RefreshCw } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import {
   filterFiring,
@@ -7,99 +7,134 @@ import {
   searchTexts,
   stateFilters,
   type Firing,
-  type FiringLevel,
   type FiringFilter,
+  type FiringLevel,
 } from '../../../../member/api/firing-account.ts';
-import { countLevels, type UnreadTopic } from '../../../shared/alerts/firing.ts';
-import { firingLevels, LevelCounts } from '../../../shared/alerts/level-counts.tsx';
+import { isFromChronograf, mentionsRule } from '../../../../member/base/rule-name.ts';
+import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useAddress, useCanChange, useLab } from '../../../shared/app/lab-context.tsx';
-import {
-  Choice,
-  countedSegment,
-  FilterBar,
-  greyWhenStale,
-  NoMatches,
-  ReadAge,
-  TroubleLine,
-} from '../../../shared/screen/list-parts.tsx';
-import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { useWantedSearch } from '../../../shared/app/session.ts';
+import { greyWhenStale, NoMatches, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { useRuleNames } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand, showTopicCommand } from '../../../state/selectors/commands.ts';
 import { counted, figure, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
-import { Kbd } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
-import { SeverityGlyph } from '../../../ui/glyphs.tsx';
-import { EmptyPanel, ErrorPanel, Foot, LoadingPanel } from '../../../ui/panels.tsx';
+import { FilterButton, FilterChips, type Facet } from '../../../ui/filter.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
-import { Segmented } from '../../../ui/segmented.tsx';
+import { groupingOptions, levelOptions, stateOptions } from './firing-facets.ts';
 import { FiringInspector } from './firing-inspector.tsx';
 import { FiringList, type Selection } from './firing-list.tsx';
-import { filterUnread } from './firing-rows.ts';
+import { filterUnread, type Grouping } from './firing-rows.ts';
 import { RefusedRecoveries } from './refused-recoveries.tsx';
 import { useAlertActions } from './use-alert-actions.tsx';
-import { isFromChronograf, mentionsRule } from '../../../../member/base/rule-name.ts';
-import { useRuleNames } from '../../../shared/tasks/rule-names.tsx';
+import { useFiringLabels, type FiringLabels } from './use-firing-labels.ts';
 
 const none: readonly Firing[] = [];
 
 export default function FiringView(): ReactElement {
   const firing = useFiring();
-  const { isSlim } = useFrame();
-  const [filter, setFilter] = useState(noFilter);
-  const [wanted, setGrouping] = useState<string | null>(null);
   const alerts = firing.alerts ?? none;
-  const { tasks, groupings } = useMemo(() => choicesOf(alerts), [alerts]);
-  const grouping = wanted ?? (firing.capable.length > 0 ? 'task' : 'topic');
+  const { filter, setFilter, grouping, facets } = useFiringFilter(firing);
+  const labels = useFiringLabels(alerts, firing.capable[0] ?? null);
+
+  const banners = (
+    <>
+      <Trouble firing={firing} labels={labels} onShowFailing={() => setFilter({ ...noFilter, state: 'failing' })} />
+      <RefusedRecoveries lists={firing.lists} />
+      <FilterChips facets={facets} />
+    </>
+  );
+
   return (
     <div className={classes('flex min-h-0 flex-1 flex-col', greyWhenStale)}>
       <ScreenHeader
         title="Alerts"
         counts={useAlertViewCounts()}
-        facts={
-          firing.alerts !== null && (
-            <>
-              <Fact>
-                <FiringAge members={firing.members} />
-              </Fact>
-              {firing.capable.length > 0 && tasks.length > 0 && <Fact>from {counted(tasks.length, 'task')}</Fact>}
-            </>
-          )
-        }
+        facts={firing.alerts !== null && <FiringAge members={firing.members} />}
         actions={
           <>
-            {!isSlim && <Choice label="Group by" value={grouping} options={groupings} onChange={setGrouping} />}
             <SearchField
               label="Search ID, message or tag=value"
               value={filter.text}
               onChange={(text) => setFilter({ ...filter, text })}
-              className="w-64 min-w-20 [&>input]:text-ellipsis"
+              className="w-[250px] min-w-20 [&>input]:text-ellipsis"
             />
+            <FilterButton facets={facets} />
           </>
         }
       />
-      <Trouble firing={firing} onShowFailing={() => setFilter({ ...noFilter, state: 'failing' })} />
-      <RefusedRecoveries lists={firing.lists} />
-      {firing.alerts === null ? (
-        <Unread members={firing.members} />
-      ) : alerts.length > 0 ? (
+      {alerts.length > 0 ? (
         <FiringBody
           firing={firing}
           alerts={alerts}
-          tasks={tasks}
+          labels={labels}
+          banners={banners}
           grouping={grouping}
           filter={filter}
           onFilter={setFilter}
         />
       ) : (
-        <div data-region="canvas" className="min-h-0 flex-1">
-          <EmptyPanel icon={firing.isWhole ? CircleCheck : CircleHelp} title={emptyTitle(firing)} />
-        </div>
+        <>
+          {banners}
+          <NoAlerts firing={firing} />
+        </>
       )}
+    </div>
+  );
+}
+
+function useFiringFilter({ alerts, unreadOpen, capable }: ClusterFiring) {
+  const [filter, setFilter] = useState({ ...noFilter, text: useWantedSearch() });
+  const [chosenGrouping, setGrouping] = useState<Grouping | null>(null);
+  const hasStates = capable.length > 0;
+  const usualGrouping = hasStates ? 'task' : 'topic';
+  const grouping = chosenGrouping ?? usualGrouping;
+
+  const facets = useMemo((): readonly Facet[] => {
+    const read = alerts ?? none;
+    const byLevel: Facet<FiringLevel | null> = {
+      name: 'Level',
+      value: filter.level,
+      defaultValue: null,
+      options: levelOptions([...read, ...unreadOpen]),
+      onChange: (level) => setFilter((before) => ({ ...before, level })),
+    };
+    const byState: Facet<FiringFilter['state']> = {
+      name: 'State',
+      value: filter.state,
+      defaultValue: null,
+      options: stateOptions(read),
+      onChange: (state) => setFilter((before) => ({ ...before, state })),
+    };
+    const groupBy: Facet<Grouping> = {
+      name: 'Group by',
+      value: grouping,
+      defaultValue: usualGrouping,
+      options: groupingOptions(read),
+      onChange: setGrouping,
+    };
+
+    return hasStates ? [byLevel, byState, groupBy] : [byLevel, groupBy];
+  }, [alerts, unreadOpen, filter.level, filter.state, grouping, usualGrouping, hasStates]);
+
+  return { filter, setFilter, grouping, facets };
+}
+
+function NoAlerts({ firing }: { readonly firing: ClusterFiring }): ReactElement {
+  if (firing.alerts === null) return <Unread members={firing.members} />;
+
+  return (
+    <div data-region="canvas" className="min-h-0 flex-1">
+      <EmptyPanel icon={firing.isWhole ? CircleCheck : CircleHelp} title={emptyTitle(firing)} />
     </div>
   );
 }
@@ -108,21 +143,6 @@ function emptyTitle({ isWhole, unreadOpen }: ClusterFiring): string {
   if (isWhole) return 'Nothing is firing';
   const isKnown = unreadOpen.length > 0;
   return isKnown ? 'The alerts that are firing have not been read' : 'It is unknown whether anything is firing';
-}
-
-function choicesOf(alerts: readonly Firing[]) {
-  const [tasks, tags] = [new Set<string>(), new Set<string>()];
-  for (const alert of alerts) {
-    if (alert.task) tasks.add(alert.task);
-    for (const name in alert.tags) tags.add(name);
-  }
-  const groupings = [
-    { value: 'task', name: 'Task' },
-    { value: 'topic', name: 'Topic' },
-    { value: 'none', name: 'Nothing' },
-    ...[...tags].sort().map((name) => ({ value: `tag:${name}`, name: `Tag ${name}` })),
-  ];
-  return { tasks: [...tasks], groupings };
 }
 
 /** The age of the oldest part of the list. */
@@ -154,8 +174,10 @@ function Unread({ members }: { readonly members: readonly string[] }): ReactElem
 
 function Trouble({
   firing,
+  labels,
   onShowFailing,
 }: {
+  readonly labels: FiringLabels;
   readonly firing: ClusterFiring;
   readonly onShowFailing: () => void;
 }): ReactElement | null {
@@ -163,7 +185,7 @@ function Trouble({
   const failing = useMemo(() => alerts?.filter(stateFilters.failing) ?? [], [alerts]);
   if (alerts === null) return null;
   const stranded = alerts.filter(({ state }) => state === 'no-owner').length;
-  const handlers = [...new Set(failing.flatMap(({ failure }) => failure?.handler ?? []))];
+  const handlers = [...new Set(failing.flatMap((alert) => labels.failingReceiver(alert) || []))];
   return (
     <>
       {stranded > 0 && (
@@ -175,16 +197,16 @@ function Trouble({
         </TroubleLine>
       )}
       {failing.length > 0 && (
-        <TroubleLine isBad>
-          <span className="min-w-0 flex-1 truncate">
+        <TroubleLine isBad icon={RefreshCw}>
+          <span className="min-w-0 flex-1" title={failing[0]?.failure?.error}>
             <b className="font-semibold">
               {counted(failing.length, 'alert has', 'alerts have')} not reached{' '}
               {handlers.length > 3 ? counted(handlers.length, 'handler') : listed(handlers)}.
-            </b>{' '}
-            {failing[0]?.failure?.error}
+            </b>
           </span>
-          <Button onClick={onShowFailing}>
+          <Button look="ghost" className="-mr-1 text-xs text-ink-1!" onClick={onShowFailing}>
             {failing.length === 1 ? 'Show it' : `Show these ${figure(failing.length)}`}
+            <Icon of={ChevronRight} size={14} />
           </Button>
         </TroubleLine>
       )}
@@ -219,7 +241,9 @@ function Incomplete({
 interface FiringBodyProps {
   readonly firing: ClusterFiring;
   readonly alerts: readonly Firing[];
-  readonly tasks: readonly string[];
+  readonly labels: FiringLabels;
+  /** Shown above the list, beside the inspector. */
+  readonly banners: ReactElement;
   readonly grouping: string;
   readonly filter: FiringFilter;
   readonly onFilter: (filter: FiringFilter) => void;
@@ -228,7 +252,8 @@ interface FiringBodyProps {
 function FiringBody({
   firing: { capable, lists, unreadOpen },
   alerts,
-  tasks,
+  labels,
+  banners,
   grouping,
   filter,
   onFilter,
@@ -236,27 +261,35 @@ function FiringBody({
   const { isNarrow } = useFrame();
   const members = [...lists.keys()];
   const address = useAddress(members[0] ?? null);
-  const nameOf = useRuleNames(tasks.some(isFromChronograf) || unreadOpen.some(({ topic }) => mentionsRule(topic)));
+  const hasRuleIds = useMemo(() => alerts.some(({ task = '' }) => isFromChronograf(task)), [alerts]);
+  const nameOf = useRuleNames(hasRuleIds || unreadOpen.some(({ topic }) => mentionsRule(topic)));
   const texts = useMemo(() => searchTexts(alerts, nameOf), [alerts, nameOf]);
   const shown = useMemo(() => filterFiring(texts, filter), [texts, filter]);
   const unread = useMemo(() => filterUnread(unreadOpen, filter, nameOf), [unreadOpen, filter, nameOf]);
   const onMoved = useReadWhenMoved(unread.length > 0, filter.text);
   const [selection, setSelection] = useState<Selection>({ chosen: null, marked: new Set() });
-  const [isDrawerOpen, setDrawerOpen] = useState(false);
+  /** Null until the user opens or closes the inspector. It is then shown if there is room. */
+  const [wantsInspector, setWantsInspector] = useState<boolean | null>(null);
   const hasStates = capable.length > 0;
   const offered = useAlertActions(capable);
   const actions = useCanChange() && hasStates ? offered : null;
   const marked = selection.marked.size === 0 ? [] : shown.filter(({ key }) => selection.marked.has(key));
   const alert = shown.find(({ key }) => key === selection.chosen) ?? marked[0] ?? shown[0];
+
+  const closeInspector = (): void => {
+    setWantsInspector(false);
+    document.querySelector<HTMLElement>('[aria-label="Firing alerts"]')?.focus();
+  };
+
   return (
     <div
       data-region="canvas"
       className="relative flex min-h-0 flex-1"
       onScrollCapture={onMoved}
-      onKeyDown={({ key }) => key === 'Escape' && setDrawerOpen(false)}
+      onKeyDown={({ key }) => key === 'Escape' && isNarrow && closeInspector()}
     >
       <div className="flex min-h-0 min-w-0 flex-1 flex-col">
-        <Filters alerts={alerts} unread={unreadOpen} filter={filter} onFilter={onFilter} hasStates={hasStates} />
+        {banners}
         {shown.length + unread.length === 0 ? (
           <NoMatches what="alerts" onClear={() => onFilter(noFilter)} />
         ) : (
@@ -268,29 +301,25 @@ function FiringBody({
             isSearching={filter.text.trim() !== '' || filter.state !== null}
             hasStates={hasStates}
             nameOf={nameOf}
+            labels={labels}
             selection={selection}
             onSelect={setSelection}
-            onOpen={() => setDrawerOpen(true)}
+            onOpen={() => setWantsInspector(true)}
             actions={actions}
           />
         )}
         <OfferCommand
           line={hasStates ? kapacitorCommand(address, 'firing') : showTopicCommand(alert?.topic ?? 'TOPIC')}
         />
-        {actions !== null && !isNarrow && (
-          <Foot>
-            <Kbd>A</Kbd> acknowledge <Kbd>S</Kbd> silence <Kbd>Space</Kbd> select
-          </Foot>
-        )}
       </div>
-      {alert !== undefined && (isDrawerOpen || !isNarrow) && (
+      {alert !== undefined && (wantsInspector ?? !isNarrow) && (
         <FiringInspector
           alert={alert}
           targets={marked.length > 0 ? marked : [alert]}
           members={members}
           hasStates={hasStates}
           actions={actions}
-          onClose={() => setDrawerOpen(false)}
+          onClose={closeInspector}
         />
       )}
       {offered.dialog}
@@ -316,56 +345,4 @@ function useReadWhenMoved(hasUnread: boolean, search: string): () => void {
     return () => clearTimeout(timer.current);
   }, [search, onMoved]);
   return onMoved;
-}
-
-const stateNames = {
-  failing: 'Delivery failing',
-  acknowledged: 'Acknowledged',
-  silenced: 'Silenced',
-  stale: 'Stale',
-} as const;
-
-function Filters({
-  alerts,
-  unread,
-  filter,
-  onFilter,
-  hasStates,
-}: Pick<FiringBodyProps, 'alerts' | 'filter' | 'onFilter'> & {
-  readonly unread: readonly UnreadTopic[];
-  readonly hasStates: boolean;
-}): ReactElement {
-  const levels = useMemo(() => countLevels([...alerts, ...unread]), [alerts, unread]);
-  const states = useMemo(
-    () =>
-      (['failing', 'acknowledged', 'silenced', 'stale'] as const).map((state) =>
-        countedSegment(state, stateNames[state], alerts.filter(stateFilters[state]).length),
-      ),
-    [alerts],
-  );
-  return (
-    <FilterBar>
-      <Segmented<FiringLevel | 'all'>
-        label="Level"
-        value={filter.level ?? 'all'}
-        onChange={(level) => onFilter({ ...filter, level: level === 'all' ? null : level })}
-        className="mr-auto"
-        segments={[
-          countedSegment('all', 'All', alerts.length + unread.length),
-          ...firingLevels.map((level) =>
-            countedSegment(level, level, levels[level], <SeverityGlyph of={level} size={12} />),
-          ),
-        ]}
-      />
-      {hasStates && (
-        <Segmented<keyof typeof stateFilters | 'any'>
-          label="State"
-          isTight
-          value={filter.state ?? 'any'}
-          onChange={(state) => onFilter({ ...filter, state: state === 'any' ? null : state })}
-          segments={[{ value: 'any', label: 'Any state' }, ...states]}
-        />
-      )}
-    </FilterBar>
-  );
 }

@@ -14,7 +14,7 @@ import { levelSpans, type LevelSpan } from './level-spans.ts';
 import type { AlertPast } from './use-alert-past.ts';
 
 const hourMs = 3_600_000;
-const looks = { OK: 'h-0.5 bg-ok', INFO: 'h-1.5 bg-info', WARNING: 'h-2 bg-suspect', CRITICAL: 'h-3 bg-critical' };
+const looks = { OK: 'h-1 bg-line-3', INFO: 'h-2 bg-info', WARNING: 'h-2 bg-suspect-fill', CRITICAL: 'h-2 bg-critical' };
 
 export function LevelChanges({
   alert,
@@ -45,16 +45,16 @@ export function LevelChanges({
   return (
     <Section title="Level changes" note={keeper === null ? 'as seen by the app' : undefined}>
       <LevelBar spans={spans} now={now} />
-      <ul aria-label="Level changes" className="mt-1.5 grid gap-1">
+      <ul aria-label="Level changes" className="mt-1.5 grid gap-2">
         {spans
           .slice(-8)
           .reverse()
           .map(({ level, from, to, end }, index) => (
             <li key={index} className="flex items-center gap-2">
-              <span className="num text-ink-2">{dayAndTime(from, now)}</span>
-              <SeverityGlyph of={level} size={12} /> {level}{' '}
+              <SeverityGlyph of={level} size={13} />
+              <span className="w-16">{level}</span> <span className="num text-ink-3">{dayAndTime(from, now)}</span>{' '}
               <span className="num ml-auto text-ink-2">
-                {end === 'unknown' ? 'end unknown' : `for ${age(to - from)}${end === 'ongoing' ? ' so far' : ''}`}
+                {end === 'unknown' ? 'end unknown' : `${age(to - from)}${end === 'ongoing' ? ' so far' : ''}`}
               </span>
             </li>
           ))}
@@ -70,7 +70,7 @@ function LevelBar({ spans, now }: { readonly spans: readonly LevelSpan[]; readon
   const start = now - hourMs;
   const share = (at: number): number => Math.min(100, Math.max(0, ((at - start) / hourMs) * 100));
   return (
-    <div role="img" aria-label="Levels in the last hour">
+    <div role="img" aria-label="Levels in the last hour" title="Where the line is dotted, the level is unknown.">
       <div className="relative mr-1 flex h-3 items-center">
         <span className="w-full border-t border-dotted border-ink-3" />
         {spans
@@ -79,13 +79,13 @@ function LevelBar({ spans, now }: { readonly spans: readonly LevelSpan[]; readon
             <span
               key={index}
               style={{ left: `${share(from)}%`, width: `${share(to) - share(from)}%` }}
-              className={classes('absolute min-w-1 rounded-[2px]', looks[level])}
+              className={classes('absolute min-w-1.5 rounded-full ring-1 ring-raised', looks[level])}
             />
           ))}
       </div>
       <div className="num mt-0.5 flex justify-between text-2xs text-ink-3">
         <span>{hourMinute(start)}</span>
-        <span>dotted means unknown</span>
+
         <span>now</span>
       </div>
     </div>

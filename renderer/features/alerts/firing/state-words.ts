@@ -44,6 +44,16 @@ export function stateText(alert: Firing, now: number): string {
   });
 }
 
+/** The state in a few words, for a row. `receiver` is the one that fails. */
+export function shortStateText(alert: Firing, receiver: string, now: number): string {
+  const { state, failure, acknowledgement } = alert;
+
+  if (state === 'failing' && failure !== undefined) return `${receiver}: retrying`;
+  if (state === 'given-up') return `${receiver}: failed, no more retries`;
+  if (state === 'acknowledged' && acknowledgement !== undefined) return `Acknowledged by ${acknowledgement.author}`;
+  return stateText(alert, now);
+}
+
 /** Such as `13 acknowledged, 1 silenced`. */
 export function groupText(alerts: readonly Firing[]): string {
   return Object.entries(stateFilters)

@@ -9,7 +9,7 @@ import { isCurrent, type Change } from './level-spans.ts';
 import { seenChanges } from './seen-changes.ts';
 
 /** These reads share the member's budget with the list of alerts. Handlers rarely change. */
-const everyMs = { handlers: 10_000, history: 4_000 };
+const everyMs = { handlers: 12_000, history: 4_000 };
 /** A first read bypasses that budget, and in a busy cluster the alert that is shown changes by itself. */
 const nextTopicAfterMs = 3_000;
 

@@ -13,8 +13,9 @@ import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useAddress, useHost, useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
+import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
 import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
-import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { useResolvedTask } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { viewOf } from '../../../state/selectors/sides.ts';
@@ -28,11 +29,11 @@ import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
 import {
   freshFilter,
   isNarrowed,
+  quoted,
   searchOf,
   toQuery,
-  wholeHistory,
-  quoted,
   unquoted,
+  wholeHistory,
   type HistoryFilter,
 } from './history-filter.ts';
 import { HistoryFilters } from './history-filters.tsx';
@@ -45,7 +46,6 @@ import { RuleSummary } from './rule-summary.tsx';
 import { SeenEntries } from './seen-entries.tsx';
 import { useHistory, useNameOf } from './use-history.ts';
 import { useRaised } from './use-raised.ts';
-import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
 
 /** A search for a word, or over many days, costs every member more, so it is repeated less often. */
 const everyMs = (path: string): number => (/since=\d+h/.test(path) && !path.includes('*') ? 2_000 : 10_000);
@@ -140,15 +140,7 @@ export default function HistoryView(): ReactElement {
       <ScreenHeader
         title="Alerts"
         counts={useAlertViewCounts()}
-        facts={
-          answer !== null &&
-          !filter.isSummary &&
-          why === null && (
-            <Fact>
-              <ReadAge at={answer.at} />
-            </Fact>
-          )
-        }
+        facts={answer !== null && !filter.isSummary && why === null && <ReadAge at={answer.at} />}
         actions={isLab ? <SendTest /> : areOriginals && <ChooseInflux />}
       />
       <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">

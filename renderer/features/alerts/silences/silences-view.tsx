@@ -65,9 +65,7 @@ export default function SilencesView(): ReactElement {
                 <b className="num">{count('upcoming')}</b> upcoming
               </Fact>
               <Fact>{counted(alerts.filter(({ silence }) => silence !== undefined).length, 'alert')} silenced</Fact>
-              <Fact>
-                <ReadAge at={readAt} />
-              </Fact>
+              <ReadAge at={readAt} />
             </>
           )
         }

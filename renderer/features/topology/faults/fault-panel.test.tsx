@@ -1,5 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
+import { verdictOf } from '../../../../electron/contract/verdict/verdict.ts';
+import { storyLine, storyText } from '../../../state/selectors/story.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 
 const toggle = (name: string) => screen.getAllByRole('switch', { name })[0];
@@ -86,4 +88,19 @@ test('in a presentation, keys on a switch never change the step, and the next st
   await user.click(screen.getByRole('button', { name: 'Next step' }));
   await pass(100);
   expect(screen.queryByRole('switch')).toBeNull();
+});
+
+test('the headline says at once that the only receiver is down, while the verdict stays that of the members', async () => {
+  const { user, pass, feed } = await renderLab('topology');
+  await user.click(screen.getByRole('switch', { name: 'Down' }));
+  await pass(200);
+
+  const world = feed.store.getState();
+  const headline = (shown, room = {}) => storyText(storyLine(shown, Date.now(), room));
+  expect(screen.getByRole('status', { name: 'What is happening' }).textContent).toBe(
+    'The next alert will fail: the inbox is down. The members don’t know yet.',
+  );
+  expect(verdictOf(world.host).state).toBe('good');
+  expect(headline(world, { receiverPlaces: { outside: 1 } })).toMatch(/^Alerts can get through/);
+  expect(headline({ ...world, host: { ...world.host, exercise: {} } })).toBe('Alerts can get through.');
 });

@@ -1,3 +1,10 @@
+interface FaultRowProps {
+  readonly row: SwitchRow;
+  readonly board: Switchboard;
+  /** Whether the row is so narrow that it needs shorter words. */
+  readonly isShort: boolean;
+}
+
 /** One fault: its name, its value with the editor for it, and its switch. */
 import { ChevronDown } from 'lucide-react';
 import { Popover } from 'radix-ui';
@@ -11,12 +18,13 @@ import { classes } from '../../../ui/class-names.ts';
 import { copyText } from '../../../ui/clipboard.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { useOverlayPlace } from '../../../ui/overlays.tsx';
+import { Spoken } from '../../../ui/spoken.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { letterOf } from './panel-keys.ts';
 import type { Switchboard, SwitchRow } from './use-switchboard.ts';
 import { ValueFields } from './value-fields.tsx';
 
-export function FaultRow({ row, board }: { readonly row: SwitchRow; readonly board: Switchboard }): ReactElement {
+export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
   const { name, isOn, refusal, pending, error, valueText } = row;
   const id = useId();
   const toggle = useRef<HTMLButtonElement>(null);
@@ -41,10 +49,10 @@ export function FaultRow({ row, board }: { readonly row: SwitchRow; readonly boa
       >
         <label
           htmlFor={id}
-          className={classes('flex h-full flex-1 items-center gap-[9px] px-2 whitespace-nowrap', isOn && 'font-[550]')}
+          className={classes('flex h-full flex-1 items-center gap-[9px] pl-2 whitespace-nowrap', isOn && 'font-[550]')}
         >
           <Icon of={faultIcons[row.id]} className={classes(quietInk, refusal !== null && 'opacity-50')} />
-          {name}
+          {isShort && row.id === 'split' ? <Spoken name={name}>Split</Spoken> : name}
         </label>
         {valueText === null ? (
           <span className={classes('px-1.5 text-xs', quietInk)}>{pending}</span>
@@ -54,11 +62,11 @@ export function FaultRow({ row, board }: { readonly row: SwitchRow; readonly boa
               aria-label={`${name}: ${valueText}`}
               disabled={refusal !== null}
               className={classes(
-                'flex h-6 min-w-0 items-center gap-1 rounded-sm px-1.5 text-xs',
+                'flex h-6 min-w-0 items-center gap-1 rounded-sm pr-0.5 pl-1 text-xs',
                 isOn ? 'text-fault' : 'text-ink-2',
               )}
             >
-              <span className="num truncate">{valueText}</span>
+              <span className="num truncate">{isShort ? withSign(valueText) : valueText}</span>
               <Icon of={ChevronDown} size={12} />
             </Popover.Trigger>
             <Popover.Portal container={place}>
@@ -104,6 +112,11 @@ export function FaultRow({ row, board }: { readonly row: SwitchRow; readonly boa
       )}
     </>
   );
+}
+
+/** Shortens `5 min ahead` to `+5 min`. */
+function withSign(value: string): string {
+  return value.replace(/(.*) ahead$/, '+$1').replace(/(.*) behind$/, '−$1');
 }
 
 async function copyCommand(row: SwitchRow): Promise<void> {

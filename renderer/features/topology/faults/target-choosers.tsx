@@ -81,7 +81,7 @@ export function LinkChooser({ board, link }: { readonly board: Switchboard; read
         };
       });
   return (
-    <span className="flex w-[150px] gap-1.5">
+    <span className="flex w-(--chooser) gap-1.5">
       <Dropdown label="One end of the link" choices={ends(link[0], link[1])} />
       <Dropdown label="Other end of the link" choices={ends(link[1], link[0])} />
     </span>
@@ -100,7 +100,7 @@ function Segments({ label, choices }: ChooserProps): ReactElement {
   return (
     <Segmented
       label={label}
-      className="h-6! w-[150px] p-0! *:flex-1 *:justify-center *:gap-1! *:px-0! *:aria-checked:shadow-[inset_0_0_0_1px_var(--kl-focus)]!"
+      className="h-6! w-(--chooser) p-0! *:flex-1 *:justify-center *:gap-1! *:px-0! *:aria-checked:shadow-[inset_0_0_0_1px_var(--kl-focus)]!"
       value={choices.find(({ isChosen }) => isChosen)?.name ?? ''}
       segments={choices.map((choice) => ({
         value: choice.name,
@@ -135,7 +135,7 @@ function Dropdown({ label, choices }: ChooserProps): ReactElement {
         <button
           type="button"
           aria-label={`${label}: ${chosen?.name ?? ''}`}
-          className="flex h-6 w-[150px] min-w-0 items-center gap-1 rounded-sm bg-raised pr-2 pl-2.5 text-xs font-medium shadow-line hover:bg-overlay"
+          className="flex h-6 w-(--chooser) min-w-0 items-center gap-1 rounded-sm bg-raised pr-1.5 pl-2 text-xs font-medium shadow-line hover:bg-overlay"
         >
           <span className="truncate">{chosen?.short}</span>
           {chosen?.isFaulty === true && bolt}

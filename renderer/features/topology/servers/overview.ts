@@ -1,0 +1,80 @@
+/** Counts the tasks of each database and receiver, and marks those with trouble. This module has no side effects. */
+import { tasksBy, type SurveyedTask } from '../../../../electron/contract/survey.ts';
+import { isTrouble } from '../../../../electron/contract/verdict/problem.ts';
+import type { Verdict } from '../../../../electron/contract/verdict/verdict.ts';
+import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes.ts';
+import { isSending } from '../../../../member/health/routes/route.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import { affectedTasks, starvedBy, stoppedDataCodes, taskCountText } from '../../../state/selectors/problem-words.ts';
+import { counted } from '../../../state/selectors/words.ts';
+
+export interface OverviewTask extends Pick<SurveyedTask, 'id' | 'databases' | 'services'> {
+  /** True if its script or some of its handlers have not been read, so it may have more `services`. */
+  readonly isUnread?: boolean;
+}
+
+export interface OverviewEntry {
+  /** A database with its retention policy, or a kind of handler. */
+  readonly name: string;
+  /** Such as `No data`. Empty if none is known. */
+  readonly trouble: string;
+  /** Such as `27 tasks`. */
+  readonly detail: string;
+}
+
+export function overviewTask(task: ListedTask, wiring: Wiring): OverviewTask {
+  const { outline } = factsOf(task);
+  const routes = routesOf(outline, wiring).filter(({ levels }) => levels.length > 0);
+
+  return {
+    id: task.id,
+    databases: task.dbrps.map(({ db, rp }) => `${db}.${rp}`),
+    services: routes.filter(isSending).map(({ end }) => end.destination.kind),
+    isUnread: outline.known === 'nothing' || routes.some(({ end }) => end.kind === 'unread'),
+  };
+}
+
+export function databaseEntries(
+  tasks: readonly OverviewTask[],
+  { roots, problems }: Pick<Verdict, 'roots' | 'problems'>,
+): readonly OverviewEntry[] {
+  const troubles = problems.filter(isTrouble);
+  const starved = affectedTasks([
+    ...troubles.filter(({ code }) => stoppedDataCodes.has(code)),
+    ...roots.flatMap(starvedBy),
+  ]);
+  const subscriptions = troubles
+    .filter(({ code }) => code.startsWith('subscription-'))
+    .flatMap(({ subjects }) => subjects);
+
+  const entries = tasksBy(tasks, 'databases').map(([name, users]) => {
+    const ids = starved.ids.filter((id) => users.has(id));
+    const isPartial = starved.isPartial && ids.length < users.size;
+    if (ids.length > 0) return { name, trouble: 'No data', detail: `for ${taskCountText({ ids, isPartial })}` };
+
+    if (subscriptions.includes(name)) return { name, trouble: 'Subscription problem', detail: '' };
+    return { name, trouble: '', detail: counted(users.size, 'task') };
+  });
+  return entries.sort(troubledFirst);
+}
+
+/** `troubles` has every kind that is known to be in use, with an empty text if it works. No script names a global handler. */
+export function receiverEntries(
+  tasks: readonly OverviewTask[],
+  troubles: ReadonlyMap<string, string>,
+): readonly OverviewEntry[] {
+  const users = new Map(tasksBy(tasks, 'services'));
+  const isPartial = tasks.some(({ isUnread }) => isUnread);
+
+  const entries = Array.from(new Set([...users.keys(), ...troubles.keys()]), (name) => {
+    const ids = [...(users.get(name) ?? [])];
+    const trouble = troubles.get(name) ?? '';
+    return { name, trouble, detail: ids.length === 0 || trouble !== '' ? '' : taskCountText({ ids, isPartial }) };
+  });
+  return entries.sort(troubledFirst);
+}
+
+function troubledFirst(a: OverviewEntry, b: OverviewEntry): number {
+  return Number(b.trouble !== '') - Number(a.trouble !== '');
+}
