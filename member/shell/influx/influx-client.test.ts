@@ -1,6 +1,7 @@
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
+import { systemClock } from '../time/system-clock.ts';
 import { createInfluxClient } from './influx-client.ts';
 import { influxAuthorization } from './influx-login.ts';
 import { verifyToken } from '../users/jwt.ts';
@@ -140,6 +141,8 @@ test.each([
 );
 
 test('tasks that start together share one CREATE DATABASE and its failure, and a later task sends its own', async () => {
+  const now = vi.spyOn(systemClock, 'nowMs').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
   const sent: (string | null)[] = [];
   const exchange = async ({ url }) => {
     sent.push(new URL(url).searchParams.get('q'));
@@ -154,5 +157,10 @@ test('tasks that start together share one CREATE DATABASE and its failure, and a
   const refused = { message: 'refused', isTransient: true };
   expect(await Promise.all(['a', 'a', 'b'].map(create))).toEqual([refused, refused, null]);
   expect(await create('a')).toBeNull();
+  expect(await create('b')).toBeNull();
   expect(sent).toEqual(['CREATE DATABASE a', 'CREATE DATABASE b', 'CREATE DATABASE a']);
+
+  now.mockReturnValue(1_000);
+  await create('b');
+  expect(sent).toHaveLength(4);
 });
