@@ -62,7 +62,9 @@ function FacetOptions({ facet }: { readonly facet: Facet }): ReactElement {
         >
           <Icon of={Check} size={14} className={classes(value !== facet.value && 'invisible')} />
           <span className="truncate">{name}</span>{' '}
-          <span className="num ml-auto text-xs text-ink-2">{count?.toLocaleString('en-US')}</span>
+          <span className="num ml-auto text-xs text-ink-2">
+            {count?.toLocaleString('en-US').replaceAll(',', '\u202F')}
+          </span>
         </DropdownMenu.RadioItem>
       ))}
     </DropdownMenu.RadioGroup>

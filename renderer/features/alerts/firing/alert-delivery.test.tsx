@@ -1,7 +1,10 @@
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import './firing-view.tsx';
+import { getTask } from '../../../../member/api/routes/tasks.ts';
+import { scriptOf } from '../../../shared/rules/rule-script.ts';
+import { freshRule, withAmount } from '../../../shared/rules/rule.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 
 test('lists the handlers of the chosen alert, without a request for every alert that passes by', async () => {
@@ -100,4 +103,29 @@ test('a refused recovery is shown although nothing is firing, and can be sent ag
   await press('Send again what it refused');
   expect(bodies).toMatchObject([{ topic: 'cpu', handler: 'pager', refused: true }]);
   expect(screen.getByText('Queued 1 alert for pager.')).toBeTruthy();
+});
+
+test('a heading says what its rule watches, and a filter becomes a chip that removes it', async () => {
+  const alert = {
+    topic: 'disks',
+    task: 'disk',
+    id: 'a',
+    level: 'WARNING',
+    message: '',
+    since: '2026-11-25T00:00:00Z',
+    delivery: 'delivered',
+  };
+  const rule = withAmount({ ...freshRule, measurement: 'disk', field: 'used', take: 'max' }, 'warn', 85);
+  const { press } = await answering({
+    '/alerts/firing': { alerts: [alert] },
+    [getTask('disk', ['script']).path]: { id: 'disk', script: scriptOf(rule) },
+  });
+  expect(screen.getByText('highest used')).toBeTruthy();
+
+  await press('Filter');
+  fireEvent.click(screen.getByRole('menuitemradio', { name: 'CRITICAL 0' }));
+  expect(screen.getByText('No matching alerts')).toBeTruthy();
+
+  await press('Remove Level: CRITICAL');
+  expect(screen.getByRole('treegrid')).toBeTruthy();
 });
