@@ -63,7 +63,7 @@ function FacetOptions({ facet }: { readonly facet: Facet }): ReactElement {
           <Icon of={Check} size={14} className={classes(value !== facet.value && 'invisible')} />
           <span className="truncate">{name}</span>{' '}
           <span className="num ml-auto text-xs text-ink-2">
-            {count?.toLocaleString('en-US').replaceAll(',', '\u202F')}
+            {count?.toLocaleString('en-US').replaceAll(',', '\u2009')}
           </span>
         </DropdownMenu.RadioItem>
       ))}
