@@ -265,7 +265,7 @@ function Drawer({ block, data, editing, onClose }: DrawerProps): ReactElement {
       tabIndex={-1}
       data-region="inspector"
       className={classes(
-        'flex w-[min(480px,100%)] shrink-0 flex-col bg-raised outline-none',
+        'flex w-[min(480px,100%)] shrink-0 flex-col bg-canvas outline-none',
         isSlim ? 'absolute inset-y-0 right-0 z-20 shadow-menu' : 'border-l border-line-2',
       )}
     >
