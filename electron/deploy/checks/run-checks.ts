@@ -24,7 +24,7 @@ import { checkGoneSeries } from './gone-checks.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { checkScripts } from './script-checks.ts';
 import { checkSending } from './sending-checks.ts';
-import { tasksAfter } from './stranded.ts';
+import { tasksAfter } from './tasks-after.ts';
 import { runTrials, type TrialOrder } from './trials.ts';
 
 /** The changes with the results of their checks, and all that a `Rollout` needs to carry them out. */

@@ -10,7 +10,7 @@ import type { Loss } from '../../../member/health/routes/reach.ts';
 import { receiverName } from '../../../member/health/routes/route.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { noteCheck, warningCheck, type Change, type ChecksByChange, type Member, type Step } from '../change.ts';
-import { tasksAfter } from '../checks/stranded.ts';
+import { tasksAfter } from '../checks/tasks-after.ts';
 import { affectedTasks, definitionKey, enabledTasks, groupDefinitions, keyOfName, textsIn } from '../definition.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { MemberServices } from '../server/member-services.ts';

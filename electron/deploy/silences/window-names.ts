@@ -2,7 +2,7 @@
 import { findOddSyntax } from '../../../member/base/pattern-syntax.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { namedTask, resolveTaskName, type NamedTask } from '../../../member/base/rule-name.ts';
-import { tasksAfter } from '../checks/stranded.ts';
+import { tasksAfter } from '../checks/tasks-after.ts';
 import type { PlanSource } from '../folder/project-plan.ts';
 import type { Plan } from '../plan.ts';
 

@@ -6,7 +6,7 @@ import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { type Step, errorCheck, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
-import { tasksAfter } from '../checks/stranded.ts';
+import { tasksAfter } from '../checks/tasks-after.ts';
 import { affectedTasks, enabledTasks, groupDefinitions, isHandler } from '../definition.ts';
 import { type Outlined, Outlines, wiringFor } from '../routes/outlines.ts';
 import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts';

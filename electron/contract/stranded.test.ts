@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
+import { outlineOfTask } from '../../member/tasks/outline-task.ts';
 import { strandedBy } from './stranded.ts';
 
 const byHost = `.id('cpu:{{ index .Tags "host" }}')`;

@@ -1,30 +1,18 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
-import type { FiringAlert } from '../../../member/api/firing.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { alertsIn, type IdPart } from '../../../member/health/routes/outline.ts';
-import type { Step } from '../change.ts';
-import { groupDefinitions, isTask } from '../definition.ts';
-import type { Outlined } from '../routes/outlines.ts';
-import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import { isDeepStrictEqual } from 'node:util';
+import type { FiringAlert } from '../../member/api/firing.ts';
+import { taskOfTopic } from '../../member/base/script-topic.ts';
+import { alertsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
+
+interface Outlined {
+  readonly id: string;
+  readonly outline: Outline;
+}
 
 /** How an alert node makes its IDs: from fixed texts, tags and other parts. */
 type IdTemplate = readonly IdPart[];
 
 /** An alert that is not OK. An original doesn't say which task has raised it. */
 export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
-
-/** A member's tasks after its steps. A changed template changes the tasks that use it. */
-export function tasksAfter({ tasks }: Definitions, steps: readonly Step[]): readonly TaskDefinition[] {
-  const wanted = groupDefinitions(steps.flatMap((step) => step.wanted ?? []));
-  const replaced = new Set(steps.flatMap(({ had }) => (isTask(had) ? [had.id] : [])));
-  const scripts = new Map(wanted.templates.map(({ id, script }) => [id, script]));
-  const kept = tasks.filter(({ id }) => !replaced.has(id));
-  return [
-    ...kept.map((task) => ({ ...task, script: scripts.get(task['template-id']) ?? task.script })),
-    ...wanted.tasks,
-  ];
-}
 
 /**
  * The ID of the task that leaves this alert behind, or undefined if none does. `gone` has the versions that stop running,
@@ -53,7 +41,7 @@ export function strandedBy(
 
     const isOldVersionUnread = isSameTask && raiser.outline.known === 'nothing';
     return idsInTopic(task).some((id) => {
-      if (raisingIds.some((old) => isDeepStrictEqual(old, id))) return true;
+      if (raisingIds.some((old) => JSON.stringify(old) === JSON.stringify(id))) return true;
 
       const isExact = id.every((part) => partValue(part, alert) !== undefined);
       return fits(id) && (isExact || isOldVersionUnread);
