@@ -100,7 +100,8 @@ const shots = {
   tasks: [
     'scene=topology&still&screen=tasks',
     async (page) => {
-      await openIfClosed(page, 'inspector');
+      await openScript(page);
+      await page.getByRole('tab', { name: 'Pipeline' }).click();
       await page.getByRole('button', { name: 'alert node' }).click();
       await page.waitForTimeout(1_500);
     },
@@ -108,16 +109,19 @@ const shots = {
   'tasks-error': ['scene=topology&still&screen=tasks', misspell],
   'tasks-define': [
     'scene=topology&still&screen=tasks',
-    (page) => page.getByRole('button', { name: 'Choose members' }).click(),
+    async (page) => {
+      await openScript(page);
+      await chooseInMenu(page, 'Actions for cpu_high', 'Choose members');
+    },
   ],
   'tasks-template': [
     'scene=topology&still&screen=tasks',
-    (page) => page.getByRole('option', { name: /^host_threshold/ }).click(),
+    (page) => page.getByRole('row', { name: /^host_threshold/ }).click(),
   ],
-  try: ['scene=topology&still&screen=tasks', tryScript('Chart')],
+  'tasks-list': ['scene=topology&still&screen=tasks'],
   'try-points': ['scene=topology&still&screen=tasks', tryScript('Points')],
   'try-events': ['scene=topology&still&screen=tasks', tryScript('Events')],
-  'try-lines': ['scene=topology&still&screen=tasks', tryScript('Chart', 'cpu,cpu=cpu-total,host=a usage_idle=5')],
+  'try-lines': ['scene=topology&still&screen=tasks', tryScript('Events', 'cpu,cpu=cpu-total,host=a usage_idle=5')],
   data: [
     'scene=topology&still&screen=data',
     (page) => page.getByRole('button', { name: 'web-03', exact: true }).click(),
@@ -196,14 +200,14 @@ const shots = {
     'scene=define-refused&still&screen=tasks',
     async (page) => {
       await misspell(page);
-      await page.getByRole('button', { name: 'Save on 3 members' }).click();
+      await page.getByRole('button', { name: 'Save', exact: true }).click();
       await page.getByRole('dialog').waitFor();
     },
   ],
   'tasks-tests': [
     'scene=topology&still&screen=tasks',
     async (page) => {
-      await page.getByRole('button', { name: 'Run tests' }).click();
+      await chooseInMenu(page, 'Tests and folder', 'Run tests');
       await page.getByRole('dialog').waitFor();
     },
   ],
@@ -252,11 +256,23 @@ function startLab(ms) {
   };
 }
 
+async function openScript(page) {
+  await page.getByRole('row', { name: /^cpu_high/ }).click();
+  await page.getByRole('tab', { name: 'Script', exact: true }).click();
+  await openIfClosed(page, 'inspector');
+}
+
+async function chooseInMenu(page, button, item) {
+  await page.getByRole('button', { name: button }).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
 function tryScript(view, lines) {
   return async (page) => {
+    await openScript(page);
     const region = page.getByRole('region', { name: 'Try before saving' });
     if (lines !== undefined) {
-      await region.getByRole('radio', { name: 'Pasted lines' }).click();
+      await chooseInMenu(page, 'Test data', 'Pasted lines');
       await region.getByRole('textbox').fill(lines);
     }
     await region.getByRole('radio', { name: view }).click();
@@ -266,6 +282,7 @@ function tryScript(view, lines) {
 }
 
 async function misspell(page) {
+  await openScript(page);
   const editor = page.getByRole('textbox', { name: 'TICKscript of cpu_high' });
   await editor.getByText('measurement', { exact: true }).dblclick();
   await page.keyboard.type('measurment');
@@ -326,6 +343,7 @@ async function makeRule(page) {
 }
 
 async function compareVersions(page) {
+  await openScript(page);
   const editor = page.getByRole('textbox', { name: 'TICKscript of cpu_high' });
   await editor.getByText('20.0', { exact: true }).dblclick();
   await page.keyboard.type('16');

@@ -119,6 +119,7 @@ test('a terminal copies and pastes with its keys and its menu, and keeps Ctrl W'
   await expect.poll(lastRow).toBe('kapacitor-1$ pasted');
 
   await new LabWindow(page, home).goTo('Tasks');
+  await new LabWindow(page, home).tasks.choose('cpu_high');
   await page.locator('.cm-content').click({ button: 'right' });
   await expect.poll(async () => (await menus.jsonValue()).at(-1)).toBe('Cut,Copy,Paste,,Select All');
   x(app, 'key', 'Escape');

@@ -75,7 +75,7 @@ export class LabWindow {
     await expect(this.page.getByRole('main', { name: screen, exact: true })).toBeVisible();
     // A screen reopens with the view that was last shown.
     if (screen === 'Alerts') await this.page.getByRole('tab', { name: 'History' }).click();
-    if (screen === 'Tasks') await this.tasks.showList('narrow');
+    if (screen === 'Tasks') await this.tasks.showList();
   }
 
   async openDock(tab: DockTab): Promise<void> {

@@ -44,13 +44,13 @@ export class OnCall {
   }
 
   async open(screen: string, view: string): Promise<void> {
-    await this.link(screen).click();
+    await (screen === 'Tasks' ? this.openTasks() : this.link(screen).click());
     await this.view(view).click();
   }
 
-  async openTasks(width: 'narrow' | 'table'): Promise<void> {
+  async openTasks(): Promise<void> {
     await this.link('Tasks').click();
-    await new Tasks(this.page).showList(width);
+    await new Tasks(this.page).showList();
   }
 
   link(screen: string): Locator {
@@ -59,10 +59,5 @@ export class OnCall {
 
   view(name: string): Locator {
     return this.page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name });
-  }
-
-  /** A segment of a filter. Its name ends with its count. */
-  segment(name: string, count: number): Locator {
-    return this.page.getByRole('radio', { name: `${name} ${count}`, exact: true });
   }
 }

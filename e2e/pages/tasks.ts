@@ -4,6 +4,9 @@ import { expect, type Locator, type Page } from '@playwright/test';
 export class Tasks {
   readonly page: Page;
   readonly list: Locator;
+  readonly status: Locator;
+  readonly save: Locator;
+  readonly discard: Locator;
   readonly pipeline: Locator;
   /** The error message under the offending line. */
   readonly problem: Locator;
@@ -11,42 +14,51 @@ export class Tasks {
 
   constructor(page: Page) {
     this.page = page;
-    this.list = page.getByRole('listbox', { name: 'Task list' });
+    this.list = page.getByRole('grid', { name: 'Task health' });
+    this.status = page.getByRole('group', { name: 'Status', exact: true });
+    this.save = page.getByRole('main').getByRole('button', { name: 'Save', exact: true });
+    this.discard = page.getByRole('main').getByRole('button', { name: 'Discard', exact: true });
     this.pipeline = page.getByRole('complementary', { name: 'Pipeline' });
     this.problem = page.locator('.cm-problem');
     this.underlined = page.locator('.cm-lintRange-error');
   }
 
   /** Goes there from any view of the screen Tasks. */
-  async showList(width: 'narrow' | 'table'): Promise<void> {
-    const back = this.page.getByRole('button', { name: 'Back to the script' });
-    await back.or(this.page.getByRole('tab', { name: 'Scripts' })).click();
-    const toggle = this.page.getByRole('button', { name: 'Table', exact: true });
-    // The form for a new task hides the list.
-    await expect(toggle.or(this.page.getByRole('textbox', { name: /^(Task|Template) name$/ }))).toBeVisible();
-    if ((await toggle.isVisible()) && (await toggle.getAttribute('aria-pressed')) !== String(width === 'table'))
-      await toggle.click();
+  async showList(): Promise<void> {
+    await this.page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Tasks' }).click();
+    await expect(this.page.getByRole('tab', { name: 'Scripts', selected: true })).toBeVisible();
   }
 
-  /** Saves the rule whose page is open, and goes back to the list. */
+  /** Saves the new rule whose page is open, and goes back to the list. */
   async saveRule(): Promise<void> {
-    await this.page.getByRole('button', { name: 'Save', exact: true }).click();
-    await expect(this.page.getByText('saved', { exact: true })).toBeVisible();
+    await this.save.click();
+    await expect(this.status).toBeVisible();
     await this.page.getByRole('button', { name: 'Back to Tasks' }).click();
+  }
+
+  async show(tab: 'Form' | 'Script' | 'Try' | 'Pipeline'): Promise<void> {
+    await this.page.getByRole('tab', { name: tab, exact: true }).click();
+  }
+
+  async tryOn(data: 'Last 5 min' | 'Pasted lines' | 'Recording'): Promise<void> {
+    await this.page.getByRole('button', { name: /^Test data/ }).click();
+    await this.page.getByRole('menuitem', { name: data }).click();
   }
 
   /** From the script that is open. */
   async openRecordings(): Promise<void> {
-    await this.page.getByRole('radio', { name: 'Recording', exact: true }).click();
+    await this.tryOn('Recording');
     await this.page.getByRole('button', { name: 'Record and compare' }).click();
   }
 
   task(id: string): Locator {
-    return this.list.getByRole('option', { name: new RegExp(`^${id}, `) });
+    return this.list.getByRole('row', { name: new RegExp(`^${id} `) });
   }
 
+  /** Opens a task's script from the list. */
   async choose(id: string): Promise<void> {
     await this.task(id).click();
+    await this.show('Script');
     await expect(this.editor(id)).toBeVisible();
   }
 
@@ -61,7 +73,7 @@ export class Tasks {
     await this.page.keyboard.insertText(script);
   }
 
-  async run(id: string, action: 'Enable' | 'Disable' | 'Reload' | 'Delete'): Promise<void> {
+  async run(id: string, action: 'Enable' | 'Disable' | 'Reload' | 'Databases' | 'Delete'): Promise<void> {
     await this.page.getByRole('button', { name: `Actions for ${id}` }).click();
     await this.page.getByRole('menuitem', { name: action }).click();
   }

@@ -22,6 +22,8 @@ export async function* eachView(page: Page, screens: readonly ScreenName[] = scr
     const link = sidebar.getByRole('link', { name });
     if ((await link.count()) === 0) continue;
     await link.click();
+    // A second click leads from a task's page to the list.
+    if (name === 'Tasks') await link.click();
     await contentShown(page);
     // The Topology screen has no views, so open the inspector's and the dock's tabs instead.
     const tabs = page

@@ -88,8 +88,8 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   for await (const view of eachView(page, ['Tasks', 'Configuration'])) await expectNoViolation(page, view);
   await page.getByRole('tab', { name: 'File' }).click();
   await lab.goTo('Tasks');
-  await lab.tasks.showList('table');
-  await expectNoViolation(page, 'the table of tasks');
+  await lab.tasks.choose('cpu_high');
+  await expectNoViolation(page, 'a task');
   await lab.runFromPalette('backtest', 'Backtest');
   await expectNoViolation(page, 'a backtest');
   await lab.runFromPalette('recordings', 'Recordings');

@@ -125,9 +125,7 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   await open.click();
 
   await page.getByRole('link', { name: 'Tasks' }).click();
-  await expect(
-    page.getByRole('listbox', { name: 'Task list' }).getByRole('option', { name: /cpu_high/ }),
-  ).toBeVisible();
+  await expect(page.getByRole('grid', { name: 'Task health' }).getByRole('row', { name: /cpu_high/ })).toBeVisible();
   await page.getByRole('tab', { name: 'Inbox' }).click();
   const catches = page.getByRole('switch', { name: 'Redirect this lab’s alerts to the inbox' });
   await expect(catches).toBeChecked();

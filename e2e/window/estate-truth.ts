@@ -32,7 +32,12 @@ for (const areOriginals of [false, true]) {
       'Tasks/Differences',
     ];
     for (const [screen = '', view] of views.map((name) => name.split('/'))) {
-      if (view === 'Health' || view === 'Scripts') await onCall.openTasks(view === 'Health' ? 'table' : 'narrow');
+      if (view === 'Health') await onCall.openTasks();
+      else if (view === 'Scripts')
+        await onCall.health
+          .getByRole('row', { name: /^check_/ })
+          .first()
+          .click();
       else await (view === undefined ? onCall.link(screen).click() : onCall.open(screen, view));
       // This view reads everything once, and is at rest after that.
       if (view === 'Differences')
@@ -94,11 +99,12 @@ test('alerts are found, acknowledged, silenced and cleared by keyboard', async (
   });
   await test.step('the table of tasks leads to the broken script', async () => {
     await keys.activate(onCall.link('Tasks'));
-    await expect(onCall.health.getByRole('row').nth(1)).toContainText('usde');
+    await expect(onCall.health.getByRole('row').nth(2)).toContainText('usde');
     await keys.reach(onCall.health);
     await keys.press('Home');
+    await keys.press('ArrowDown');
     await expectNoViolation(page, 'Health');
     await keys.press('Enter');
-    await expect(page.getByLabel('TICKscript of check_007')).toBeVisible();
+    await expect(page.getByRole('textbox', { name: 'field' })).toHaveValue('"usde"');
   });
 });

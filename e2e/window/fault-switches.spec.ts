@@ -70,7 +70,7 @@ test("with the terminals open at 1280 × 720, a member's switches are visible, a
   // An editor keeps its 15 lines too. Once the members notice the fault, its problem would stand above the script.
   await lab.topology.flip('kapacitor-2', 'No data');
   await lab.goTo('Tasks');
-  await lab.tasks.showList('narrow');
+  await lab.tasks.choose('cpu_high');
   await lab.openDock('Terminals');
   const editor = lab.page
     .getByRole('region', { name: /^Script of / })

@@ -46,8 +46,7 @@ test("the guide's commands work as typed, and the map follows each", async ({ fr
   const task = 'kapacitor define cpu -tick samples/cpu_high.tick -dbrp telegraf.autogen; kapacitor enable cpu';
   for (const member of [one, two]) await terminals.type(member, task);
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'Table' }).click();
-  await expect(page.getByText('A task’s problems are hidden in an exercise.').first()).toBeVisible();
+  await expect(page.getByTitle('A task’s problems are hidden in an exercise.').first()).toBeVisible();
   await lab.goTo('Topology');
   await terminals.type(one, `echo '{ topic: cpu-alerts, id: chat, kind: slack }' > handler-file.yml`);
   expect(await terminals.type(one, 'kapacitor define-topic-handler ./handler-file.yml')).toEqual([]);

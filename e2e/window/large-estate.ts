@@ -47,7 +47,7 @@ test('2,500 tasks', async ({ fresh, start }) => {
   await onCall.connect(estate);
   await timed('Health is complete', async () => {
     await onCall.link('Tasks').click();
-    await onCall.segment('All', 2_500).waitFor();
+    await page.getByRole('searchbox', { name: /^Search 2.500 tasks/ }).waitFor();
   });
   await page.waitForTimeout(5_000);
   await expectLightAtRest(page, estate, 'Health', 30);

@@ -22,13 +22,8 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('button', { name: 'Make your own rule' }).click();
   await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('telegraf.autogen.cpu');
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
-  await critical.fill('14');
-  await page.getByRole('button', { name: 'Script', exact: true }).click();
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
-  const script = page.getByRole('region', { name: 'TICKscript of the rule' });
-  await expect(script).toContainText('var crit = 15.0');
-  await expect(script).toContainText('from the form');
   await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(
     /It would (not )?have fired/,
   );
@@ -38,16 +33,16 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await expect(critical).toHaveValue('16');
 
   // What the user types in the script appears in the form, unless the form has no field for it.
-  const typed = ((await script.locator('.cm-line').allTextContents()).join('\n') + '\n').replace(/from the form/g, '');
-  await lab.tasks.write(id, typed.replace('var crit = 16.0', 'var crit = 12.0'));
-  await expect(critical).toHaveValue('12');
+  await lab.tasks.show('Script');
+  const typed = (await lab.tasks.editor(id).locator('.cm-line').allTextContents()).join('\n');
   await lab.tasks.write(id, typed.replace('    |alert()', '    |log()\n    |alert()'));
-  await expect(page.getByText('The form can’t show this script.')).toBeVisible();
-  await page.getByRole('button', { name: 'Back to form' }).click();
-  await expect(script).toContainText('var crit = 12.0');
+  await expect(page.getByRole('tab', { name: 'Form' })).toHaveAccessibleDescription('The form can’t show this script.');
+  await lab.tasks.write(id, typed.replace('var crit = 16.0', 'var crit = 12.0'));
+  await lab.tasks.show('Form');
+  await expect(critical).toHaveValue('12');
 
   await lab.tasks.saveRule();
-  await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
+  await expect(lab.tasks.task(id)).not.toContainText('missing on');
   for (const { api } of await runningMembers(lab.home))
     expect((await kapacitor(api, 'show', id)).stdout).toContain('var crit = 12.0');
   await lab.runFromPalette('raise web-04', 'Raise an alert for web-04');
@@ -56,13 +51,11 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await lab.runFromPalette('end web-04', 'End the alert for web-04');
 
   await lab.goTo('Tasks');
-  await lab.tasks.choose(id);
-  await page.getByRole('button', { name: `Actions for ${id}` }).click();
-  await page.getByRole('menuitem', { name: 'Open as form' }).click();
+  await lab.tasks.task(id).click();
   await expect(critical).toHaveValue('12');
-  await page.getByRole('button', { name: 'Script', exact: true }).click();
   await expect(words).toContainText('Critical when the mean usage_idle of a host');
-  await page.getByRole('button', { name: 'Back to Tasks' }).click();
+  // The next test uses the same name, and must not inherit this alert.
+  await labCommand(lab.home, 'inbox', 'wait', `id=${id}:web-04`, 'level=OK');
 });
 
 test('members accept what the form writes for relative and deadman rules', async ({ lab }) => {
@@ -79,11 +72,13 @@ test('members accept what the form writes for relative and deadman rules', async
     await page.getByRole('combobox', { name: 'Is', exact: true }).selectOption(kind);
     await page.getByRole('textbox', { name: 'Task name' }).fill(id);
     await lab.tasks.saveRule();
-    await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
+    await expect(lab.tasks.task(id)).not.toContainText('missing on');
     const { stdout } = await kapacitor(member?.api ?? '', 'show', id);
     expect(stdout).toContain(`|${node}(`);
     expect(stdout).toMatch(/Executing:\s+true/);
+    await lab.tasks.task(id).click();
     await lab.tasks.run(id, 'Delete');
+    await expect(lab.tasks.list).toBeVisible();
     await expect(lab.tasks.task(id)).toBeHidden();
   }
 });
@@ -117,11 +112,12 @@ stream
   await page.getByRole('combobox', { name: 'Template' }).selectOption(template.id);
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await expect(page.getByRole('status', { name: 'What is missing' })).toHaveText('One value is missing: crit.');
-  const define = page.getByRole('button', { name: 'Save on 3 members' });
+  const define = lab.tasks.save;
   await expect(define).toHaveAttribute('aria-disabled', 'true');
   await page.getByRole('textbox', { name: 'crit' }).fill('12.5');
   await define.click();
-  await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
+  await expect(lab.tasks.status).toBeVisible();
+  await expect(page.getByRole('textbox', { name: 'crit' })).toHaveValue('12.5');
   expect((await kapacitor(members[0]?.api ?? '', 'show', id)).stdout).toMatch(/crit\s+float\s+12.5/);
   for (const { api } of members) {
     await kapacitor(api, 'delete', 'tasks', id);

@@ -25,9 +25,7 @@ test("a connection's numbers are those of the API, also after a reconnect", asyn
       const outline = () =>
         onCall.firing.locator('..').evaluate((frame) => getComputedStyle(frame, '::after').borderLeftWidth);
       await expect.poll(outline).not.toBe('0px');
-      await onCall.openTasks('table');
-      await onCall.health.press('Home');
-      const reads = onCall.health.getByText('telegraf.autogen');
-      await expect.poll(() => reads.evaluate(({ clientWidth }) => clientWidth)).toBeGreaterThan(110);
+      await onCall.openTasks();
+      await expectToFit(onCall.health.getByRole('columnheader'));
     }));
 });

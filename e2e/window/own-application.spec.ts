@@ -60,16 +60,17 @@ test('a pasted script gets what it needs, and Try does not deny what went straig
   await page.getByRole('textbox', { name: 'Task name' }).fill('e2e_orders');
   const alert = `var trigger = stream|from().measurement('orders')|alert().crit(lambda: "n" > 9).topic('cpu-alerts')`;
   await lab.tasks.write('e2e_orders', `${alert}\ntrigger|influxDBOut().create().database('chronograf')`);
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
+  await lab.tasks.save.click();
 
-  await page.getByRole('button', { name: 'telegraf.autogen' }).click();
+  await expect(lab.tasks.status).toBeVisible();
+  await lab.tasks.run('e2e_orders', 'Databases');
   await page.getByRole('textbox', { name: 'Database' }).fill('shop');
   await page.keyboard.press('Enter');
   const task = async () => (await labFetch(`${api}/kapacitor/v1/tasks/e2e_orders`)).json();
   await expect.poll(task).toMatchObject({ executing: true, dbrps: [{ db: 'shop', rp: 'autogen' }] });
 
   const trial = page.getByRole('region', { name: 'Try before saving' });
-  await trial.getByRole('radio', { name: 'Last 5 min' }).click();
+  await lab.tasks.tryOn('Last 5 min');
   await labFetch(`${api}/write?db=shop`, { method: 'POST', body: 'orders n=1' });
   await expect(trial).toContainText('orders has arrived without a retention policy');
   await labFetch(`${api}/write?db=shop&rp=autogen`, { method: 'POST', body: 'orders n=1' });
@@ -99,7 +100,7 @@ test('a new rule reaches Slack from its one page, and is saved as a file', async
   await page.getByRole('button', { name: 'End the alert' }).click();
   await expect(news).toContainText('OK checkout_ms_high:made-up was delivered', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Back to Tasks' }).click();
-  await expect(lab.tasks.task('checkout_ms_high')).toBeVisible();
+  await lab.tasks.task('checkout_ms_high').click();
   const file = info.outputPath('saved.tick');
   await page.getByRole('button', { name: 'Actions for checkout_ms_high' }).click();
   await runningApp.save(file, () => page.getByRole('menuitem', { name: 'Save as file' }).click());

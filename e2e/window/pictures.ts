@@ -104,9 +104,8 @@ test('a lab, for the manual', async ({ fresh }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
   const trial = page.getByRole('region', { name: 'Try before saving' });
-  await trial.getByRole('radio', { name: 'Last 5 min' }).click();
-  await trial.getByRole('radio', { name: 'Chart' }).click();
-  await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/);
+  await lab.tasks.tryOn('Last 5 min');
+  await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/would have fired/);
   await takeForManual(page, 'tasks');
   await ruleForShop(lab);
   await takeForManual(page, 'rule');

@@ -119,7 +119,7 @@ test.afterAll(async () => {
 
 test('a file saved outside reaches all members, and a broken one leaves the last good version running @browser', async () => {
   await new LabWindow(app.page, home).goTo('Tasks');
-  await button('Folder').click();
+  await button('Tests and folder').click();
   await app.openFolder(checkout, () => app.page.getByRole('menuitem', { name: 'Open folder' }).click());
   await expect(file('tasks/room.tick, same on 3 members')).toBeVisible();
   await expect(file('handlers/touch.json, same on 3 members')).toBeVisible();

@@ -23,6 +23,7 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   const { page } = lab;
   const [member] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
+  await lab.tasks.choose('cpu_high');
   await lab.tasks.openRecordings();
   await page.getByRole('button', { name: 'Record the stream' }).click();
   const dialog = page.getByRole('dialog', { name: 'Record data' });
@@ -125,7 +126,7 @@ test('two versions of a script are compared on the same recording: lost, moved a
   // It expects the draft's alerts, so it would fail for whoever runs this lab's tests next.
   rmSync(join(labFolder(lab.home), 'tests'), { recursive: true });
 
-  await lab.tasks.showList('narrow');
+  await page.getByRole('button', { name: 'Back to the script' }).click();
   await lab.tasks.write('cpu_high', script);
   await kapacitor(member?.api ?? '', 'delete', 'recordings', 'e2e_data');
 });

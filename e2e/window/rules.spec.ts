@@ -26,17 +26,18 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
   await expect(page.getByRole('radio', { name: /^disk_full has data/ })).toBeChecked();
   await page.getByRole('textbox', { name: 'Task name' }).fill('var_full');
   await page.getByRole('textbox', { name: 'crit', exact: true }).fill('96');
-  await page.getByRole('button', { name: 'Save on 3 members' }).click();
+  await lab.tasks.save.click();
+  await expect(lab.tasks.status).toBeVisible();
   await expect(lab.tasks.editor('var_full')).toContainText('var crit = 96.0');
   expect(await holds()).toEqual(['default', 'default', 'default']);
 
-  await page.getByRole('button', { name: 'Raise an incident on web-03' }).click();
-  await expect(page.getByRole('group', { name: 'Incident' })).toContainText('the lab shortens hold to 10s');
+  await page.getByRole('button', { name: 'Make it fire' }).click();
+  await expect(page.getByRole('status', { name: 'The made-up alert' })).toContainText('the lab shortens hold to 10s');
   expect(await holds()).toEqual([10e9, 10e9, 10e9]);
   await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=CRITICAL', '--timeout', '60s');
   // This member misses the recovery.
   await labCommand(lab.home, 'fault', 'crash', 'kapacitor-3');
-  await page.getByRole('button', { name: 'End the incident' }).click();
+  await page.getByRole('button', { name: 'End the alert' }).click();
   await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=OK', '--timeout', '60s');
   await labCommand(lab.home, 'fault', 'heal');
   await expect.poll(holds, { timeout: 120_000 }).toEqual(['default', 'default', 'default']);

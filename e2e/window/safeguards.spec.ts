@@ -94,7 +94,7 @@ test('production asks once before a task is redefined, and its tab returns after
       expect(task).toMatchObject({ executing: true, script: expect.stringContaining(measurement) });
     }
   };
-  const define = page.getByRole('button', { name: 'Save on 2 members' });
+  const define = tasks.save;
   const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
   await define.click();
   for (const api of apis)

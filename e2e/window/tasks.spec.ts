@@ -54,18 +54,20 @@ test('lists what `kapacitor list tasks` lists on each member, and follows change
   // With a topic that has no handler, the list would name that problem instead.
   await defineOn(apis.slice(0, 2), script.replace("'rooms'", "'cpu-alerts'"));
   const definedMs = performance.now();
-  await expect(lab.tasks.task(id)).toHaveAccessibleName(`${id}, stream, on kapacitor-1, kapacitor-2, 0 events`);
+  await expect(lab.tasks.task(id)).toContainText('it is missing on kapacitor-3.');
   console.log(`a new task appeared ${Math.round(performance.now() - definedMs)} ms after its command`);
   for (const [index, api] of apis.entries()) {
     const [, ...lines] = (await cli(api, 'list', 'tasks')).trim().split('\n');
     const listed = lines.map((line) => line.split(' ')[0] ?? '').toSorted();
-    const names = await lab.tasks.list.getByRole('option').evaluateAll((rows) => rows.map((row) => row.textContent));
-    const shown = names.filter((name) => new RegExp(`, on [^,]*(, )?.*kapacitor-${index + 1}\\b`).test(name));
-    expect(shown.map((name) => name.split(',')[0]).toSorted()).toEqual(listed);
+    const rows = lab.tasks.list
+      .getByRole('row')
+      .filter({ hasNotText: new RegExp(`missing on .*kapacitor-${index + 1}|Template`) });
+    const shown = await rows.locator('[role=gridcell][title]:first-child').allTextContents();
+    expect(shown.toSorted()).toEqual(listed);
   }
 
   await cli(apis[0] ?? '', 'disable', id);
-  await expect(lab.tasks.task(id)).toHaveAccessibleName(/differs on [12]/);
+  await expect(lab.tasks.task(id)).toContainText(/kapacitor-[12] has another version/);
 });
 
 test('underlines an error where `kapacitor define` finds it, in plain words, and completes words', async ({ lab }) => {
@@ -91,7 +93,7 @@ test('underlines an error where `kapacitor define` finds it, in plain words, and
     await lab.tasks.editor(id).getByText('from', { exact: true }).hover();
     await expect(lab.page.getByText('Selects the points that a stream task reads.')).toBeVisible({ timeout: 3_000 });
   }).toPass({ timeout: 30_000 });
-  await lab.page.getByRole('button', { name: 'Discard changes' }).click();
+  await lab.tasks.discard.click();
 });
 
 test('shows the figures of `kapacitor show` at each node', async ({ lab }) => {
@@ -99,6 +101,7 @@ test('shows the figures of `kapacitor show` at each node', async ({ lab }) => {
   await defineOn(apis);
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
+  await lab.tasks.show('Pipeline');
   await expect(lab.tasks.node('alert')).toBeVisible();
   const lines = [
     'room,floor=first celsius=35 1000000000',
@@ -126,7 +129,7 @@ test('defines a task on several members, says who refused, and repeats only that
   await lab.tasks.choose(id);
   await lab.tasks.write(id, script.replace('30.0', '32.0'));
   await labCommand(lab.home, 'fault', 'stop', 'kapacitor-3');
-  await lab.page.getByRole('button', { name: 'Save on 3 members' }).click();
+  await lab.tasks.save.click();
   const dialog = lab.page.getByRole('dialog', { name: `Save ${id} on members` });
   await expect(dialog).toContainText('Two of three members accepted the script.');
   await expect(dialog.getByRole('checkbox', { name: 'kapacitor-1' })).toBeDisabled();
@@ -151,9 +154,10 @@ test('the command of a button does the same in a terminal, and deleting can be u
   const [, words = ''] = new RegExp(`kapacitor (-url \\S+ disable ${id})`).exec(line) ?? [];
   await lab.page.keyboard.press('Escape');
   expect((await run('member/kapacitor.js', words.split(' '))).code).toBe(0);
-  await expect(lab.tasks.task(id)).toHaveAccessibleName(/, disabled$/);
+  await expect(lab.tasks.status).toContainText('Disabled');
 
   await lab.tasks.run(id, 'Delete');
+  await expect(lab.tasks.list).toBeVisible();
   await expect(lab.tasks.task(id)).toBeHidden();
   await lab.note(`${id} was deleted from kapacitor-1.`).getByRole('button', { name: 'Undo' }).click();
   await expect(lab.tasks.task(id)).toBeVisible();

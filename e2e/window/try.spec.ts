@@ -31,13 +31,13 @@ test('shows the points after every node and the alerts of pasted lines, without 
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
   const panel = lab.page.getByRole('region', { name: 'Try before saving' });
-  await panel.getByRole('radio', { name: 'Pasted lines' }).click();
+  await lab.tasks.tryOn('Pasted lines');
   await panel
     .getByRole('textbox')
     .fill('room,floor=first celsius=35 1000000000\nroom,floor=first celsius=20 2000000000');
   await lab.tasks.write(id, script);
   const outcome = panel.getByRole('status', { name: 'Trial run result' });
-  await expect(outcome).toHaveText('2 events would fire: CRITICAL, OK.');
+  await expect(outcome).toHaveText(/^It would have fired once, for room:nil at /);
   await panel.getByRole('radio', { name: 'Points' }).click();
   for (const [node, text] of [
     ['from1', /celsius.*35.*20/],
@@ -47,10 +47,10 @@ test('shows the points after every node and the alerts of pasted lines, without 
     await expect(panel.getByRole('region', { name: `Points of ${node}` })).toHaveText(text);
   }
   await panel.getByRole('radio', { name: 'Events' }).click();
-  await expect(panel.getByRole('row', { name: /CRITICAL room:nil .*topic rooms/ })).toBeVisible();
+  await expect(panel.getByTitle('room:nil goes to topic rooms')).toHaveText([/CRITICAL$/, /OK$/]);
 
   expect(await tasksOn(apis)).toEqual(before);
-  await lab.page.getByRole('button', { name: 'Discard changes' }).click();
+  await lab.tasks.discard.click();
 });
 
 test('shows on the last five minutes what a hot host would cause', async ({ lab }) => {
@@ -58,33 +58,35 @@ test('shows on the last five minutes what a hot host would cause', async ({ lab 
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
   const panel = lab.page.getByRole('region', { name: 'Try before saving' });
-  await panel.getByRole('radio', { name: 'Last 5 min' }).click();
-  await panel.getByRole('radio', { name: 'Chart' }).click();
-  await expect(panel.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/, {
-    timeout: 40_000,
-  });
+  await lab.tasks.tryOn('Last 5 min');
+  await expect(panel.getByRole('status', { name: 'Trial run result' })).toHaveText(
+    /would have fired .*(web-03|alert IDs)/,
+    {
+      timeout: 40_000,
+    },
+  );
   await expect(panel.getByRole('img', { name: 'idle and the events that would fire' })).toContainText('web-03');
   await labCommand(lab.home, 'fault', 'incident', 'web-03', 'none');
-  console.log(`a try took ${await panel.getByTitle('How long the run took').textContent()}`);
 });
 
 test('stops a script that never ends, and then tries the next one', async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
   const panel = lab.page.getByRole('region', { name: 'Try before saving' });
-  await panel.getByRole('radio', { name: 'Pasted lines' }).click();
+  await lab.tasks.tryOn('Pasted lines');
   await panel.getByRole('textbox').fill('room celsius=35 1000000000\nroom celsius=20 2000000000');
   const outcome = panel.getByRole('status', { name: 'Trial run result' });
   await lab.tasks.write(id, 'stream|from()|deadman(0.0, 1u)');
   await expect(outcome).toHaveText(/^Stopped: /);
   await lab.tasks.write(id, script);
-  await expect(outcome).toHaveText('2 events would fire: CRITICAL, OK.');
-  await lab.page.getByRole('button', { name: 'Discard changes' }).click();
+  await expect(outcome).toHaveText(/^It would have fired once, for room:nil at /);
+  await lab.tasks.discard.click();
 });
 
 test('runs all tests that are saved in the lab, and shows the command that does the same', async ({ lab }) => {
   await lab.goTo('Tasks');
-  await lab.page.getByRole('button', { name: 'Run tests' }).click();
+  await lab.page.getByRole('button', { name: 'Tests and folder' }).click();
+  await lab.page.getByRole('menuitem', { name: 'Run tests' }).click();
   const dialog = lab.page.getByRole('dialog', { name: 'Script tests' });
   await expect(dialog.getByRole('status')).toHaveText(/^All \d+ tests passed\.$/);
   await expect(dialog).toContainText('samples/cpu_high');
@@ -99,7 +101,7 @@ test("warns of a series that doesn't give what it seems to say", async ({ lab })
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
   const panel = lab.page.getByRole('region', { name: 'Try before saving' });
-  await panel.getByRole('radio', { name: 'Pasted lines' }).click();
+  await lab.tasks.tryOn('Pasted lines');
   await panel.getByRole('textbox').fill('cpu,cpu=cpu-total,host=a usage_idle: 80 to 4 over 2m, 80');
   await expect(panel.getByText('this ramp stops one point short of 4')).toBeVisible();
 });

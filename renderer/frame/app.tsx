@@ -6,11 +6,9 @@ import { ConnectionDetail } from '../features/connections/connection-detail.tsx'
 import { HomeScreen } from '../features/home/home-screen.tsx';
 import { StartingScreen } from '../features/home/starting-screen.tsx';
 import { Manual } from '../features/manual/manual.tsx';
-import { LoadingPanel } from '../ui/panels.tsx';
-import { Notes } from '../ui/toasts.tsx';
-import { useNow } from '../ui/use-now.ts';
-import { useSize } from '../ui/use-size.ts';
+import { OpenQuestion } from '../features/tasks/life/questions.tsx';
 import { followAppearance } from '../shared/app/appearance.ts';
+import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import {
   FrameContext,
   lowBelow,
@@ -20,13 +18,17 @@ import {
   useFrame,
   type Frame,
 } from '../shared/app/frame-context.tsx';
+import { LabProvider, useHost, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
+import { session, useSession } from '../shared/app/session.ts';
+import { LoadingPanel } from '../ui/panels.tsx';
+import { Notes } from '../ui/toasts.tsx';
+import { useNow } from '../ui/use-now.ts';
+import { useSize } from '../ui/use-size.ts';
 import { ConfirmDialog } from './confirm-dialog.tsx';
 import { useDesktopMenu } from './desktop-menu.ts';
 import { KeyTable } from './key-table.tsx';
 import { LabFrame } from './lab-frame.tsx';
 import { LoginLimits } from './login-limits.tsx';
-import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
-import { LabProvider, useHost, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { Palette } from './palette/palette.tsx';
 import { Presenter } from './presenter/presenter.tsx';
 import { RemoveDialog } from './remove-dialog.tsx';
@@ -37,7 +39,6 @@ import { TitleBar } from './title-bar.tsx';
 import { useKeys } from './use-keys.ts';
 import { useRest } from './use-rest.ts';
 import { useStirTopic } from './use-stir-topic.ts';
-import { session, useSession } from '../shared/app/session.ts';
 
 export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
   // The theme and the text size must apply before any component measures itself, or the page would jump.
@@ -122,6 +123,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
         <Manual />
         <RemoveDialog />
         <StopDialog />
+        <OpenQuestion />
         <ConfirmDialog />
       </>
     );
@@ -145,6 +147,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       <Manual />
       <RemoveDialog />
       <StopDialog />
+      <OpenQuestion />
       <ConfirmDialog />
     </div>
   );

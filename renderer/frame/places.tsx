@@ -27,11 +27,10 @@ import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { TimelinePane } from '../features/timeline/timeline-pane.tsx';
 import { TimelineTools } from '../features/timeline/timeline-tools.tsx';
 import { TopologyScreen } from '../features/topology/topology-screen.tsx';
-import { useNewTask } from '../shared/rules/new-task.ts';
-import type { DockTab, Screen, Session } from '../shared/app/session.ts';
+import { useSession, type DockTab, type Screen, type Session } from '../shared/app/session.ts';
 import { FolderDialog } from '../shared/project/folder-dialog.tsx';
 import { useProject } from '../shared/project/use-project.ts';
-import { useIsTaskTable } from '../shared/tasks/table-toggle.tsx';
+import { useNewTask } from '../shared/rules/new-task.ts';
 
 /** Screens with an editor load when they are first opened, because CodeMirror is large. */
 const ConfigurationScreen = lazy(() => import('../features/configuration/configuration-screen.tsx'));
@@ -54,16 +53,16 @@ const DataScreen = lazy(() => import('../features/data/data-screen.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
 const TroubleshootingScreen = lazy(() => import('../features/troubleshooting/troubleshooting-screen.tsx'));
 const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
-const NewTaskScreen = lazy(() => import('../features/new-task/new-task-screen.tsx'));
 const RecordingsScreen = lazy(() => import('../features/recordings/recordings-screen.tsx'));
 
-/** The editor for a new task replaces the Tasks screen until the user defines or discards the task. */
+/** A lab that follows a folder shows its files first. */
 function Scripts(): ReactElement {
   const isNew = useNewTask()?.isShown === true;
-  const [project, isTable] = [useProject(), useIsTaskTable()];
+  const project = useProject();
+  const isFolderHidden = useSession((state) => state.isFolderHidden);
   return (
     <>
-      {isNew ? <NewTaskScreen /> : project && !isTable ? <ProjectScreen project={project} /> : <TasksScreen />}
+      {project && !isNew && !isFolderHidden ? <ProjectScreen project={project} /> : <TasksScreen />}
       <FolderDialog />
     </>
   );

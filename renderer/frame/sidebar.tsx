@@ -11,6 +11,7 @@ import { useFrame } from '../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { goTo, openConnection, select, session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
+import { openTaskList } from '../shared/rules/new-task.ts';
 import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
@@ -160,7 +161,8 @@ function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly n
         aria-current={isOn ? 'page' : undefined}
         onClick={(event) => {
           event.preventDefault();
-          goTo(screen.id);
+          if (isOn && screen.id === 'tasks') openTaskList();
+          else goTo(screen.id);
         }}
         className={classes(isNarrow ? railLink : link, isOn && 'bg-press font-medium text-ink-1 hover:bg-press')}
       >

@@ -8,7 +8,7 @@ import { aTask } from '../testing/fake-tasks.ts';
 import { renderLab } from '../testing/render-lab.tsx';
 
 test('"No handler" leads to a new handler for the task’s topic, and back', async () => {
-  const { host, user, pass } = await renderLab('topics', { screen: 'tasks', isTaskTable: false });
+  const { host, user, pass } = await renderLab('topics', { screen: 'tasks', task: 'queue_long' });
   const script = "stream|from()|alert().topic('queues')";
   const health = [{ state: 'unwired', cause: 'unheard', text: 'the topic queues has no handler' }];
   host.options.api['GET /tasks'] = () => ({ tasks: [aTask('queue_long', { script, health })] });

@@ -11,6 +11,8 @@ const click = (text: string): boolean => fireEvent.click(screen.getByText(text))
 test('Try leads to a backtest of its task and to the recordings, and back', async () => {
   const lab = await renderLab('topology', { screen: 'tasks', task: 'deadman_hosts' });
   await lab.pass(100);
+  click('Script');
+  fireEvent.keyDown(screen.getByLabelText('Test data: Last 5 min'), { key: 'Enter' });
   click('Backtest');
   await lab.pass(500);
   expect(screen.getByText('Draft').parentElement?.textContent).toContain('deadman_hosts');

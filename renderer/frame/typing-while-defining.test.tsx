@@ -2,14 +2,13 @@ import { EditorView } from '@codemirror/view';
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { present } from '../../member/base/assert.ts';
-// These screens are lazy-loaded. Importing them here makes them open immediately.
-import '../features/new-task/new-task-screen.tsx';
+// This screen is lazy-loaded. Importing it here makes it open immediately.
 import '../features/tasks/tasks-screen.tsx';
 import { openNewTask } from '../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../testing/render-lab.tsx';
 
 async function tasks(): Promise<RenderedLab> {
-  const lab = await renderLab('topology', { screen: 'tasks', views: { tasks: 'scripts' } });
+  const lab = await renderLab('topology', { screen: 'tasks', task: 'cpu_high' });
   await lab.pass(100);
   return lab;
 }
@@ -24,7 +23,7 @@ async function typeWhileDefining(lab: RenderedLab, label: string | RegExp): Prom
   };
   await type('// sent\n');
   const answer = lab.holdAnswers('api.change');
-  fireEvent.click(present(screen.getAllByText('Save on 3 members').at(-1), 'no button'));
+  fireEvent.click(present(screen.getAllByText('Save').at(-1), 'no button'));
   await lab.pass(100);
   await type('// typed later\n');
   answer();
@@ -35,8 +34,7 @@ test('what is typed while a task is being defined stays a draft of the new scrip
   const lab = await tasks();
   await typeWhileDefining(lab, 'TICKscript of cpu_high');
   expect(editorOf('TICKscript of cpu_high').state.doc.toString()).toMatch(/^\/\/ typed later\n\/\/ sent\n/);
-  expect(screen.getByText('edited')).toBeTruthy();
-  fireEvent.click(screen.getByLabelText('Discard changes'));
+  fireEvent.click(screen.getByText('Discard'));
   expect(editorOf('TICKscript of cpu_high').state.doc.toString()).toMatch(/^\/\/ sent\n/);
 });
 
@@ -46,6 +44,6 @@ test('what is typed while a new task is being defined becomes a draft of that ta
   await lab.pass(500);
   await typeWhileDefining(lab, /^TICKscript of /);
   expect(editorOf('TICKscript of fresh').state.doc.toString()).toMatch(/^\/\/ typed later\n\/\/ sent\n/);
-  fireEvent.click(screen.getByLabelText('Discard changes'));
+  fireEvent.click(screen.getByText('Discard'));
   expect(editorOf('TICKscript of fresh').state.doc.toString()).toMatch(/^\/\/ sent\n/);
 });

@@ -135,6 +135,14 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
             strokeLinejoin="round"
           />
         ))}
+      {series.map(
+        ({ name, points: [first, second] }) =>
+          // A single value makes no line.
+          second === undefined &&
+          typeof first?.value === 'number' && (
+            <circle key={name} cx={scale.x(first.at)} cy={scale.y(first.value)} r={2.5} fill="var(--kl-ink-1)" />
+          ),
+      )}
       {gutter > 0 ? (
         <EndNames series={series} scale={scale} limits={limits} room={gutter} />
       ) : (

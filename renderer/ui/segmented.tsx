@@ -9,6 +9,8 @@ interface Segment<V extends string> {
   readonly name?: string;
   /** The tooltip for a segment that shows only an icon. */
   readonly title?: string;
+  /** Disables the segment, and is its tooltip. */
+  readonly whyOff?: string | null;
 }
 
 interface SegmentedProps<V extends string> {
@@ -49,7 +51,7 @@ export function Segmented<V extends string>({
     event.preventDefault();
     const index = segments.findIndex((segment) => segment.value === value);
     const next = segments[(index + step + segments.length) % segments.length];
-    if (next === undefined) return;
+    if (next === undefined || next.whyOff) return;
     onChange(next.value);
     group.current?.querySelector<HTMLElement>(`[data-value="${next.value}"]`)?.focus();
   };
@@ -73,11 +75,12 @@ export function Segmented<V extends string>({
           data-value={segment.value}
           {...{ [areTabs ? 'aria-selected' : 'aria-checked']: segment.value === value }}
           tabIndex={segment.value === value ? 0 : -1}
-          title={segment.title}
-          aria-disabled={isOff || undefined}
-          onClick={isOff ? undefined : () => onChange(segment.value)}
+          title={segment.whyOff ?? segment.title}
+          aria-disabled={isOff || Boolean(segment.whyOff) || undefined}
+          onClick={isOff || segment.whyOff ? undefined : () => onChange(segment.value)}
           className={classes(
             'flex items-center gap-1.5 rounded-[4px] text-xs font-medium whitespace-nowrap',
+            Boolean(segment.whyOff) && 'opacity-50',
             isTight ? 'px-2' : 'px-2.5',
             segment.value === value
               ? 'bg-overlay text-ink-1 shadow-[0_0_0_1px_var(--kl-line-2),0_1px_2px_rgb(0_0_0/.12)]'

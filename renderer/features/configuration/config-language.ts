@@ -74,6 +74,7 @@ const help = hoverTooltip((view, position) => {
   const { field, key } = option;
   return {
     pos: entry.from,
+    above: true,
     create: () => {
       const dom = document.createElement('div');
       dom.className = 'cm-option-help';

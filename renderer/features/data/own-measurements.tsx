@@ -11,16 +11,16 @@ import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
-import { isRule, openAsForm, openRuleFor } from '../../shared/rules/new-task.ts';
+import { openRuleFor } from '../../shared/rules/new-task.ts';
 import { readerOf } from '../../shared/tasks/script-sources.ts';
 import { counted, dayAndTime, figure, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { useNow } from '../../ui/use-now.ts';
+import { VisibleRows } from '../../ui/visible-rows.tsx';
 import { card, columns, details, LatestPoints, ListTitle, RowToggle, Sparkline } from './data-parts.tsx';
 import { SideSection } from './side-section.tsx';
 import { nameOfTask, useEnabledTasks } from './unfed-tasks.tsx';
-import { VisibleRows } from '../../ui/visible-rows.tsx';
 
 interface OwnData {
   /** Points that were written straight to a member have no `latest`. */
@@ -186,13 +186,11 @@ const valueText = (value: number): string =>
 
 function ReaderLink({ task }: { readonly task: ListedTask }): ReactElement {
   // The rule's page would drop a task's vars and its template.
-  const isPlain = (): boolean =>
-    !task['template-id'] && Object.keys(task.vars ?? {}).length === 0 && isRule(task.script);
   return (
     <button
       type="button"
       className="min-h-6 max-w-full truncate underline underline-offset-[3px] hover:text-ink-1"
-      onClick={() => (isPlain() ? openAsForm(task) : openTask(task.id))}
+      onClick={() => openTask(task.id)}
     >
       {nameOfTask(task)}
     </button>

@@ -1,6 +1,6 @@
 /** The live counts shown at the end of script lines. */
 import { figure, percent } from '../../state/selectors/words.ts';
-import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import type { ScriptNodes } from './editor/script-nodes.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import type { Pipeline, PipelineNode } from './pipeline-figures.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
-import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import { ScriptNodes } from './editor/script-nodes.ts';
 import { lineFigures } from './line-figures.ts';
 import { pipelineOf, rateOf, shortTime, summaryOf, withSample, type Sample } from './pipeline-figures.ts';
 import { layoutOf, nodeHeight } from './pipeline-layout.ts';

@@ -1,7 +1,7 @@
 /** A running task's nodes and their statistics, as `kapacitor show` prints them, for one or more members. */
 import { formatExpression } from '../../../member/tick/syntax/printer.ts';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
-import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import type { ScriptNodes } from './editor/script-nodes.ts';
 import { figure, listed, percent } from '../../state/selectors/words.ts';
 
 export interface PipelineNode {

@@ -2,12 +2,12 @@
 import { Info, TriangleAlert } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
-import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import type { ScriptNodes } from './editor/script-nodes.ts';
 import { varsOf } from '../../shared/tickscript/script-vars.ts';
-import { whySilent, type Silence } from '../../shared/tickscript/why-silent.ts';
+import { whySilent, type Silence } from './try/why-silent.ts';
 import { useTryData } from '../../shared/try/try-data.ts';
 import { useTryChoice } from '../../shared/try/try-choice.tsx';
-import { useUnseenData } from '../../shared/try/unseen-data.ts';
+import { useUnseenData } from './try/unseen-data.ts';
 import { useTry } from '../../shared/try/use-try.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

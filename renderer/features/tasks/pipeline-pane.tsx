@@ -1,29 +1,29 @@
 import { Clock, PanelRightClose } from 'lucide-react';
 import { useMemo, useRef, type ReactElement, type ReactNode } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { setInspector } from '../../shared/app/use-inspector.ts';
-import { age, counted, figure, numberOf } from '../../state/selectors/words.ts';
+import { age, counted, dayAndTime, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { SeverityGlyph, StatusGlyph, type SeverityShape } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
+import type { ScriptNodes } from './editor/script-nodes.ts';
+import type { HealthRow } from './health/use-health.ts';
 import { shortTime, type PipelineNode } from './pipeline-figures.ts';
-import { PipelineNotes } from './pipeline-notes.tsx';
 import { layoutOf } from './pipeline-layout.ts';
-import { heldPoints } from './task-costs.ts';
+import { PipelineNotes } from './pipeline-notes.tsx';
 import { PipelinePicture } from './pipeline-picture.tsx';
+import { heldPoints } from './task-costs.ts';
 import type { TaskRow } from './task-rows.ts';
 import type { LivePipeline } from './use-pipeline.ts';
 
 interface PipelinePaneProps {
-  /** Shown instead of the title. */
-  readonly head?: ReactNode;
   readonly row: TaskRow;
   readonly live: LivePipeline | null;
   readonly script: ScriptNodes;
@@ -36,19 +36,9 @@ interface PipelinePaneProps {
   readonly onNode: (node: string | null) => void;
 }
 
-export function PipelinePane({
-  head,
-  row,
-  live,
-  script,
-  isEdited,
-  member,
-  onMember,
-  node,
-  onNode,
-}: PipelinePaneProps): ReactElement {
+/** The pipeline beside a project's file. */
+export function PipelinePane({ head, ...props }: PipelinePaneProps & { readonly head: ReactNode }): ReactElement {
   const { isNarrow } = useFrame();
-  const chosen = live?.pipeline.nodes.find(({ name }) => name === node);
   return (
     <aside
       aria-label="Pipeline"
@@ -61,21 +51,9 @@ export function PipelinePane({
       )}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 px-3.5">
-        {head ?? <h2 className="font-semibold">Pipeline</h2>}
-        {head === undefined && <State row={row} live={live} />}
+        {head}
         <span className="ml-auto flex items-center gap-1.5">
-          {row.holders.length > 1 && (
-            <Segmented
-              label="Statistics from"
-              isTight
-              value={member ?? ''}
-              onChange={(name) => onMember(name === '' ? null : name)}
-              segments={[
-                ...row.holders.map((name) => ({ value: name, name, label: numberOf(name) })),
-                { value: '', label: 'Sum' },
-              ]}
-            />
-          )}
+          <MemberChoice {...props} />
           <Button
             look="ghost"
             bare
@@ -85,6 +63,54 @@ export function PipelinePane({
           />
         </span>
       </div>
+      <PipelineBody {...props} />
+    </aside>
+  );
+}
+
+/** The pipeline on a task's page. */
+export function TaskPipeline(props: PipelinePaneProps & { readonly row: HealthRow }): ReactElement {
+  const { source, model, errors } = props.row;
+  const facts = [
+    source,
+    ...model.dbrps.map(({ db, rp }) => `${db}.${rp}`),
+    model.modified !== undefined && `saved ${dayAndTime(Date.parse(model.modified), wallNow())}`,
+    errors !== null && counted(errors, 'error'),
+  ];
+
+  return (
+    <>
+      <div className="flex shrink-0 flex-wrap items-center justify-between gap-1.5 border-b border-line-1 px-4 py-2">
+        <State row={props.row} live={props.live} />
+        <MemberChoice {...props} />
+        <p className="basis-full text-xs wrap-anywhere text-ink-2">{facts.filter(Boolean).join(' · ')}</p>
+      </div>
+      <PipelineBody {...props} />
+    </>
+  );
+}
+
+function MemberChoice({ row, member, onMember }: PipelinePaneProps): ReactElement | null {
+  if (row.holders.length < 2) return null;
+  return (
+    <Segmented
+      label="Statistics from"
+      isTight
+      value={member ?? ''}
+      onChange={(name) => onMember(name === '' ? null : name)}
+      segments={[
+        ...row.holders.map((name) => ({ value: name, name, label: numberOf(name) })),
+        { value: '', label: 'Sum' },
+      ]}
+    />
+  );
+}
+
+function PipelineBody({ row, live, script, isEdited, member, node, onNode }: PipelinePaneProps): ReactElement {
+  const chosen = live?.pipeline.nodes.find(({ name }) => name === node);
+  return (
+    <>
+      {' '}
       {live === null ? (
         <LoadingPanel what="Reading the pipeline" />
       ) : (
@@ -102,7 +128,7 @@ export function PipelinePane({
           <PipelineNotes row={row} live={live} script={script} isEdited={isEdited} onNode={onNode} />
         </div>
       )}
-    </aside>
+    </>
   );
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import { ScriptNodes } from './editor/script-nodes.ts';
 import { costWarnings, growthOf, heldPoints, withReading, type SeriesReading } from './task-costs.ts';
 
 const readings = (counts: readonly number[]): readonly SeriesReading[] =>

@@ -1,6 +1,6 @@
 /** Works out a pipeline node's resource usage, and warns if it is too high. */
 import { parseDuration } from '../../../member/tick/text/duration.ts';
-import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
+import type { ScriptNode } from './editor/script-nodes.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { PipelineNode } from './pipeline-figures.ts';
 

@@ -79,8 +79,3 @@ function rowOf<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item
     differing: [...versions].filter(([, item]) => versionOf(item) !== model).map(([member]) => member),
   };
 }
-
-/** False while one of the members lacks it or has another version, as even a shared one may for a while. */
-export function isAlike({ holders, differing }: Row<unknown>, members: readonly string[]): boolean {
-  return differing.length === 0 && members.every((name) => holders.includes(name));
-}

@@ -1,7 +1,5 @@
 import { cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { keptAlerts } from '../../../electron/contract/apply-change.ts';
-import { anAlert } from '../../../electron/contract/testing/states.ts';
 import { present } from '../../../member/base/assert.ts';
 import { ok } from '../../../member/base/result.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
@@ -11,32 +9,44 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 import './tasks-screen.tsx';
 
 async function tasks(scene = 'topology'): Promise<RenderedLab> {
-  const lab = await renderLab(scene, { screen: 'tasks', isTaskTable: false });
+  const lab = await renderLab(scene, { screen: 'tasks' });
   await lab.pass(100);
   return lab;
 }
 
 // Searches by text instead of by role. With an editor on the screen, searching by role takes seconds.
-const option = (name: RegExp): HTMLElement => screen.getByText(name, { selector: '[role=option] > .sr-only' });
+function row(id: string): HTMLElement | null {
+  const back = screen.queryByLabelText('Back to Tasks');
+  if (back !== null) fireEvent.click(back);
+  return screen.queryByText(id, { selector: '[role=gridcell] > span' })?.closest('[role=row]') ?? null;
+}
+
+async function open(lab: RenderedLab, id: string): Promise<void> {
+  fireEvent.click(row(id));
+  await lab.pass(50);
+}
+
 const click = (text: string): boolean => fireEvent.click(present(screen.getAllByText(text).at(-1), text));
 const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.state.commands.map(({ line }) => line);
 
 async function act(lab: RenderedLab, id: string, action: string): Promise<void> {
-  fireEvent.click(option(new RegExp(`^${id}`)));
+  await open(lab, id);
   fireEvent.keyDown(screen.getByLabelText(`Actions for ${id}`), { key: 'Enter' });
+  click(action);
+  await lab.pass(200);
+  if (screen.queryByLabelText(/^(Open alerts|Alerts that may stay open)$/) === null) return;
+
+  for (const keep of screen.queryAllByText(/^Keep (it|them) open/)) fireEvent.click(keep);
   click(action);
   await lab.pass(200);
 }
 
 test('lists the tasks of all members, who has them and where they differ', async () => {
   await tasks();
-  expect(screen.getAllByText(/./, { selector: '[role=option] > .sr-only' }).map((row) => row.textContent)).toEqual([
-    expect.stringMatching(/^cpu_high, stream, on kapacitor-1, kapacitor-2, kapacitor-3, \d+ events$/),
-    expect.stringMatching(/^cpu_inline, /),
-    'deadman_hosts, stream, on kapacitor-1, kapacitor-2, kapacitor-3, differs on 3',
-    'disk_forecast, batch, on kapacitor-1, disabled',
-    'host_threshold, template, on kapacitor-1, kapacitor-2, kapacitor-3, stream',
-  ]);
+  expect(row('deadman_hosts').textContent).toContain('kapacitor-3 has another version.');
+  expect(row('disk_forecast').textContent).toContain('it is missing on kapacitor-2 and kapacitor-3.');
+  expect(row('host_threshold').textContent).toBe('host_thresholdTemplate');
+  fireEvent.click(row('cpu_high'));
   expect(screen.getByLabelText('TICKscript of cpu_high').textContent).toContain('var warn = 20.0');
 });
 
@@ -60,7 +70,7 @@ test('Reload, and Undo after Disable, leave the task disabled where it was disab
     command: 'disable',
   } as const;
   await lab.host.bridge.request('api.change', { member: 'kapacitor-3', ...disable });
-  await lab.pass(1_100);
+  await lab.pass(1_200);
   await act(lab, 'cpu_high', 'Reload');
   await act(lab, 'cpu_high', 'Disable');
   click('Undo');
@@ -88,9 +98,9 @@ test('production asks once for all commands of a reload, and asks again for the 
 
 test('says so if the only member does not accept a script', async () => {
   const lab = await tasks();
-  fireEvent.click(option(/^disk_forecast/));
+  await open(lab, 'disk_forecast');
   lab.host.crash('kapacitor-1');
-  click('Save on kapacitor-1');
+  click('Save');
   await lab.pass(200);
   expect(screen.getByText(/This member did not accept the script/)).toBeTruthy();
 });
@@ -98,16 +108,16 @@ test('says so if the only member does not accept a script', async () => {
 test('a deleted task can be restored as it was on each member', async () => {
   const lab = await tasks();
   await act(lab, 'deadman_hosts', 'Delete');
-  expect(screen.queryByText(/^deadman_hosts, /)).toBeNull();
+  expect(row('deadman_hosts')).toBeNull();
   click('Undo');
   await lab.pass(200);
-  expect(option(/^deadman_hosts.* differs on 3$/)).toBeTruthy();
+  expect(row('deadman_hosts').textContent).toContain('kapacitor-3 has another version.');
 });
 
 test('a template is defined again as a template', async () => {
   const lab = await tasks();
-  fireEvent.click(option(/^host_threshold/));
-  click('Save on 3 members');
+  await open(lab, 'host_threshold');
+  click('Save');
   await lab.pass(200);
   expect(commands(lab).at(-1)).toBe(
     'kapacitor -url http://127.0.0.1:19098 define-template host_threshold -tick host_threshold.tick',
@@ -116,9 +126,10 @@ test('a template is defined again as a template', async () => {
 
 test('after a failure, only the member that failed is asked again', async () => {
   const lab = await tasks();
+  await open(lab, 'cpu_high');
   lab.host.crash('kapacitor-3');
   await lab.pass(100);
-  click('Save on 3 members');
+  click('Save');
   await lab.pass(100);
   const dialog = screen.getByRole('dialog', { hidden: true });
   expect(dialog.textContent).toContain('Two of three members accepted the script. The other one was not changed.');
@@ -138,17 +149,23 @@ test('after a failure, only the member that failed is asked again', async () => 
 });
 
 test('a read-only connection shows scripts and figures, and offers no change', async () => {
-  const lab = await renderLab('remote', { screen: 'tasks', isTaskTable: false });
+  const lab = await renderLab('remote', { screen: 'tasks', task: 'cpu_high' });
   await lab.pass(100);
   const editor = screen.getByLabelText('TICKscript of cpu_high');
   expect(editor.getAttribute('aria-readonly')).toBe('true');
-  expect(screen.queryByText('Save on 3 members')).toBeNull();
-  expect(screen.queryByLabelText('Actions for cpu_high')).toBeNull();
+  expect(screen.queryByText('Save')).toBeNull();
+  expect(screen.queryByLabelText('Rename')).toBeNull();
+  fireEvent.keyDown(screen.getByLabelText('Actions for cpu_high'), { key: 'Enter' });
+  expect(Array.from(document.querySelectorAll('[role=menuitem]'), (item) => item.textContent)).toEqual([
+    'Backtest',
+    'Save as file',
+  ]);
 });
 
 test("the sum of all members shows its age if it includes a silent member's last figures", async () => {
   const lab = await tasks();
-  fireEvent.click(option(/^cpu_high/));
+  await open(lab, 'cpu_high');
+  click('Pipeline');
   click('Sum');
   await lab.pass(1_100);
   const pipeline = within(screen.getByLabelText('Pipeline'));
@@ -168,6 +185,8 @@ test('the sidebar counts the tasks of all members, and follows a change', async 
 
 test('explains why a filter drops points', async () => {
   const lab = await tasks();
+  await open(lab, 'cpu_high');
+  click('Pipeline');
   await lab.pass(200);
   expect(document.querySelector('[role=note]')?.textContent).toBe(
     `from drops 80 % of its input. It only passes cpu points where "cpu" == 'cpu-total'.`,
@@ -184,44 +203,32 @@ test('a new task can start from a template', async () => {
   discardNewTask();
 });
 
-test('in a small window, the list stays beside the script, and the outcome of Try is short', async () => {
-  const lab = await renderLab('topology', { screen: 'tasks' }, { width: 788, height: 538 });
-  await lab.pass(1_000);
-  expect(document.querySelector('[data-region=canvas] > div')?.classList).not.toContain('flex-col');
-  expect(screen.getByLabelText('Trial run result').textContent).toMatch(/^\d+ events would fire\.$/);
-});
-
-test('takes the count of events from the members, and not from the events that it has seen', async () => {
-  const { feed, host, pass } = await tasks();
-  const alerts = Array.from({ length: keptAlerts }, (_, index) => anAlert({ key: String(index), task: 'cpu_high' }));
-  feed.live.setState({ host: { ...host.cluster.state, alerts } });
-  await pass(1);
-  expect(option(/^cpu_high/).textContent).toMatch(/, 12 events$/);
-});
-
-test('the list names a task’s problem, also above its script, and widens to a table', async () => {
+test('a task’s page names its problem, and Back restores the search and the row', async () => {
   const lab = await tasks();
-  fireEvent.click(option(/^deadman_hosts/));
+  fireEvent.change(screen.getByLabelText('Search 4 tasks'), { target: { value: 'dead' } });
+  await open(lab, 'deadman_hosts');
   expect(screen.getByLabelText('Problems').textContent).toContain(
     'Differs between members: kapacitor-3 has another version.',
   );
-  click('Table');
-  await lab.pass(100);
-  expect(screen.getByLabelText('Task health').textContent).toContain('kapacitor-3 has another version.');
+  expect(row('deadman_hosts').getAttribute('aria-selected')).toBe('true');
+  expect(row('cpu_high')).toBeNull();
+  expect(document.activeElement).toBe(screen.getByLabelText('Task health'));
 });
 
 test('while one member is slow to list its tasks, nothing offers a change that would skip it', async () => {
-  const lab = await renderLab('topology', { screen: 'settings', isTaskTable: false });
+  const lab = await renderLab('topology', { screen: 'settings' });
   const answer = lab.holdAnswers('api.read', 'kapacitor-2');
   fireEvent.click(screen.getByRole('link', { name: 'Tasks' }));
   await lab.pass(500);
   expect(screen.getByText('still reading 1 member')).toBeTruthy();
-  click('Reading kapacitor-2…');
+  await open(lab, 'cpu_high');
+  click('Save');
+  await lab.pass(100);
   await act(lab, 'cpu_high', 'Disable');
   expect(lab.asked()).not.toContain('api.change');
   answer();
   await lab.pass(100);
-  expect(screen.getAllByText('Save on 3 members')).not.toEqual([]);
+  expect(screen.getByText('Save').title).toMatch(/^Save on kapacitor-1, kapacitor-2 and kapacitor-3/);
 });
 
 /** Every member answers that it shares these tasks, and with `refusal` to each change. */
@@ -256,15 +263,14 @@ test('shows a shared task once, writes it to one member, and gives the reason fo
       .slice(before)
       .map((line) => line.replace(/^kapacitor -url \S+:(\d+) (\w+).*/, '$1 $2'));
   };
-  expect(option(/^cpu_high/).textContent).toMatch(/^cpu_high, stream, shared, /);
-  expect(screen.queryByLabelText('Choose members')).toBeNull();
-  expect(await sentBy(() => click('Save on all members'))).toEqual(['19092 define', '19092 disable', '19092 enable']);
+  await open(lab, 'cpu_high');
+  expect(await sentBy(() => click('Save on all'))).toEqual(['19092 define', '19092 disable', '19092 enable']);
   screen.getByText('cpu_high is saved on all members.');
   expect(await sentBy(() => act(lab, 'cpu_high', 'Disable'))).toEqual(['19092 disable']);
   expect(await sentBy(() => click('Undo'))).toEqual(['19092 enable']);
 
   // This one is not shared yet, so the list still shows where it differs.
-  expect(option(/^deadman_hosts/).textContent).toContain('differs on 3');
+  expect(row('deadman_hosts').textContent).toContain('kapacitor-3 has another version.');
   expect(await sentBy(() => act(lab, 'deadman_hosts', 'Delete'))).toEqual(['19092 delete']);
   screen.getByText('deadman_hosts was deleted from all members.');
 
@@ -281,8 +287,8 @@ test('shows a shared task once, writes it to one member, and gives the reason fo
   screen.getByText('cpu_high was reloaded on kapacitor-1, and the other members follow once they are reached.');
 
   state.refusal = 'this member reaches 1 of 3 members';
-  fireEvent.click(option(/^cpu_high/));
-  await sentBy(() => click('Save on all members'));
+  await open(lab, 'cpu_high');
+  await sentBy(() => click('Save on all'));
   screen.getByText('kapacitor-1 did not save cpu_high.');
   screen.getByText(state.refusal);
 });

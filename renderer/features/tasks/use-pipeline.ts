@@ -17,10 +17,8 @@ export interface LivePipeline {
   readonly isRunning: boolean;
 }
 
-const everyMs = 1_000;
-
-/** A task's pipeline on these members, updated every second. Null until one of them has responded. */
-export function usePipeline(id: string, members: readonly string[]): LivePipeline | null {
+/** A task's pipeline on these members. Null until one of them has responded. */
+export function usePipeline(id: string, members: readonly string[], everyMs = 1_000): LivePipeline | null {
   const details = useEachLive(members, getTaskDetail(id), { everyMs });
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);

@@ -4,18 +4,18 @@
  */
 import { FileCode2, FolderOpen, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
 import { useMemo } from 'react';
+import { useTaskActions, type TaskActions } from '../../features/tasks/life/use-task-actions.ts';
 import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';
-import { useTaskActions, type TaskActions } from '../../features/tasks/use-task-actions.ts';
 import { useCatalogs } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { presentHost, useCanChange, useIsPast, useLab } from '../../shared/app/lab-context.tsx';
-import { changeNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { openTask, useSession } from '../../shared/app/session.ts';
+import { chooseFolder } from '../../shared/project/use-project.ts';
+import { openNewTask } from '../../shared/rules/new-task.ts';
+import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
-import { chooseFolder } from '../../shared/project/use-project.ts';
-import { factsOf } from '../../shared/tasks/task-facts.ts';
 
 /**
  * The polling interval is deliberately long, so that tasks are effectively fetched once. Otherwise a refresh could move
@@ -48,12 +48,6 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     const member = host.members.find(({ name }) => name === holders[0]);
     return (...words) => kapacitorCommand(member, ...words, id);
   };
-  const hasDraft = useNewTask() !== null;
-  const show = (id: string): void => {
-    // The new-task form would hide the selected task, so close the form. Its draft is kept.
-    if (hasDraft) changeNewTask({ isShown: false });
-    openTask(id);
-  };
   const shown = rows.map((row): PaletteEntry => ({
     id: `task.show.${row.id}`,
     group: 'Tasks',
@@ -61,7 +55,7 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     title: factsOf(row.model).name,
     detail: `${row.model.type} task, ${row.model.status}${factsOf(row.model).name === row.id ? '' : `, ${row.id}`}`,
     command: commandFor(row)('show'),
-    run: () => show(row.id),
+    run: () => openTask(row.id),
   }));
   if (!hasTasks || !canChange) return shown;
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.

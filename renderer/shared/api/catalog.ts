@@ -105,7 +105,7 @@ export async function readCatalog(reading: Reading, before: Catalog | null): Pro
 /** Changes made in a terminal must appear within two seconds, unless there are very many tasks. */
 export const catalogs = new SharedSource<Catalog>({
   read: readCatalog,
-  everyMs: (value) => Math.max(1_000, 2 * (value?.tasks.length ?? 0)),
+  everyMs: (value) => Math.max(1_100, 3 * (value?.tasks.length ?? 0)),
 });
 
 export function useCatalogs(members: readonly string[]): ReadonlyMap<string, Catalog> {

@@ -40,7 +40,12 @@ export function useMemberApi(): MemberApi {
   return useMemo(() => memberApi(bridge, () => feed.store.getState().host), [bridge, feed]);
 }
 
-export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => HostState | null = () => null): MemberApi {
+/** `confirm` asks the user. An action of several steps that has asked beforehand passes its answer instead. */
+export function memberApi(
+  bridge: Pick<LabBridge, 'request'>,
+  hostOf: () => HostState | null = () => null,
+  confirm = confirmation,
+): MemberApi {
   return {
     async read(member, request) {
       const answer = await bridge.request('api.read', { member, path: request.path });
@@ -48,7 +53,7 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
     },
     async change<T>(member: string, ...changes: readonly ApiChange<T>[]) {
       const asked = changes.filter(needsConfirmation).map(({ command, saves }) => ({ member, command, saves }));
-      const confirmed = await confirmation(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
+      const confirmed = await confirm(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
       if (confirmed === null) return err(notConfirmed);
       let last: Result<T | null, HostError> = ok(null);
       for (const change of changes) {

@@ -5,10 +5,11 @@
  */
 import { useEffect, useMemo } from 'react';
 import { z } from 'zod';
-import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
-import { session, useSession } from './session.ts';
+import { createStore } from 'zustand/vanilla';
+import { useServiceDrafts } from '../services/service-drafts.ts';
 import type { DraftStore } from './persist-drafts.ts';
+import { session, useSession } from './session.ts';
 
 export interface Draft {
   readonly text: string;
@@ -51,9 +52,14 @@ export const textDrafts: DraftStore<Draft> = {
 
 /** Reports how many drafts would be lost with the page, whenever a draft changes. */
 export function followUnsaved(report: (count: number) => void): void {
-  drafts.subscribe((all) =>
-    report(Object.values(all).filter(({ text, base, isKept }) => !isKept && text !== base).length),
-  );
+  const count = (): void => {
+    const texts = Object.values(drafts.getState()).filter(({ text, base, isKept }) => !isKept && text !== base);
+    const services = Object.values(useServiceDrafts.getState()).filter((entered) => entered !== undefined);
+    report(texts.length + services.length);
+  };
+
+  drafts.subscribe(count);
+  useServiceDrafts.subscribe(count);
 }
 
 /** All drafts of the cluster on screen, by name. */

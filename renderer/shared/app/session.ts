@@ -57,10 +57,10 @@ export interface Session {
   readonly topic: string | null;
   /** Whether a connection's map shows `topic`. It opens on all topics. */
   readonly isTopicOnMap: boolean;
-  /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
+  /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). Null shows the list. */
   readonly task: string | null;
-  /** Whether the task list fills the screen. Null until the user has chosen. */
-  readonly isTaskTable: boolean | null;
+  /** True if a lab that follows a folder shows the members' tasks instead of the folder's files. */
+  readonly isFolderHidden: boolean;
   readonly dockTab: DockTab;
   /** The height of the open dock, per dock tab. The Terminals tab takes all the height that the map does not need. */
   readonly dockHeights: Readonly<Record<DockTab, number>>;
@@ -128,7 +128,7 @@ export const freshSession: Session = {
   topic: null,
   isTopicOnMap: false,
   task: null,
-  isTaskTable: null,
+  isFolderHidden: false,
   dockTab: 'timeline',
   dockHeights: { timeline: 213, inbox: 213, terminals: dockLimits.largest, logs: 300, commands: 213 },
   isDockMaximised: false,
@@ -304,7 +304,7 @@ export function openNewHandler(topic: string): void {
 }
 
 export function openScripts(): void {
-  session.setState({ isTaskTable: false });
+  session.setState({ isFolderHidden: false });
   goTo('tasks', 'scripts');
 }
 
@@ -322,7 +322,7 @@ const tabKeys = [
   'topic',
   'isTopicOnMap',
   'task',
-  'isTaskTable',
+  'isFolderHidden',
   'dockTab',
   'isDockMaximised',
   'panes',

@@ -10,29 +10,12 @@ import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { ButtonMenu } from '../../ui/menu.tsx';
 import { showNote } from '../../ui/toasts.tsx';
-import { useHost, useIsLab, useLab } from '../app/lab-context.tsx';
-import { chooseFolder, fileDraftName, useFolderDialog, useProject } from './use-project.ts';
 import { moveDrafts } from '../app/drafts.ts';
+import { useHost, useLab } from '../app/lab-context.tsx';
+import { fileDraftName, useFolderDialog, useProject } from './use-project.ts';
 
 /** The button in the header of a cluster that follows no folder. */
-export function FolderButton(): ReactElement {
-  const isLab = useIsLab();
-  const open = { name: 'Open folder', icon: FolderOpen, run: () => chooseFolder('open') };
-  const items = [
-    ...(isLab ? [open] : []),
-    { name: 'Export as a folder', icon: FolderOutput, run: () => chooseFolder('export') },
-  ];
-  return (
-    <ButtonMenu
-      label="Folder"
-      groups={[items]}
-      trigger={<Button bare icon={FolderOpen} aria-label="Folder" title="Open or export a folder" />}
-    />
-  );
-}
-
 export function FolderDialog(): ReactElement | null {
   const { purpose, picked } = useFolderDialog();
   const { bridge } = useLab();

@@ -35,6 +35,11 @@ export function useProject(): ProjectState | null | undefined {
 export const fileDraftName = ({ dir }: Pick<ProjectState, 'dir'>, path: string): string => `file ${dir}/${path}`;
 
 export const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+/** The file that defines a task, if there is one. */
+export function taskFile(project: ProjectState | null | undefined, id: string): FollowedFile | undefined {
+  return project?.files.find(({ kind, path }) => kind === 'task' && idOfFile(path) === id);
+}
+
 export const idOfFile = (path: string): string => fileName(path).replace(/(\.test)?\.[^.]*$/, '');
 
 const fileTask = taskBody.pick({ id: true, script: true, dbrps: true, vars: true });

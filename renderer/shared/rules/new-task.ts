@@ -1,19 +1,18 @@
 /**
- * The draft of the task that the user is creating. The Tasks screen shows the draft instead of the task list until the
- * user defines the task or discards it. The draft survives switching screens, and each cluster has its own.
+ * What the user has entered on a task's page. Each cluster has one such draft for a new task, and one for each saved
+ * task. The script of a saved task is a text draft instead, because tests and backtests run it too.
  */
-import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { ruleId, type RuleId } from '../../../electron/contract/shipped-rules.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { showNote } from '../../ui/toasts.tsx';
-import type { ListedTask } from '../api/tasks.ts';
-import { openScripts, session, useSession } from '../app/session.ts';
-import { freshRule, type Rule } from './rule.ts';
-import { ruleOf } from './rule-script.ts';
-import { textOf } from './template-vars.ts';
 import { isObject } from '../../../member/base/shape.ts';
+import { showNote } from '../../ui/toasts.tsx';
+import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import type { DraftStore } from '../app/persist-drafts.ts';
+import { goTo, openScripts, session, useSession } from '../app/session.ts';
+import { discardServiceDrafts } from '../services/service-drafts.ts';
+import { freshRule, type Rule } from './rule.ts';
 
 /** Where a rule sends its alerts, beside the other handlers of its topic. */
 export interface Destination {
@@ -29,12 +28,10 @@ export interface NewTask {
   readonly from: 'shipped' | 'rule' | 'template' | 'script';
   /** Empty until the user types a name. Until then, the name is derived from the rule. */
   readonly name: string;
-  /** The existing task that is being changed. Null for a new one. */
+  /** The name under which some members already have this draft. */
   readonly changes: string | null;
-  /** True while the members have all that the draft holds, so that nothing is lost with it. */
+  /** True once all chosen members have the new task. The draft ends when they list it. */
   readonly isSaved: boolean;
-  /** The topic of the rule as it was last saved. Its own handler is there. */
-  readonly savedTopic: string | null;
   /** Null until the user has chosen one. */
   readonly destination: Destination | null;
   /** The members that should not get the rule. */
@@ -42,17 +39,14 @@ export interface NewTask {
   readonly shipped: RuleId;
   /** The values that the user has typed for the shipped rule's vars. */
   readonly shippedValues: Readonly<Record<string, string>>;
+  /** Where the shipped rule's measurement arrives. */
+  readonly shippedPlace: Dbrp | null;
   readonly rule: Rule;
   /**
    * The script's text. Null until the user's first change; until then, the script is generated from `rule`. The form
    * can represent the script only while the script matches `rule`.
    */
   readonly script: string | null;
-  /**
-   * The script that the user had edited by hand before a change in the form overwrote it. It is kept so that the user
-   * can restore it.
-   */
-  readonly replaced: string | null;
   /** The script for a task written from scratch, without a rule or template. */
   readonly own: string;
   /** True if `own` is a template instead of a task. */
@@ -72,14 +66,13 @@ const freshTask: NewTask = {
   name: '',
   changes: null,
   isSaved: false,
-  savedTopic: null,
   destination: null,
   leftOut: [],
   shipped: 'disk_full',
   shippedValues: {},
+  shippedPlace: null,
   rule: freshRule,
   script: null,
-  replaced: null,
   own: '',
   isTemplate: false,
   template: '',
@@ -111,20 +104,9 @@ export function useNewTask(): NewTask | null {
 /** Opens this cluster's draft, or starts a new one. */
 export function openNewTask(part: Partial<NewTask> = {}): void {
   if (drafts.getState()[session.getState().cluster]?.isSaved === true) discardNewTask();
+  session.setState({ task: null });
   changeNewTask({ isShown: true, ...part });
   openScripts();
-}
-
-/** Whether a script can be shown as a form. */
-export function isRule(script: string): boolean {
-  return ruleOf(script, freshRule) !== null;
-}
-
-/** Opens an existing task in the rule form. Does nothing if the form can't represent the task's script. */
-export function openAsForm({ id, script }: { readonly id: string; readonly script: string }): void {
-  const rule = ruleOf(script, freshRule);
-  if (rule === null) return;
-  replaceDraft({ from: 'rule', name: id, changes: id, rule, script, isSaved: true, savedTopic: rule.topic });
 }
 
 /** Opens the form for a new rule about this measurement. */
@@ -132,33 +114,63 @@ export function openRuleFor({ db, rp, measurement }: Pick<Rule, 'db' | 'rp' | 'm
   replaceDraft({ from: 'rule', rule: { ...freshRule, db, rp, measurement } });
 }
 
-/** Opens the form for editing the variables of a task that was created from a template. */
-export function openVariables({ id, vars, dbrps }: ListedTask, template: string): void {
-  const values = Object.entries(vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
-  replaceDraft({ from: 'template', name: id, changes: id, template, values: Object.fromEntries(values), dbrps });
-}
-
-/** Each cluster has only one draft, so this replaces any existing one. A toast offers Undo. */
+/** Each cluster has only one new task, so this replaces any existing one. A toast offers Undo. */
 function replaceDraft(part: Partial<NewTask>): void {
   const { cluster } = session.getState();
   const before = drafts.getState()[cluster];
-  openNewTask({ ...freshTask, ...part });
+  discardNewTask();
+  openNewTask(part);
   if (before === undefined || before.isSaved) return;
   const undo = (): void => drafts.setState({ [cluster]: { ...before, isShown: true } });
   showNote({ title: 'This task replaced your unfinished draft.', actions: [{ label: 'Undo', run: undo }] });
 }
 
-export function changeNewTask(part: Partial<NewTask>, cluster = session.getState().cluster): void {
-  drafts.setState((all) => ({ ...all, [cluster]: { ...(all[cluster] ?? freshTask), isSaved: false, ...part } }));
+/** Names one draft. `task` is null for the new task. */
+export interface FormPlace {
+  readonly cluster: string;
+  readonly task: string | null;
 }
 
-/** A rule's page stays open after it is saved. It must not hide the task list from a user who has gone elsewhere. */
-session.subscribe((now, before) => {
-  const hasLeft = now.cluster === before.cluster && (now.screen !== before.screen || now.task !== before.task);
-  if (hasLeft && before.screen === 'tasks' && drafts.getState()[now.cluster]?.isSaved === true) discardNewTask();
-});
+const formKey = ({ cluster, task }: FormPlace): string => (task === null ? cluster : `${cluster}\n${task}`);
 
-export function discardNewTask(cluster = session.getState().cluster): void {
-  const { [cluster]: _, ...others } = drafts.getState();
+/** The name under which a draft's typed secrets are kept. */
+export const serviceFormName = (task: string | null): string => `rule:${task ?? ''}`;
+
+export function useTaskForm(place: FormPlace): NewTask {
+  return useStore(drafts, (all) => all[formKey(place)] ?? freshTask);
+}
+
+export function changeTaskForm(place: FormPlace, part: Partial<NewTask>): void {
+  const key = formKey(place);
+  drafts.setState((all) => ({ [key]: { ...(all[key] ?? freshTask), ...part } }));
+}
+
+export function discardTaskForm(place: FormPlace): void {
+  const { [formKey(place)]: _, ...others } = drafts.getState();
   drafts.setState(others, true);
+  discardServiceDrafts(place.cluster, serviceFormName(place.task));
 }
+
+export function changeNewTask(part: Partial<NewTask>): void {
+  changeTaskForm({ cluster: session.getState().cluster, task: null }, part);
+}
+
+export function discardNewTask(): void {
+  discardTaskForm({ cluster: session.getState().cluster, task: null });
+}
+
+function hideNewTask(): void {
+  if (drafts.getState()[session.getState().cluster]?.isShown === true) changeNewTask({ isShown: false });
+}
+
+/** Leaves a task's page. Its draft is kept. */
+export function openTaskList(): void {
+  hideNewTask();
+  session.setState({ task: null });
+  goTo('tasks', 'scripts');
+}
+
+// The new task must not hide one that the user opens from elsewhere.
+session.subscribe((now, before) => {
+  if (now.cluster === before.cluster && now.task !== before.task && now.task !== null) hideNewTask();
+});

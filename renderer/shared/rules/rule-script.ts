@@ -34,7 +34,7 @@ export function textProblem(rule: Rule): string | null {
   const { db, rp, measurement, only, each, message, topic } = rule;
   const fields = usedFields(rule);
   const strings = [db, rp, measurement, only?.value ?? '', ...each, ...fields, message, topic];
-  const references = [only?.tag ?? '', ...(hasCounters(rule) ? fields : [])];
+  const references = [only?.tag ?? '', ...(hasCounters(rule) || rule.take === 'point' ? fields : [])];
 
   const refused =
     strings.find((text) => stringLiteral(text) === null) ?? references.find((name) => referenceLiteral(name) === null);
@@ -151,6 +151,7 @@ function floatText(value: number): string {
 function values(rule: Rule, head: string): string {
   const { take, field, whole, over } = rule;
   const stream = `stream\n${source(rule)}`;
+  if (take === 'point') return head + stream + eachPoint(field);
   if (take === 'ratio')
     return `var data = ${stream}
 var whole = data
@@ -161,6 +162,11 @@ ${calculated(rule, field)}    |join(whole)
 ${ratio}`;
   const perSecond = take === 'rate' ? evaluated(`float("value") / ${floatText(secondsOf(over))}`) : '';
   return `${head}${stream}${calculated(rule, field)}${perSecond}`;
+}
+
+function eachPoint(field: string): string {
+  const value = evaluated(`float(${reference(field)})`);
+  return `    |where(lambda: isPresent(${reference(field)}))\n${value}`;
 }
 
 function evaluated(expression: string): string {
@@ -262,7 +268,8 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     return arg?.kind === 'duration' ? arg.literal : otherwise;
   };
   const kind = argsOf('deadman') !== undefined ? 'deadman' : argsOf('shift') !== undefined ? 'relative' : 'threshold';
-  const take = calculationOf(calls);
+  const pointField = kind === 'threshold' ? requiredField(calls) : undefined;
+  const take = pointField === undefined ? calculationOf(calls) : 'point';
   const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
   return {
     ...base,
@@ -274,12 +281,13 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     only: filterOf(calls),
     each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
     take: take ?? base.take,
-    field: take === undefined ? base.field : text(nodeOf(take), ''),
+    field: take === undefined ? base.field : text(nodeOf(take), pointField ?? ''),
     whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
     isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
     over: duration('period', base.over),
     every: duration('every', base.every),
-    isAligned: kind === 'threshold' && take !== 'ratio' ? argsOf('align') !== undefined : base.isAligned,
+    isAligned:
+      kind === 'threshold' && take !== 'ratio' && take !== 'point' ? argsOf('align') !== undefined : base.isAligned,
     ago: duration('shift', base.ago),
     silence: duration('deadman', base.silence, 1),
     expectData: kind === 'deadman' ? base.expectData : expectedIn(statements),
@@ -289,6 +297,14 @@ function readRule(statements: readonly StatementNode[], base: Rule): Rule {
     message: text('message', ''),
     topic: text('topic', ''),
   };
+}
+
+/** The field in `|where(lambda: isPresent("field"))`, with which a rule for each point begins. */
+function requiredField(calls: readonly CallNode[]): string | undefined {
+  const [lambda] = calls.findLast(({ name }) => name === 'where')?.args ?? [];
+  const test = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+  const [field] = test?.kind === 'call' && test.name === 'isPresent' ? test.args : [];
+  return field?.kind === 'reference' ? field.name : undefined;
 }
 
 function calculationOf(calls: readonly CallNode[]): Calculation | undefined {

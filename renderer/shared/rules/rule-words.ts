@@ -1,8 +1,8 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
 import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
-import type { Comparison, Rule, RuleLevel } from './rule.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
+import { amountOf, missingIn, percentileOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
 
 const gap = '…';
 
@@ -45,7 +45,7 @@ export function ruleSentence(rule: Rule): readonly StoryPart[] {
   const value: readonly StoryPart[] = [
     `the ${takeWords[rule.take]} `,
     { strong: `${rule.field || gap}${rule.take === 'ratio' ? ` to ${rule.whole || gap}` : ''}${whose}` },
-    ` over ${spaced(rule.over)} `,
+    rule.take === 'point' ? ' ' : ` over ${spaced(rule.over)} `,
   ];
   const since = rule.kind === 'relative' ? ` within ${spaced(rule.ago)}` : '';
   const amount = (level: RuleLevel): readonly StoryPart[] => {
@@ -60,7 +60,22 @@ export function ruleSentence(rule: Rule): readonly StoryPart[] {
   return ['Warn when ', ...value, ...amount('warn'), hasWarn ? `${since}.` : since, ...critical];
 }
 
+/** The condition of the rule's highest level in a few words, such as `p99 ms above 500`. */
+export function shortCondition(rule: Rule): string {
+  if (rule.kind === 'deadman') return `no points for ${spaced(rule.silence)}`;
+
+  const level = amountOf(rule, 'crit') === null ? 'warn' : 'crit';
+  const amount = amountOf(rule, level);
+  if (amount === null) return '';
+
+  const take = percentileOf(rule.take) === undefined ? takeWords[rule.take] : rule.take;
+  const value = rule.take === 'point' ? rule.field : `${take} ${rule.field}`;
+  const verb = rule.kind === 'relative' ? directionWords[rule.direction] : comparisonWords[rule.limits[level].is];
+  return `${value} ${verb.replace(/^is /, '')} ${numberText(amount)}${unitOf(rule)}`;
+}
+
 const takeWords: Readonly<Record<Rule['take'], string>> = {
+  point: 'value of',
   mean: 'mean',
   median: 'median',
   max: 'highest',
@@ -87,4 +102,9 @@ export function spaced(duration: string): string {
 /** Formats a number for display, with a typographic minus sign (U+2212) instead of a hyphen. */
 export function numberText(value: number): string {
   return String(value).replace('-', '−');
+}
+
+/** What the rule lacks, as a request. */
+export function askFor(rule: Rule): string {
+  return `Enter ${listed(missingIn(rule)).replace('a threshold', 'a warning or critical threshold')}.`;
 }

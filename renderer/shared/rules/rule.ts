@@ -20,7 +20,8 @@ export const calculations = [
   'rate',
   'ratio',
 ] as const;
-export type Calculation = (typeof calculations)[number];
+/** `point` tests each point as it arrives, without a window. A relative rule can't use it. */
+export type Calculation = (typeof calculations)[number] | 'point';
 
 /** The percentile that a calculation stands for, if any. */
 export const percentileOf = (take: Calculation): string | undefined => /^p(\d+)$/.exec(take)?.[1];
@@ -29,6 +30,7 @@ export const isFromSums = (take: Calculation): boolean => take === 'rate' || tak
 
 /** The node that reduces a window to one value. */
 export function nodeOf(take: Calculation): string {
+  if (take === 'point') return 'eval';
   return isFromSums(take) ? 'sum' : percentileOf(take) === undefined ? take : 'percentile';
 }
 
@@ -143,7 +145,8 @@ export function withAmount(rule: Rule, level: RuleLevel, value: number | null): 
  */
 export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = [usualMessages[rule.kind], plainMessage].includes(rule.message);
-  return { ...rule, kind, message: isUsual ? usualMessages[kind] : rule.message };
+  const take = kind === 'relative' && rule.take === 'point' ? 'mean' : rule.take;
+  return { ...rule, kind, take, message: isUsual ? usualMessages[kind] : rule.message };
 }
 
 /** Until a threshold is entered, the comparisons follow the field: little is bad for what is free, and much for the rest. */

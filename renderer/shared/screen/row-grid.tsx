@@ -2,6 +2,8 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import {
   useCallback,
+  useEffect,
+  useEffectEvent,
   useId,
   useRef,
   type HTMLAttributes,
@@ -35,6 +37,13 @@ interface RowGridProps<T> {
   /** Called for the other keys while the grid itself has the focus. Returns true if it has used the key. */
   readonly onKey?: (event: KeyboardEvent, row: T | undefined) => boolean;
   readonly propsOf?: (row: T) => HTMLAttributes<HTMLDivElement>;
+  /** Such a row stays at the top while the rows below it scroll. */
+  readonly isHeading?: (row: T) => boolean;
+  /** Where the grid is scrolled to when it appears. */
+  readonly initialTop?: number;
+  readonly onScroll?: (top: number) => void;
+  /** The key of a row. Whenever it changes, that row is scrolled to the top. */
+  readonly revealed?: string | null;
   /** The cells of a row. */
   readonly children: (row: T, isChosen: boolean) => ReactNode;
 }
@@ -51,12 +60,28 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
     measureElement: (element) =>
       element instanceof HTMLElement && element.offsetHeight < 600 ? element.offsetHeight : rowPx,
     scrollMargin: headPx,
-    scrollPaddingStart: headPx,
+    scrollPaddingStart: props.isHeading ? headPx + rowPx : headPx,
     overscan: 4,
+    initialOffset: props.initialTop ?? 0,
     initialRect: { width: 800, height: 800 },
   });
   const at = rows.findIndex(({ key }) => key === chosen);
   const items = virtual.getVirtualItems();
+
+  const scrolled = virtual.scrollOffset ?? 0;
+  const topIndex = items.find(({ end }) => end - headPx > scrolled)?.index ?? 0;
+  const stuck = props.isHeading && scrolled > 0 ? rows.slice(0, topIndex + 1).findLast(props.isHeading) : undefined;
+
+  const reveal = useEffectEvent((wanted: string) =>
+    virtual.scrollToIndex(
+      rows.findIndex(({ key }) => key === wanted),
+      { align: 'start' },
+    ),
+  );
+  useEffect(() => {
+    if (props.revealed) reveal(props.revealed);
+  }, [props.revealed]);
+
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: Infinity, PageDown: at + 10, PageUp: at - 10 }[
@@ -78,6 +103,7 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
         aria-activedescendant={items.some(({ index }) => index === at) ? `${id}-${at}` : undefined}
         tabIndex={0}
         onKeyDown={onKeyDown}
+        onScroll={(event) => props.onScroll?.(event.currentTarget.scrollTop)}
         className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto outline-none"
       >
         <div
@@ -88,6 +114,17 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
         >
           {head}
         </div>
+        {stuck !== undefined && (
+          <div aria-hidden="true" className="sticky z-10 h-0" style={{ top: headPx }}>
+            <div
+              onClick={propsOf?.(stuck).onClick}
+              className={classes('grid items-center border-b border-line-1 pr-4 pl-5', propsOf?.(stuck).className)}
+              style={{ height: headPx }}
+            >
+              {children(stuck, false)}
+            </div>
+          </div>
+        )}
         <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize() }}>
           {items.map(({ index, start }) => {
             const row = rows[index];
@@ -104,7 +141,11 @@ export function RowGrid<T extends { readonly key: string }>(props: RowGridProps<
                 aria-selected={index === at}
                 onClick={(event) => onChoose(row, event)}
                 {...own}
-                style={{ gridTemplateColumns: columns, minHeight: rowPx, transform: `translateY(${start - headPx}px)` }}
+                style={{
+                  gridTemplateColumns: columns,
+                  minHeight: props.isHeading?.(row) ? headPx : rowPx,
+                  transform: `translateY(${start - headPx}px)`,
+                }}
                 className={classes(
                   'absolute inset-x-0 grid items-center gap-x-3 border-b border-line-1 pr-4 pl-5',
                   index === at

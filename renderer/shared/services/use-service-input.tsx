@@ -1,24 +1,20 @@
 /** Keeps what the user enters for a handler's service, such as Slack's address, until the form's one Save sends it. */
 import { useState, type ReactElement } from 'react';
-import { create } from 'zustand';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { chosenEntry } from '../../../member/handlers/assumed-services.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { useMemberApi } from '../api/member-api.ts';
+import { plainFailure, refusedOption } from '../api/plain-failure.ts';
 import { useEachLive } from '../api/use-live.ts';
 import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { ChangeDialog } from './change-dialog.tsx';
-import { fieldsOf, listEntries, valueOf } from './entries.ts';
+import { fieldsOf, listEntries, valueOf, type Entry } from './entries.ts';
 import { sendChanges, type Outcomes } from './service-calls.ts';
 import type { ServiceChange } from './service-change.ts';
+import { discardServiceDrafts, serviceDraftKey, useServiceDrafts, type ServiceDrafts } from './service-drafts.ts';
 import { serviceNeed, serviceOf, usesService, type ServiceNeed } from './service-need.ts';
-
-export type ServiceDrafts = Readonly<Record<string, string | null | undefined>>;
-
-/** These are secrets, so they outlast a change of screens, but are never written to disk as other drafts are. */
-const useEntered = create<Readonly<Record<string, ServiceDrafts | undefined>>>(() => ({}));
 
 export interface ServiceInput {
   /** Undefined if there is nothing to ask for, or no member's configuration has been read. */
@@ -28,6 +24,10 @@ export interface ServiceInput {
   /** Undefined if Save should leave the service as it is. */
   readonly drafts: ServiceDrafts | undefined;
   readonly setDrafts: (drafts: ServiceDrafts | undefined) => void;
+  /** The entries of this service on all members. */
+  readonly entries: readonly Entry[];
+  /** The option that a member has refused in the last save. */
+  readonly refused: ReturnType<typeof refusedOption>;
   /** The review on a connection. The caller must render it. */
   readonly dialog: ReactElement | null;
   /** Succeeds at once if nothing was entered. The error is null if the user has gone back from the review. */
@@ -45,6 +45,7 @@ export function useServiceInput(handler: HandlerSpec | null, formKey: string, ca
   });
   const [unfinished, setUnfinished] = useState<{ readonly entry: string; readonly need: ServiceNeed } | null>(null);
   const [dialog, setDialog] = useState<ReactElement | null>(null);
+  const [refused, setRefused] = useState<ServiceInput['refused']>(null);
   // Nothing is claimed about a member whose configuration can't be read.
   const needs = members.flatMap((member) => {
     const entries = configs.get(member.name)?.value;
@@ -52,14 +53,18 @@ export function useServiceInput(handler: HandlerSpec | null, formKey: string, ca
     return need === null ? [] : { member, need };
   });
   const lacking = needs.filter(({ need }) => !need.isOn);
-  const key = `${cluster} ${formKey} ${handler?.kind ?? ''}`;
+  const key = serviceDraftKey(cluster, formKey, handler?.kind ?? '');
   const entry = `${key} ${handler === null ? '' : chosenEntry(handler)}`;
   // After a partial failure, the members that answer lack nothing. The fields stay for the others.
   const need = lacking[0]?.need ?? (unfinished?.entry === entry ? unfinished.need : needs[0]?.need);
-  const drafts = useEntered((all) => all[key]);
-  const setDrafts = (next: ServiceDrafts | undefined): void => useEntered.setState({ [key]: next });
+  const drafts = useServiceDrafts((all) => all[key]);
+  const setDrafts = (next: ServiceDrafts | undefined): void => {
+    setRefused(null);
+    useServiceDrafts.setState({ [key]: next });
+  };
   const discard = (): void => {
-    setDrafts(undefined);
+    discardServiceDrafts(cluster, formKey);
+    setRefused(null);
     setUnfinished(null);
   };
   const save: ServiceInput['save'] = async () => {
@@ -71,7 +76,9 @@ export function useServiceInput(handler: HandlerSpec | null, formKey: string, ca
     setUnfinished({ entry, need });
     if (isLab) {
       const orders = members.map((member) => ({ member, change }));
-      const failure = failureOf(await sendChanges(api, orders));
+      const outcomes = await sendChanges(api, orders);
+      setRefused(refusedOption(Object.values(outcomes).join('\n')));
+      const failure = failureOf(outcomes);
       if (failure !== '') return err(failure);
     } else {
       const isDone = await new Promise<boolean>((onClose) =>
@@ -83,7 +90,20 @@ export function useServiceInput(handler: HandlerSpec | null, formKey: string, ca
     discard();
     return ok(undefined);
   };
-  return { need, lacking: lacking.map(({ member }) => member.name), drafts, setDrafts, dialog, save, discard };
+  const entries = [...configs.values()]
+    .flatMap(({ value }) => value ?? [])
+    .filter(({ section }) => section === need?.change.section);
+  return {
+    need,
+    entries,
+    refused,
+    lacking: lacking.map(({ member }) => member.name),
+    drafts,
+    setDrafts,
+    dialog,
+    save,
+    discard,
+  };
 }
 
 function changeOf(need: ServiceNeed, drafts: ServiceDrafts): Result<ServiceChange, string> {
@@ -103,7 +123,7 @@ function failureOf(outcomes: Outcomes): string {
   const namesWith = (error: string): string => listed(Object.keys(outcomes).filter((name) => outcomes[name] === error));
   return [...new Set(Object.values(outcomes))]
     .flatMap((error) =>
-      error === null ? [] : `The service's settings were not saved on ${namesWith(error)}: ${error}`,
+      error === null ? [] : `The service's settings were not saved on ${namesWith(error)}: ${plainFailure(error)}`,
     )
     .join('\n');
 }

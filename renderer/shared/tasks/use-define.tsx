@@ -17,6 +17,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { isCancelled, useMemberApi } from '../api/member-api.ts';
+import { plainFailure } from '../api/plain-failure.ts';
 import type { ListedTask, TaskContent } from '../api/tasks.ts';
 import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
@@ -24,12 +25,16 @@ import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
 import { definedAndEnabled, defineWords, useTaskChanges } from './task-changes.ts';
 import { useTaskSharing } from './task-sharing.ts';
 
-interface Order {
+export interface Order {
   readonly content: TaskContent;
   /** The initial status of a new task. An existing task keeps its current status. */
   readonly status: ListedTask['status'];
   /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
   readonly base?: string | undefined;
+  /** Runs before the first attempt. If it returns false, nothing is sent. */
+  readonly prepare?: () => Promise<boolean>;
+  /** Runs once all the chosen members have the task, even if that takes several attempts. */
+  readonly finish?: (members: readonly string[]) => Promise<void>;
   /** Called after each attempt. `members` lists those that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
 }
@@ -76,6 +81,7 @@ export function useDefine(): Define {
   };
   const send = async (order: Order, members: readonly string[], before: Outcomes): Promise<void> => {
     const { content, status, onDefined } = order;
+    if (before.size === 0 && (await order.prepare?.()) === false) return setShown(null);
     if (sharing.isSavedOnce(content)) return sendOnce(order, members);
     const from = wallNow();
     const results = await Promise.all(
@@ -87,7 +93,7 @@ export function useDefine(): Define {
     if (results.some(({ answer }) => isCancelled(answer))) return;
     const answers = results.map(({ member, answer, ms }): readonly [string, Outcome] => [
       member,
-      { isOk: answer.ok, text: answer.ok ? answer.value : answer.error.message, ms },
+      { isOk: answer.ok, text: answer.ok ? answer.value : plainFailure(answer.error.message), ms },
     ]);
     const outcomes = new Map([...before, ...answers]);
     const defined = answers.filter(([, { isOk }]) => isOk).map(([member]) => member);
@@ -98,6 +104,7 @@ export function useDefine(): Define {
     const place = outcomes.size === 1 ? (members[0] ?? '') : `${inWords(outcomes.size)} members`;
     const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
     showSaved(content.id, isEnabled, place);
+    await order.finish?.([...outcomes.keys()]);
   };
   const sendOnce = async (order: Order, members: readonly string[]): Promise<void> => {
     const { content, status, onDefined } = order;
@@ -107,9 +114,10 @@ export function useDefine(): Define {
     if (answer.ok) {
       onDefined?.(all);
       showSaved(content.id, answer.value === definedAndEnabled, sharing.placeOf(writer));
+      await order.finish?.(all);
     } else if (!isCancelled(answer)) {
       const title = `${writer} did not save ${content.id}.`;
-      showNote({ title, original: answer.error.message, icon: CircleX, tone: 'bad', durationMs: 20_000 });
+      showNote({ title, original: plainFailure(answer.error.message), icon: CircleX, tone: 'bad', durationMs: 20_000 });
     }
   };
   return {

@@ -3,7 +3,7 @@ import { indentOnInput, indentUnit } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { tickLanguage } from './tick-language.ts';
-import { formatScript } from './tickscript.ts';
+import { formatScript } from '../../features/tasks/editor/tickscript.ts';
 
 function typed(keys: string): string {
   let state = EditorState.create({ extensions: [tickLanguage, indentOnInput(), indentUnit.of('    ')] });

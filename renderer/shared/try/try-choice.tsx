@@ -44,18 +44,22 @@ interface SourcesProps {
 }
 
 /** Recent data is offered only for a lab, because a remote cluster does not record what its members receive. */
+export function trySources(isLab: boolean, isBatch: boolean, hasTest: boolean) {
+  return [
+    ...(isLab ? [{ value: 'recent', label: isBatch ? 'Lab data' : 'Last 5 min' } as const] : []),
+    { value: 'lines', label: 'Pasted lines' },
+    { value: 'recording', label: 'Recording' },
+    { value: 'backtest', label: 'Backtest', title: 'Days of history from InfluxDB' },
+    ...(hasTest ? [{ value: 'test', label: 'Test' } as const] : []),
+  ] as const;
+}
+
 export function TrySources({ value, isBatch = false, hasTest = false, onChange }: SourcesProps): ReactElement {
   return (
     <Segmented<Source>
       label="Test data"
       value={value}
-      segments={[
-        ...(useIsLab() ? [{ value: 'recent', label: isBatch ? 'Lab data' : 'Last 5 min' } as const] : []),
-        { value: 'lines', label: 'Pasted lines' },
-        { value: 'recording', label: 'Recording' },
-        { value: 'backtest', label: 'Backtest', title: 'Days of history from InfluxDB' },
-        ...(hasTest ? [{ value: 'test', label: 'Test' } as const] : []),
-      ]}
+      segments={trySources(useIsLab(), isBatch, hasTest)}
       onChange={onChange}
     />
   );

@@ -1,7 +1,7 @@
 /** Underlines errors and warnings in the text, and shows each message below its line. */
 import { isolateHistory } from '@codemirror/commands';
 import { forEachDiagnostic, linter, setDiagnosticsEffect, type Action, type Diagnostic } from '@codemirror/lint';
-import { StateField, type Extension, type Text } from '@codemirror/state';
+import { StateField, type EditorState, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
 import { belowLine } from './below-line.ts';
 
@@ -38,6 +38,21 @@ export function problems(find: (text: string) => readonly Problem[]): Extension 
     messages,
     keymap.of([{ key: 'Mod-.', run: fixNearest }]),
   ];
+}
+
+/** A tooltip is about this many lines high, and opens on whichever side has room. */
+const tooltipLines = 6;
+
+/** Whether a tooltip at this position could cover an error's message, or the warning of its own line. */
+export function isNearProblem(state: EditorState, position: number): boolean {
+  const line = state.doc.lineAt(position).number;
+
+  let isNear = false;
+  forEachDiagnostic(state, ({ severity }, from) => {
+    const distance = Math.abs(state.doc.lineAt(from).number - line);
+    isNear ||= distance <= (severity === 'error' ? tooltipLines : 0);
+  });
+  return isNear;
 }
 
 function actionOf({ title, edits }: NonNullable<Problem['fix']>, checked: Text): Action {

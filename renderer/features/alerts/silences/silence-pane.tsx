@@ -4,7 +4,8 @@ import { useDeferredValue, useId, useMemo, useState, type KeyboardEvent, type Re
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { createSilence, endSilence } from '../../../../member/api/routes/alerts.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
+import { LevelCounts } from '../level-counts.tsx';
+import { commandWords } from '../../../shared/alerts/silence-command.ts';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../../shared/app/keys.ts';
@@ -24,15 +25,7 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useAuthor } from './silence-draft.ts';
 import { MatchChips, matching } from './silence-list.tsx';
-import {
-  commandWords,
-  endOf,
-  formOf,
-  matchOf,
-  requestOf,
-  type FormErrors,
-  type SilenceForm,
-} from './silence-request.ts';
+import { endOf, formOf, matchOf, requestOf, type FormErrors, type SilenceForm } from './silence-request.ts';
 import { makerOf, statusText, timesText } from './silence-words.ts';
 import { OnceFields, WeeklyFields } from './when-fields.tsx';
 

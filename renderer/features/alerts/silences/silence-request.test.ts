@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { matchFor } from './silence-draft.ts';
-import { commandWords, formOf, requestOf } from './silence-request.ts';
+import { commandWords } from '../../../shared/alerts/silence-command.ts';
+import { formOf, requestOf } from './silence-request.ts';
 
 const empty = formOf({}, 'Europe/Berlin');
 

@@ -9,11 +9,11 @@ import '../tasks-screen.tsx';
 test.each(['fields=modified', 'fields=health'])(
   'shows the age of its oldest reading while the answers for %s stay away',
   async (part) => {
-    const { host, pass } = await renderLab('topology', { screen: 'tasks', isTaskTable: true });
-    const shownAge = () => screen.getByText(/^Errors since each task started/).querySelector('span');
+    const { host, pass } = await renderLab('topology', { screen: 'tasks' });
+    const shownAge = () => screen.getByText(/^This list was/).querySelector('span');
     readAgain();
     await pass(1_000);
-    expect(shownAge().dataset.stale).toBeUndefined();
+    expect(shownAge()).toBeNull();
     const request = host.bridge.request.bind(host.bridge);
     host.bridge.request = (name, input) =>
       input?.path?.includes(part) ? new Promise(() => undefined) : request(name, input);
@@ -26,7 +26,7 @@ test.each(['fields=modified', 'fields=health'])(
 );
 
 test("shows the members' warnings about their differences by name, and says what is unknown", async () => {
-  const { host, pass } = await renderLab('topology', { screen: 'tasks', isTaskTable: true });
+  const { host, pass } = await renderLab('topology', { screen: 'tasks' });
   const members = aHost().members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
   const differences = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
   const unknown = [{ api: '10.0.0.3:9092', reason: 'it runs an older release' }];

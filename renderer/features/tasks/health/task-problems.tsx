@@ -19,7 +19,7 @@ const withoutRow: ReadonlySet<string> = new Set([
   'task-without-server',
 ]);
 
-export function useRowlessProblems(): readonly Problem[] {
+function useRowlessProblems(): readonly Problem[] {
   return useVerdict(({ roots }) => roots).filter((one) => isTrouble(one) && withoutRow.has(one.code));
 }
 

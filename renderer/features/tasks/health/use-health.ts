@@ -5,7 +5,7 @@ import { grouped } from '../../../../member/base/grouped.ts';
 import { belongsAt } from '../../../../member/base/placement.ts';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { catalogs as catalogLists, useCatalogs, type Catalog } from '../../../shared/api/catalog.ts';
-import { useScriptSharing } from '../../../shared/api/use-script-sharing.ts';
+import { useScriptSharing } from '../editor/use-script-sharing.ts';
 import { loadedDefinitions, notReported } from '../loaded-definitions.ts';
 import { taskFigures, type TaskFigures } from '../../../shared/api/task-figures.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
@@ -33,6 +33,8 @@ export interface HealthRow extends TaskRow {
   /** Null if the members don't say which task has raised an alert. */
   readonly firing: readonly Firing[] | null;
 }
+
+export const loadSource = '[load] folder';
 
 /** Infinite if none has been read. */
 const oldestOf = (lives: readonly Live<unknown>[]): number =>
@@ -114,7 +116,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
         key: id,
         facts,
         diagnoses,
-        source: owned.has(id) ? '[load] folder' : sourceOf(model, catalog),
+        source: owned.has(id) ? loadSource : sourceOf(model, catalog),
         stoppedOn: stops.get(id)?.map(({ member }) => member) ?? [],
         pointsPerSecond: rates.length === 0 || model.type === 'batch' ? null : Math.max(...rates),
         errors: worst?.errors ?? null,

@@ -1,5 +1,5 @@
 /** The Scripts view of a lab that follows a folder (projects.md). */
-import { FolderOpen, FolderX, PanelRightOpen, Plus, ShieldAlert } from 'lucide-react';
+import { FolderOpen, FolderX, List, PanelRightOpen, Plus, ShieldAlert } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { useCatalogs } from '../../../shared/api/catalog.ts';
@@ -11,19 +11,17 @@ import { session, templateKey, useSession } from '../../../shared/app/session.ts
 import { setInspector, useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { chooseFolder, idOfFile } from '../../../shared/project/use-project.ts';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
-import { TableToggle } from '../../../shared/tasks/table-toggle.tsx';
-import { RunTests, useCurrentResults } from './run-tests.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { EmptyPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
 import { taskRows } from '../task-rows.ts';
-import { TaskView } from '../task-view.tsx';
 import { shownFiles, type ShownFile } from './file-state.ts';
 import { FileTree, treeRows } from './file-tree.tsx';
 import { FileView } from './file-view.tsx';
 import { NewFileDialog } from './new-file-dialog.tsx';
+import { RunTests, useCurrentResults } from './run-tests.tsx';
 import { useProjectActions } from './use-project-actions.ts';
 
 export default function ProjectScreen({ project }: { readonly project: ProjectState }): ReactElement {
@@ -60,7 +58,14 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
         actions={
           <>
             <SearchField label="Find a file" value={filter} onChange={setFilter} className="w-36 min-w-16" />
-            <TableToggle />
+            <Button
+              icon={List}
+              bare={isSlim}
+              aria-label="All tasks"
+              onClick={() => session.setState({ task: null, isFolderHidden: true })}
+            >
+              {isSlim ? null : 'All tasks'}
+            </Button>
             <RunTests />
             <Button icon={Plus} bare={isSlim} aria-label="New file" onClick={() => setCreating(true)}>
               {isSlim ? null : 'New file'}
@@ -87,7 +92,13 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
         {chosen === undefined ? (
           <NoFiles project={project} onClearFilter={filter === '' ? null : () => setFilter('')} />
         ) : chosen.file === null ? (
-          task !== undefined && <TaskView key={task.id} row={task} />
+          <div className="min-w-0 flex-1">
+            <EmptyPanel
+              icon={FolderX}
+              title={`${chosen.key} has no file in this folder`}
+              action={<Button onClick={() => session.setState({ isFolderHidden: true })}>Open the task</Button>}
+            />
+          </div>
         ) : (
           <FileView
             key={`${project.dir} ${chosen.key}`}

@@ -93,16 +93,25 @@ function useCurrentScripts(): () => Promise<Answer<CurrentScripts>> {
   };
 }
 
-/**
- * A button that runs all tests on the current scripts, and shows the results in a dialog. Hidden for remote clusters,
- * which have no test folder.
- */
-export function RunTests(): ReactElement | null {
+export function RunTests(): ReactElement {
+  const { isNarrow } = useFrame();
+  const { run, dialog } = useRunTests();
+  return (
+    <>
+      <Button icon={ListChecks} bare={isNarrow} aria-label="Run tests" onClick={run}>
+        {isNarrow ? null : 'Run tests'}
+      </Button>
+      {dialog}
+    </>
+  );
+}
+
+/** Runs all of a lab's tests on the current scripts. The caller must render the dialog with the results. */
+export function useRunTests() {
   const { bridge } = useLab();
   const project = useProject();
-  const folder = useHost(({ lab, connection }) => (connection === null ? (project?.dir ?? lab.plan.dir) : null));
+  const folder = useHost(({ lab }) => project?.dir ?? lab.plan.dir);
   const [answer, setAnswer] = useState<TestsAnswer | null>(null);
-  const { isNarrow } = useFrame();
   const readCurrent = useCurrentScripts();
   const run = async (): Promise<void> => {
     const current = await readCurrent();
@@ -111,25 +120,21 @@ export function RunTests(): ReactElement | null {
     // The tests of the open file may start meanwhile. This dialog still needs all results.
     setAnswer((await runTests(bridge, current.value, bases)) ?? (await bridge.request('tests.run', current.value)));
   };
-  if (folder === null) return null;
-  return (
-    <>
-      <Button icon={ListChecks} bare={isNarrow} aria-label="Run tests" onClick={run}>
-        {isNarrow ? null : 'Run tests'}
-      </Button>
-      <Dialog label="Script tests" isOpen={answer !== null} onClose={() => setAnswer(null)} width={640}>
-        <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
-          {answer?.ok === false && (
-            <ErrorPanel title="The tests could not run." original={answer.error.message} onRetry={run} />
-          )}
-          {answer?.ok === true && <Results of={answer.value.tests} />}
-        </div>
-        <div className="px-[22px] pb-3">
-          <CopyCommand line={`kapacitor-lab test ${shellWord(folder)}`} />
-        </div>
-      </Dialog>
-    </>
+
+  const dialog = (
+    <Dialog label="Script tests" isOpen={answer !== null} onClose={() => setAnswer(null)} width={640}>
+      <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
+        {answer?.ok === false && (
+          <ErrorPanel title="The tests could not run." original={answer.error.message} onRetry={run} />
+        )}
+        {answer?.ok === true && <Results of={answer.value.tests} />}
+      </div>
+      <div className="px-[22px] pb-3">
+        <CopyCommand line={`kapacitor-lab test ${shellWord(folder)}`} />
+      </div>
+    </Dialog>
   );
+  return { run, dialog };
 }
 
 function Results({ of: tests }: { readonly of: readonly TestResult[] }): ReactElement {

@@ -1,0 +1,99 @@
+/** Finds the lines, arguments and properties of each node in a script. Nodes have the same names as in the pipeline. */
+import { definePipeline } from '../../../../member/pipeline/define.ts';
+import type { CallNode, ChainNode, LambdaNode, Node } from '../../../../member/tick/syntax/node.ts';
+import { parseScript } from '../../../../member/tick/syntax/parser.ts';
+import type { Var } from '../../../../member/tick/evaluate/vars.ts';
+
+export interface ScriptNode {
+  readonly call: CallNode;
+  readonly properties: readonly CallNode[];
+}
+
+export class ScriptNodes {
+  /** In pipeline order. Empty if the script has an error. */
+  readonly names: readonly string[];
+  private readonly nodes = new Map<string, ScriptNode>();
+  private readonly lines: ReadonlyMap<string, readonly number[]>;
+  private readonly values: ReadonlyMap<string, Var>;
+
+  constructor(script: string, vars: ReadonlyMap<string, Var>) {
+    const program = parseScript(script);
+    const defined = definePipeline(script, { vars });
+    this.values = defined.ok ? new Map([...defined.value.declaredVars, ...vars]) : vars;
+    this.names = defined.ok ? defined.value.nodeNames : [];
+    this.lines = defined.ok ? linesOf(script, defined.value.places) : new Map();
+    if (!program.ok || !defined.ok) return;
+    const byPlace = new Map([...defined.value.places].map(([name, { line, char }]) => [`${line}:${char}`, name]));
+    for (const statement of program.value.statements) {
+      const chain = statement.kind === 'declaration' ? statement.value : statement;
+      if (chain.kind !== 'chain') continue;
+      for (const node of nodesIn(chain)) {
+        const name = byPlace.get(`${node.call.position.line}:${node.call.position.char}`);
+        if (name !== undefined) this.nodes.set(name, node);
+      }
+    }
+  }
+
+  get(node: string): ScriptNode | undefined {
+    return this.nodes.get(node);
+  }
+
+  /** A node's lines, starting with the one that creates it. Nodes that don't appear in the script have none. */
+  linesOf(node: string): readonly number[] {
+    return this.lines.get(node) ?? [];
+  }
+
+  /** The strings passed to a property, or to the node itself if `property` is null. */
+  texts(node: string, property: string | null): readonly string[] {
+    return this.args(node, property).flatMap((arg) => this.textOf(arg) ?? []);
+  }
+
+  lambdas(node: string, property: string | null): readonly LambdaNode[] {
+    return this.args(node, property).flatMap((arg) => {
+      const value = arg.kind === 'identifier' ? this.values.get(arg.name)?.value : undefined;
+      if (value?.type === 'lambda') return [value.value];
+      return arg.kind === 'lambda' ? [arg] : [];
+    });
+  }
+
+  private args(node: string, property: string | null): readonly Node[] {
+    const found = this.nodes.get(node);
+    if (found === undefined) return [];
+    if (property === null) return found.call.args;
+    return found.properties.filter(({ name }) => name === property).flatMap(({ args }) => args);
+  }
+
+  private textOf(node: Node): string | undefined {
+    if (node.kind === 'string') return node.value;
+    const value = node.kind === 'identifier' ? this.values.get(node.name)?.value : undefined;
+    return value?.type === 'string' ? value.value : undefined;
+  }
+}
+
+function linesOf(
+  script: string,
+  places: ReadonlyMap<string, { readonly line: number }>,
+): ReadonlyMap<string, readonly number[]> {
+  const text = script.split('\n');
+  const starts = new Set([...places.values()].map(({ line }) => line));
+  return new Map(
+    [...places].map(([name, { line }]) => {
+      let end = line;
+      // Properties follow on indented lines. A new statement is not indented.
+      while (!starts.has(end + 1) && /^\s+\S/.test(text[end] ?? '')) end += 1;
+      return [name, Array.from({ length: end - line + 1 }, (_, index) => line + index)];
+    }),
+  );
+}
+
+function nodesIn(chain: ChainNode): readonly ScriptNode[] {
+  const links: ChainNode[] = [];
+  for (let link: Node = chain; link.kind === 'chain'; link = link.left) links.unshift(link);
+  const nodes: { readonly call: CallNode; readonly properties: CallNode[] }[] = [];
+  for (const { operator, right } of links) {
+    if (right.kind !== 'call') continue;
+    if (operator === '.') nodes.at(-1)?.properties.push(right);
+    else nodes.push({ call: right, properties: [] });
+  }
+  return nodes;
+}

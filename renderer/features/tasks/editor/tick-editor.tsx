@@ -1,0 +1,60 @@
+import { useMemo, useState, type ComponentProps, type ReactElement } from 'react';
+import { CodeEditor } from '../../../ui/editor/code-editor.tsx';
+import type { Problem } from '../../../ui/editor/problems.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { useScriptSharing } from './use-script-sharing.ts';
+import { useCursorWords } from '../../../shared/app/editing.ts';
+import { useDataNames } from './use-data-names.ts';
+import { varsOf } from '../../../shared/tickscript/script-vars.ts';
+import { tickscript } from './tickscript.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+
+interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'extensions'> {
+  /** The values of the script's variables. */
+  readonly vars?: ListedTask['vars'];
+  readonly isTemplate?: boolean;
+}
+
+/**
+ * A TICKscript editor with language support. It also autocompletes the measurement, field and tag names found in the
+ * lab's recent data.
+ */
+export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorProps): ReactElement {
+  const names = useDataNames();
+  const onCursor = useCursorWords('TICKscript');
+  const [found, setFound] = useState<readonly Problem[]>([]);
+  const sameVars = useStable(vars ?? {});
+  const isCluster = useHost((host) => host.members.length > 1);
+  const sharesHandlers = useScriptSharing();
+  const hidesWarnings = useHost((host) => host.exercise !== undefined);
+  // Kapacitor 1.5.4 doesn't report its topics, and no member does while it is down.
+  const topics = useHost((host) => host.topics);
+  const knowsTopics = !useLacks('alerts') && topics.length > 0;
+  const handled = useStable(
+    knowsTopics ? { handledTopics: topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic) } : {},
+  );
+  const extensions = useMemo(
+    () =>
+      tickscript({
+        names,
+        isTemplate,
+        isCluster,
+        sharesHandlers,
+        hidesWarnings,
+        ...handled,
+        vars: varsOf(sameVars),
+        onProblems: setFound,
+      }),
+    [names, isTemplate, isCluster, sharesHandlers, hidesWarnings, handled, sameVars],
+  );
+  return (
+    <>
+      <CodeEditor onCursor={onCursor} {...props} extensions={extensions} />
+      {/* Screen readers don't announce errors shown inside the editor, so the first one is repeated here. */}
+      <span role="alert" className="sr-only">
+        {found.find(({ severity }) => severity !== 'warning')?.message}
+      </span>
+    </>
+  );
+}

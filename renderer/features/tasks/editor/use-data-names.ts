@@ -1,0 +1,43 @@
+/** The database, measurement, field and tag names that a script can use, taken from the lab's latest data. */
+import { useEffect, useMemo, useState } from 'react';
+import type { StoredMeasurement } from '../../../../electron/contract/requests.ts';
+import { namesIn, noNames, type DataNames } from '../../../../member/pipeline/editing/data-names.ts';
+import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
+import { useStoredMeasurements } from '../try/use-stored-measurements.ts';
+
+const secondsBack = 60;
+
+/**
+ * The names (measurements, fields, tags) found in the data written in the last minute, for the editor's completion.
+ * They are fetched only once, because they rarely change while a script is being edited.
+ */
+export function useDataNames(): DataNames {
+  const [{ bridge }, isLab, { stored }] = [useLab(), useIsLab(), useStoredMeasurements()];
+  const [names, setNames] = useState(noNames);
+  useEffect(() => {
+    let isOver = false;
+    const read = async (): Promise<void> => {
+      const answer = await bridge.request('data.recent', { seconds: secondsBack });
+      // If the request fails, the editor's autocomplete offers only TICKscript's built-in names.
+      if (answer.ok && !isOver) setNames(namesIn(answer.value.writes));
+    };
+    if (isLab) void read();
+    return () => {
+      isOver = true;
+    };
+  }, [bridge, isLab]);
+  return useMemo(() => (stored === null ? names : namesOf(stored)), [names, stored]);
+}
+
+function namesOf(stored: readonly StoredMeasurement[]): DataNames {
+  return {
+    databases: [...new Set(stored.map(({ db }) => db))],
+    retentionPolicies: [...new Set(stored.map(({ rp }) => rp))],
+    measurements: stored.map(({ name, fields, tags }) => ({
+      name,
+      fields: fields.map((field) => field.name),
+      types: new Map(fields.map((field) => [field.name, field.type])),
+      tags: tags.map((tag) => ({ name: tag, values: [] })),
+    })),
+  };
+}

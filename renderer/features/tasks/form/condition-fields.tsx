@@ -1,0 +1,154 @@
+/** The second step of a rule: when it fires. */
+import type { ReactElement } from 'react';
+import { comparisonWords, directionWords, takeName, unitOf } from '../../../shared/rules/rule-words.ts';
+import {
+  amountOf,
+  calculations,
+  comparisons,
+  isFromSums,
+  percentileOf,
+  withAmount,
+  withKind,
+  type Comparison,
+  type Rule,
+} from '../../../shared/rules/rule.ts';
+import { unreachableLevel } from '../../../shared/rules/unreachable-level.ts';
+import { NameField, SelectField } from '../../../ui/fields.tsx';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { measurementOf } from './measurements.ts';
+import { DurationChoice, halfOf, NumberInput } from './typed-field.tsx';
+import type { RulePartProps } from './watch-fields.tsx';
+
+const otherNames: Partial<Record<Comparison, string>> = { '==': 'equal to', '!=': 'different from' };
+
+export const comparisonName = (is: Comparison): string => otherNames[is] ?? comparisonWords[is].replace('is ', '');
+
+const eachPoint = { value: 'point', name: 'value of each point' } as const;
+const windowed = calculations.map((take) => ({
+  value: take,
+  name: percentileOf(take) === undefined ? takeName(take) : take,
+}));
+
+interface Condition {
+  readonly value: string;
+  readonly name: string;
+  readonly of: (rule: Rule) => Rule;
+}
+
+const conditions: readonly Condition[] = [
+  ...comparisons.map((is) => ({
+    value: is,
+    name: comparisonName(is),
+    of: ({ limits: { warn, crit }, ...rule }: Rule) =>
+      withKind({ ...rule, limits: { warn: { ...warn, is }, crit: { ...crit, is } } }, 'threshold'),
+  })),
+  ...(['either', 'up', 'down'] as const).map((direction) => ({
+    value: direction,
+    name: directionWords[direction].replace(/^(\w+)s/, (_, verb: string) => `${verb.replace(/e$/, '')}ing`),
+    of: (rule: Rule) => withKind({ ...rule, direction }, 'relative'),
+  })),
+  { value: 'silent', name: 'not arriving', of: (rule) => withKind(rule, 'deadman') },
+];
+
+/** Empty if the two levels compare in different ways. */
+function conditionOf({ kind, direction, limits: { warn, crit } }: Rule): string {
+  if (kind !== 'threshold') return kind === 'deadman' ? 'silent' : direction;
+  if (warn.value === null) return crit.is;
+  return crit.value === null || warn.is === crit.is ? warn.is : '';
+}
+
+/** `step` is how much one key press changes a threshold. */
+export function ConditionFields(props: RulePartProps & { readonly step: number }): ReactElement {
+  const { rule, set, known, step } = props;
+  const value = conditionOf(rule);
+  const hasValue = rule.kind !== 'deadman';
+  const at = measurementOf(rule, known);
+  const others = (at?.fields ?? []).filter((field) => field !== rule.field);
+  const choose = (take: Rule['take'], whole: string): void => {
+    const fields = take === 'ratio' ? [rule.field, whole] : [rule.field];
+    set({ take, whole, isCounter: at?.counters.some((name) => fields.includes(name)) ?? rule.isCounter });
+  };
+  return (
+    <>
+      {hasValue && (
+        <div className="grid auto-cols-fr grid-flow-col gap-4">
+          <SelectField
+            label="When the"
+            value={rule.take}
+            options={rule.kind === 'threshold' ? [eachPoint, ...windowed] : windowed}
+            onChange={(take) => choose(take, others.length === 1 ? others.join() : rule.whole)}
+          />
+          {rule.take !== 'point' && (
+            <DurationChoice label="Over" value={rule.over} onChange={(over) => set({ over, every: halfOf(over) })} />
+          )}
+        </div>
+      )}
+      <SelectField
+        label={hasValue ? 'Is' : 'When the data is'}
+        value={value}
+        options={value === '' ? [{ value, name: 'compared for each level' }, ...conditions] : conditions}
+        onChange={(next) => set(conditions.find((one) => one.value === next)?.of(rule) ?? {})}
+      />
+      {hasValue ? (
+        (['warn', 'crit'] as const).map((level) => (
+          <NumberInput
+            key={level}
+            label={level === 'warn' ? 'Warning at' : 'Critical at'}
+            glyph={<SeverityGlyph of={level === 'warn' ? 'WARNING' : 'CRITICAL'} size={13} />}
+            value={amountOf(rule, level)}
+            onChange={(amount) => set(withAmount(rule, level, amount))}
+            step={step}
+            unit={unitOf(rule)}
+          />
+        ))
+      ) : (
+        <DurationChoice label="For" value={rule.silence} onChange={(silence) => set({ silence })} />
+      )}
+      {hasValue && rule.take === 'ratio' && (
+        <NameField
+          label={`Divide ${rule.field || 'it'} by`}
+          value={rule.whole}
+          known={others}
+          onChange={(whole) => choose('ratio', whole)}
+        />
+      )}
+      {hasValue && <RareFields {...props} />}
+      <p role="status" aria-label="Unreachable level" className="col-span-full text-xs text-suspect empty:hidden">
+        {unreachableLevel(rule)}
+      </p>
+    </>
+  );
+}
+
+/** What only rates, ratios and changes need. */
+function RareFields({ rule, set }: RulePartProps): ReactElement {
+  return (
+    <>
+      {isFromSums(rule.take) && (
+        <SelectField
+          label="Each point has"
+          value={rule.isCounter ? 'total' : 'amount'}
+          options={[
+            { value: 'amount', name: 'only what is new' },
+            { value: 'total', name: 'a running total' },
+          ]}
+          onChange={(has) => set({ isCounter: has === 'total' })}
+        />
+      )}
+      {rule.kind === 'relative' && (
+        <>
+          <DurationChoice label="Within" value={rule.ago} onChange={(ago) => set({ ago })} />
+          <SelectField
+            label="Measure change"
+            value={rule.isPercent ? 'percent' : 'absolute'}
+            options={[
+              { value: 'percent', name: 'as a percentage' },
+              { value: 'absolute', name: 'as a number' },
+            ]}
+            onChange={(unit) => set({ isPercent: unit === 'percent' })}
+          />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+/**
+ * A rule's destination is a handler on its topic that matches only this rule, so choosing one changes no other rule.
+ * This module has no side effects.
+ */
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import type { Destination } from '../../../shared/rules/new-task.ts';
+
+export interface DestinationField {
+  /** A `service` field is part of the members' configuration, which all handlers of that kind share. */
+  readonly of: 'service' | 'handler';
+  readonly key: string;
+  readonly label: string;
+  readonly placeholder: string;
+  readonly isWide?: boolean;
+  readonly isList?: boolean;
+  /** Each rule may have its own, so a new one never replaces a saved one. */
+  readonly isWebhook?: boolean;
+}
+
+const shared = (key: string, label: string, placeholder = '', isWide = false): DestinationField => ({
+  of: 'service',
+  key,
+  label,
+  placeholder,
+  isWide,
+});
+const webhook = (key: string, start: string): DestinationField => ({
+  ...shared(key, 'Webhook address', `${start}…`, true),
+  isWebhook: true,
+});
+
+/** The kinds that the page offers, with the least that each needs. Topics and handlers has all kinds and options. */
+export const destinationFields: Readonly<Record<string, readonly DestinationField[]>> = {
+  slack: [
+    webhook('url', 'https://hooks.slack.com/services/'),
+    { of: 'handler', key: 'channel', label: 'Channel', placeholder: 'the webhook’s own' },
+  ],
+  teams: [webhook('channel-url', 'https://')],
+  discord: [webhook('url', 'https://discord.com/api/webhooks/')],
+  pagerduty2: [shared('routing-key', 'Routing key', '', true)],
+  opsgenie2: [shared('api-key', 'API key', '', true)],
+  telegram: [
+    shared('token', 'Bot token', '', true),
+    { of: 'handler', key: 'chat-id', label: 'Chat ID', placeholder: '' },
+  ],
+  smtp: [
+    { of: 'handler', key: 'to', label: 'To', placeholder: 'ops@example.com', isList: true },
+    shared('from', 'From', 'kapacitor@example.com'),
+    shared('host', 'Mail server'),
+    shared('port', 'Port'),
+    shared('username', 'User'),
+    shared('password', 'Password'),
+  ],
+  post: [{ of: 'handler', key: 'url', label: 'Address', placeholder: 'https://…', isWide: true }],
+};
+
+const prefix = 'rule-';
+const matchFor = (task: string): string => `taskName() == '${task}'`;
+export const handlerIdOf = (task: string): string => prefix + task;
+
+const recoveriesMatch = (task: string): string => `${matchFor(task)} AND level() == OK`;
+
+/** Whether this is an earlier destination of the rule, which was kept for the OKs of its open alerts. */
+export function isFormerHandler({ id, match }: HandlerSpec, task: string): boolean {
+  return id.startsWith(`${handlerIdOf(task)}.old`) && match === recoveriesMatch(task);
+}
+
+export function asFormerHandler(handler: HandlerSpec, task: string, taken: readonly string[]): HandlerSpec {
+  return { ...handler, id: freeName(`${handlerIdOf(task)}.old`, taken), match: recoveriesMatch(task) };
+}
+
+export function renamedHandler(handler: HandlerSpec, from: string, to: string): HandlerSpec {
+  return { ...handler, id: handlerIdOf(to), match: handler.match.replaceAll(matchFor(from), matchFor(to)) };
+}
+
+export function freeName(wanted: string, taken: readonly string[]): string {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); number++) name = `${wanted}-${number}`;
+  return name;
+}
+
+export function isSameReceiver(a: HandlerSpec | null | undefined, b: HandlerSpec | null | undefined): boolean {
+  const describe = (handler: typeof a): string => {
+    const options = Object.entries(handler?.options ?? {}).toSorted(([x], [y]) => x.localeCompare(y));
+    return JSON.stringify([handler?.kind, options]);
+  };
+  return describe(a) === describe(b);
+}
+
+export function topicProblem(topic: string): string | null {
+  return /^[-:._\p{L}0-9]*$/u.test(topic) ? null : 'Use only letters, digits, hyphens, dots, colons and underscores.';
+}
+
+/** Null for an empty field too, because nothing is wrong with it yet. */
+export function addressProblem(address: string): string | null {
+  const isWebAddress = /^https?:\/\//i.test(address) && URL.canParse(address);
+  return address === '' || isWebAddress ? null : 'Enter an address that begins with http:// or https://.';
+}
+
+const inboxUrl = (port: number, topic: string): string => `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
+
+/** The handlers that may get this task's alerts too. The destinations of other rules don't. */
+export function otherHandlers(handlers: readonly HandlerSpec[], task: string): readonly HandlerSpec[] {
+  return handlers.filter((handler) => {
+    const owner = handler.id.slice(prefix.length);
+    const isOfRule = handler.match === matchFor(owner) || isFormerHandler(handler, owner.replace(/\.old(-\d+)?$/, ''));
+    return handler.id !== handlerIdOf(task) && !isOfRule;
+  });
+}
+
+export function destinationOf({ kind, options, topic }: HandlerSpec, inboxPort: number): Destination {
+  const isInbox = kind === 'post' && options?.['url'] === inboxUrl(inboxPort, topic);
+  return isInbox ? { kind: 'inbox', options: {} } : { kind, options: options ?? {} };
+}
+
+interface Place {
+  readonly task: string;
+  readonly topic: string;
+  readonly inboxPort: number;
+}
+
+/** Null if the rule needs no handler. A match that the user has given the `saved` handler stays. */
+export function handlerFor(
+  { kind, options }: Destination,
+  { task, topic, inboxPort }: Place,
+  saved: HandlerSpec | undefined,
+): HandlerSpec | null {
+  if (kind === '') return null;
+  const named = { id: handlerIdOf(task), topic, match: saved?.match ?? matchFor(task) };
+  return kind === 'inbox'
+    ? { ...named, kind: 'post', options: { url: inboxUrl(inboxPort, topic) } }
+    : { ...named, kind, options };
+}
+
+/** Whether this URL or host name is plainly on this computer. */
+export function isLocal(address: string): boolean {
+  const host = URL.canParse(address) ? new URL(address).hostname : address;
+  return /^(.+\.)?localhost$|^127(\.\d+){3}$|^\[?::1\]?$/i.test(host);
+}

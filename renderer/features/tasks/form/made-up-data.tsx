@@ -1,0 +1,50 @@
+/** Offers to make up the data that a rule watches, if none has arrived. The lab then writes it until it is stopped. */
+import type { ReactElement } from 'react';
+import { useCanBreak, useHost } from '../../../shared/app/lab-context.tsx';
+import { useActions } from '../../../shared/app/use-actions.tsx';
+import type { Rule } from '../../../shared/rules/rule.ts';
+import { Button } from '../../../ui/button.tsx';
+import { madeUpSeries } from '../../../shared/rules/made-up-series.ts';
+import { measurementOf, type KnownMeasurement } from './measurements.ts';
+
+export function MadeUpData({
+  rule,
+  known,
+}: {
+  readonly rule: Rule;
+  readonly known: readonly KnownMeasurement[];
+}): ReactElement | null {
+  const [actions, isLab] = [useActions(), useCanBreak()];
+  const { name, text } = madeUpSeries(rule);
+  const written = useHost((host) => host.series?.find((one) => one.name === name)?.text);
+  const { measurement, field, kind, db, rp } = rule;
+  const fields = measurementOf(rule, known)?.fields;
+  const hasArrived = kind === 'deadman' ? fields !== undefined : fields?.includes(field) === true;
+  const isNamed = measurement !== '' && (kind === 'deadman' || field !== '');
+  if (!isLab || !isNamed || (hasArrived && written === undefined)) return null;
+  const what = kind === 'deadman' ? measurement : `${measurement}.${field}`;
+  const write = async (next: string | null): Promise<void> => void (await actions.writeSeries(name, next, { db, rp }));
+  return (
+    <div
+      role="group"
+      aria-label="Made-up data"
+      className="mx-3.5 mb-1 flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
+    >
+      <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">
+        {written === undefined
+          ? `No data for ${what} has arrived yet.`
+          : written === text
+            ? `The lab makes up ${what}, until you stop it here or in Data.`
+            : `The made-up data for ${what} fits an earlier version of this rule.`}
+      </p>
+      {written !== text && (
+        <Button onClick={() => write(text)}>{written === undefined ? 'Make up data' : 'Fit it'}</Button>
+      )}
+      {written !== undefined && (
+        <Button look="ghost" onClick={() => write(null)}>
+          Stop
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,189 @@
+/** Discovers the measurements, fields and tags in the data, so that a form can offer them. */
+import type { StoredMeasurement } from '../../../../electron/contract/requests.ts';
+import { hasValue, type Block } from '../../../../member/influx/block.ts';
+import { LineProtocolParser } from '../../../../member/influx/line-protocol/parse.ts';
+import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import { withField, type Rule } from '../../../shared/rules/rule.ts';
+
+export interface KnownMeasurement {
+  readonly db: string;
+  readonly rp: string;
+  readonly name: string;
+  readonly points: number;
+  /** True if points come so rarely that a window would wait long for the next one. */
+  readonly isSparse: boolean;
+  /** The names of the numeric fields. Those that occur in the most points come first. */
+  readonly fields: readonly string[];
+  /** The fields that have kept rising, and have never fallen. */
+  readonly counters: readonly string[];
+  /** All values for each tag, keyed by tag name. */
+  readonly tags: ReadonlyMap<string, readonly string[]>;
+}
+
+/**
+ * Lists the measurements, those with the most points first. A write that contains an invalid line is ignored, because
+ * members reject it too.
+ */
+export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
+  const parser = new LineProtocolParser();
+  const encoder = new TextEncoder();
+  const found = new Map<string, Found>();
+  for (const { place, points } of writes) {
+    if (place === undefined || typeof points !== 'string') continue;
+    const { db, rp } = place;
+    const request = { database: db, retentionPolicy: rp, precision: 'n', nowNs: 0n } as const;
+    const body = parser.parse(encoder.encode(points), request);
+    if (!body.ok) continue;
+    for (const block of body.value.blocks) {
+      const key = JSON.stringify([db, rp, block.name]);
+      const known = found.get(key) ?? { db, rp, name: block.name, points: 0, fields: new Map(), tags: new Map() };
+      found.set(key, known);
+      add(known, block);
+    }
+  }
+  return [...found.values()].toSorted((a, b) => b.points - a.points).map(shown);
+}
+
+/** Adds the measurements of which only the names are known. */
+export function withStored(
+  read: readonly KnownMeasurement[],
+  stored: readonly StoredMeasurement[],
+): readonly KnownMeasurement[] {
+  const unread = stored
+    .filter(({ db, rp, name }) => !read.some((one) => one.db === db && one.rp === rp && one.name === name))
+    .map(({ fields, tags, ...place }) => ({
+      ...place,
+      points: 0,
+      isSparse: false,
+      fields: fields.filter(({ type }) => type === 'float' || type === 'int').map(({ name }) => name),
+      counters: [],
+      tags: new Map(tags.map((tag) => [tag, []])),
+    }));
+  return [...read, ...unread];
+}
+
+/** Undefined if the rule's measurement has not arrived. */
+export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): KnownMeasurement | undefined {
+  return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
+}
+
+const latency = /latency|duration|elapsed|response_?time|(^|_)([mun]s|millis|micros|nanos|secs?|seconds|took|rtt)$/i;
+/** A tag with more values names users or requests, which nobody wants one alert each for. */
+const mostGroups = 50;
+/** What people usually alert on, and for each of which, with the most likely first. */
+const usualFields = [latency, /error|fail/i];
+const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^path$/];
+
+/**
+ * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
+ * measurement doesn't have.
+ */
+export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
+  const tags = [...known.tags];
+  // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
+  const total = tags.find(([tag, values]) =>
+    values.length === 0 ? tag === 'cpu' && known.name === 'cpu' : values.length > 1 && values.includes('cpu-total'),
+  );
+  const others = tags.filter(([tag]) => tag !== total?.[0]);
+  // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
+  const telling = others.filter(([, values]) => values.length !== 1);
+  const detail = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
+  const choice = (telling.length > 0 ? telling : others).toSorted(([, a], [, b]) => detail(b) - detail(a));
+  const [group] = [...usualTags.flatMap((usual) => choice.filter(([tag]) => usual.test(tag))), ...choice];
+  const [field = ''] = [
+    ...usualFields.flatMap((usual) => known.fields.filter((one) => usual.test(one))),
+    ...known.fields,
+  ];
+  return {
+    ...withField(rule, field),
+    take: takeFor(rule.take === 'point' ? { ...rule, take: 'mean' } : rule, field, known),
+    whole: '',
+    isCounter: known.counters.includes(field),
+    db: known.db,
+    rp: known.rp,
+    measurement: known.name,
+    only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
+    each: group === undefined ? [] : [group[0]],
+  };
+}
+
+/** The sets of tags to offer for one alert each: none, each tag, each two that tell series apart, and all of those. */
+export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly string[])[] {
+  const names = [...tags.keys()];
+  const others = names.filter((tag) => tag !== 'host');
+  const telling = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
+  // A host has several disks or interfaces, so each tag is offered together with it.
+  const host = names.filter((tag) => tag === 'host');
+  const pairs = [
+    ...host.flatMap((first) => others.map((second) => [first, second])),
+    ...telling.flatMap((first, at) => telling.slice(at + 1).map((second) => [first, second])),
+  ];
+  const all = [...host, ...telling];
+  return [[], ...names.map((tag) => [tag]), ...pairs, ...(all.length > 2 ? [all] : [])];
+}
+
+interface FoundField {
+  points: number;
+  rises: number;
+  falls: number;
+  /** By series. */
+  readonly latest: Map<unknown, number>;
+}
+
+/** Fewer rises in a row could be chance. */
+const counterRises = 5;
+
+interface Found extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
+  points: number;
+  readonly fields: Map<string, FoundField>;
+  readonly tags: Map<string, Set<string>>;
+}
+
+function add(found: Found, block: Block): void {
+  found.points += block.length;
+  for (const { name, column } of block.fields) {
+    if (column.type !== 'float' && column.type !== 'int') continue;
+    const field = found.fields.get(name) ?? { points: 0, rises: 0, falls: 0, latest: new Map<unknown, number>() };
+    found.fields.set(name, field);
+    for (let row = 0; row < block.length; row++) {
+      if (!hasValue(column, row)) continue;
+      const [series, value] = [block.tagIds[row], Number(column.values[row])];
+      const before = field.latest.get(series) ?? value;
+      field.latest.set(series, value);
+      field.points += 1;
+      if (value > before) field.rises += 1;
+      if (value < before) field.falls += 1;
+    }
+  }
+  for (const id of new Set(block.tagIds.subarray(0, block.length))) {
+    const { keys, values } = block.tagTable.at(id);
+    keys.forEach((key, index) => found.tags.set(key, (found.tags.get(key) ?? new Set()).add(values[index] ?? '')));
+  }
+}
+
+const sparseBelow = { points: 50, pointsPerSeries: 4 };
+
+function shown({ fields, tags, ...rest }: Found): KnownMeasurement {
+  const series = Math.max(1, ...Array.from(fields.values(), ({ latest }) => latest.size));
+  return {
+    ...rest,
+    isSparse: rest.points < Math.min(sparseBelow.points, sparseBelow.pointsPerSeries * series),
+    fields: [...fields].toSorted(([a, x], [b, y]) => y.points - x.points || a.localeCompare(b)).map(([name]) => name),
+    counters: [...fields].flatMap(([name, { rises, falls }]) => (rises >= counterRises && falls === 0 ? [name] : [])),
+    tags: new Map(
+      [...tags].toSorted(([a], [b]) => a.localeCompare(b)).map(([name, values]) => [name, [...values].toSorted()]),
+    ),
+  };
+}
+
+/** The calculation to propose for a field. A mean hides the slow requests, and says nothing about a running total. */
+export function takeFor(
+  { kind, take, isCounter }: Rule,
+  field: string,
+  known: KnownMeasurement | undefined,
+): Rule['take'] {
+  const isProposed = take === 'mean' || (take === 'rate' && isCounter);
+  if (!isProposed || known === undefined) return take;
+  if (known.isSparse && kind === 'threshold') return 'point';
+  return known.counters.includes(field) ? 'rate' : latency.test(field) ? 'p99' : 'mean';
+}

@@ -1,0 +1,205 @@
+/** Says whether the lab keeps a rule's alerts, and names who else is affected before an address starts to count. */
+import { Inbox, Send } from 'lucide-react';
+import { useCallback, useEffect, useState, type ReactElement } from 'react';
+import type { HostState } from '../../../../electron/contract/state.ts';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { listTopics } from '../../../../member/api/routes/topics.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
+import { readCatalog } from '../../../shared/api/catalog.ts';
+import { useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
+import { plainFailure } from '../../../shared/api/plain-failure.ts';
+import { readHandlers } from '../../../shared/api/topics.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useHost, useIsLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { useActions } from '../../../shared/app/use-actions.tsx';
+import { listEntries } from '../../../shared/services/entries.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import { listed } from '../../../state/selectors/words.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { ErrorPanel } from '../../../ui/panels.tsx';
+import { useStable } from '../../../ui/use-stable.ts';
+import { receiversOf, type Receiver } from './receivers.ts';
+import { StepNote } from './rule-step.tsx';
+
+/** False for copies, imports, profiles and untrusted projects, whose handlers may lead to real people. */
+export const canSendForReal = ({ connection, lab: { plan } }: HostState): boolean =>
+  connection === null && plan.catchesAlerts && !plan.keepsAlerts;
+
+const link = 'ml-1 font-medium text-ink-1 underline underline-offset-[3px]';
+
+export function RedirectionNote(): ReactElement | null {
+  const { keepsAlerts, catchesAlerts, isBundled } = useHost((host) => host.lab.plan);
+  const [isAsking, setAsking] = useState(false);
+  const actions = useActions();
+  if (!useIsLab()) return null;
+  if (keepsAlerts) return <StepNote icon={Inbox}>This lab keeps all its alerts in the inbox.</StepNote>;
+  if (!catchesAlerts)
+    return (
+      <StepNote icon={Send}>
+        This lab sends its alerts for real.{' '}
+        {isBundled && (
+          <button type="button" className={link} onClick={() => void actions.catchAlerts(true)}>
+            Keep them in the inbox
+          </button>
+        )}
+      </StepNote>
+    );
+  return (
+    <StepNote icon={Inbox}>
+      This lab keeps alerts for other computers in the inbox.{' '}
+      <button type="button" className={link} onClick={() => setAsking(true)}>
+        Send them for real
+      </button>
+      {isAsking && <SendForRealDialog onClose={() => setAsking(false)} />}
+    </StepNote>
+  );
+}
+
+interface SendForRealProps {
+  /** The destination that is about to be saved. */
+  readonly added?: Receiver | null;
+  readonly onClose: (isYes: boolean) => void;
+}
+
+export function SendForRealDialog({ added = null, onClose }: SendForRealProps): ReactElement {
+  const actions = useActions();
+  // A member that is down would send for real too, once it is back.
+  const { read, again } = useReceivers(useMemberNames());
+  const saved =
+    read?.ok === true ? read.value.filter(({ mayLeave, origin }) => mayLeave && origin !== added?.origin) : null;
+  const outside = saved && added ? [added, ...saved] : saved;
+  const send = async (): Promise<void> => {
+    await actions.catchAlerts(false);
+    onClose(true);
+  };
+  return (
+    <Dialog
+      role="alertdialog"
+      label="Send alerts for real?"
+      isOpen
+      onClose={() => onClose(false)}
+      cancelName="Keep them in the inbox"
+      confirm={{ children: 'Send them for real', isOff: outside === null, onClick: send }}
+    >
+      <div className="grid min-h-0 gap-2.5 overflow-y-auto px-[22px] pb-4">
+        <p className="text-ink-2">
+          This applies to the whole lab, including the alerts that you raise to try things.{' '}
+          {outside === null
+            ? read === null && 'Reading the destinations…'
+            : outside.length === 0
+              ? 'No saved destination is on another computer yet.'
+              : 'These would get real alerts:'}
+        </p>
+        {read?.ok === false && <Unread why={read.error} again={again} />}
+        <ul aria-label="Destinations" className="grid gap-1.5 wrap-anywhere empty:hidden">
+          {outside?.map(({ name, entry, origin, tasks }) => (
+            <li key={`${origin} ${name} ${entry}`}>
+              <b className="font-[550]">{name}</b>
+              <span className="block text-xs text-ink-2">
+                By {origin}
+                {origin.startsWith('the handler') && tasks.length > 0 && `, for ${listed(tasks)}`}
+              </span>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </Dialog>
+  );
+}
+
+/** All handlers of a kind share the service's address. */
+export function ReplaceAddressDialog({
+  handler,
+  task,
+  onClose,
+}: {
+  readonly handler: HandlerSpec;
+  readonly task: string;
+  readonly onClose: (isYes: boolean) => void;
+}): ReactElement {
+  const { read, again } = useReceivers(useAnswering());
+  // A handler that names no entry may use the same one as a handler that does.
+  const isSame = ({ kind, entry }: Receiver): boolean =>
+    kind === handler.kind && (chosenEntry(handler) === '' || ['', chosenEntry(handler)].includes(entry));
+  const others = read?.ok === true ? [...new Set(read.value.filter(isSame).flatMap(({ tasks }) => tasks))] : null;
+  const affected = others?.filter((one) => one !== task) ?? null;
+  return (
+    <Dialog
+      role="alertdialog"
+      label="Replace the saved settings?"
+      isOpen
+      onClose={() => onClose(false)}
+      confirm={{ children: 'Replace and save', isOff: affected === null, onClick: () => onClose(true) }}
+    >
+      <div className="min-h-0 overflow-y-auto px-[22px] pb-4 wrap-anywhere">
+        {read?.ok === false ? (
+          <Unread why={read.error} again={again} />
+        ) : affected === null ? (
+          'Reading the other rules…'
+        ) : affected.length === 0 ? (
+          'No other rule uses them.'
+        ) : (
+          `This also changes where the alerts of ${listed(affected)} go.`
+        )}
+        <p className="mt-2 text-ink-2">
+          {task} then sends with what you have typed. The old receiver gets no OK for alerts that are open now.
+        </p>
+      </div>
+    </Dialog>
+  );
+}
+
+function Unread({ why, again }: { readonly why: string; readonly again: () => void }): ReactElement {
+  return <ErrorPanel title="The destinations could not be read." original={why} onRetry={again} className="p-0!" />;
+}
+
+/** `read` is null until every member has answered. */
+function useReceivers(names: readonly string[]) {
+  const [api, members] = [useMemberApi(), useStable(names)];
+  // A topic that has handlers but no events yet may be missing from a member's own list.
+  const topics = useStable(useHost((host) => host.topics).map(({ topic }) => topic));
+  const [read, setRead] = useState<Result<readonly Receiver[], string> | null>(null);
+  const again = useCallback((): void => {
+    void Promise.all(members.map((member) => readReceivers(api, member, topics))).then((all) => {
+      const found = all.flatMap((one) => (one.ok ? one.value : []));
+      const distinct = new Map<string, Receiver>();
+      for (const one of found) {
+        const key = JSON.stringify({ ...one, tasks: [] });
+        distinct.set(key, { ...one, tasks: [...new Set([...(distinct.get(key)?.tasks ?? []), ...one.tasks])] });
+      }
+      setRead(all.find((one) => !one.ok) ?? ok([...distinct.values()]));
+    });
+  }, [api, members, topics]);
+  useEffect(again, [again]);
+  return { read, again };
+}
+
+async function readReceivers(
+  api: MemberApi,
+  member: string,
+  known: readonly string[],
+): Promise<Result<readonly Receiver[], string>> {
+  const failed = ({ message }: { readonly message: string }) => err(`${member}: ${plainFailure(message)}`);
+  const [catalog, entries, topics] = await Promise.all([
+    readCatalog({ get: (request) => api.read(member, request), now: wallNow(), onProgress: () => {} }, null),
+    api.read(member, listEntries),
+    api.read(member, listTopics),
+  ]);
+  if (!catalog.ok) return failed(catalog.error);
+  if (!entries.ok) return failed(entries.error);
+  if (!topics.ok) return failed(topics.error);
+  const { tasks } = catalog.value;
+  const handlers: HandlerSpec[] = [];
+  for (const topic of new Set([
+    ...known,
+    ...topics.value.topics.map(({ id }) => id),
+    ...tasks.flatMap((task) => factsOf(task).topics),
+  ])) {
+    const read = await readHandlers(api, member, topic);
+    if (!read.ok) return failed(read.error);
+    handlers.push(...read.value);
+  }
+  return ok(receiversOf({ tasks, handlers, entries: entries.value }));
+}

@@ -1,0 +1,397 @@
+import { act, fireEvent, screen } from '@testing-library/react';
+import { beforeEach, expect, test } from 'vitest';
+// The app lazy-loads this screen. Importing it here makes it open immediately.
+import '../tasks-screen.tsx';
+import { followUnsaved } from '../../../shared/app/drafts.ts';
+import { openTask } from '../../../shared/app/session.ts';
+import { changeNewTask, discardNewTask, openNewTask, openRuleFor } from '../../../shared/rules/new-task.ts';
+import { aHandledAlert } from '../../../../electron/contract/testing/states.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { FakeApiError } from '../../../testing/fake-api.ts';
+import { fakeTopicApi } from '../../../testing/fake-topics.ts';
+import { renderLab, type RenderedLab } from '../../../testing/render-lab.tsx';
+
+// Discards the draft left by the previous test.
+beforeEach(() => discardNewTask());
+
+async function newTask(): Promise<RenderedLab> {
+  const lab = await renderLab('topology');
+  const { 'GET /tasks': _, 'GET /templates': __, ...topics } = fakeTopicApi();
+  Object.assign(lab.host.options.api, topics);
+  act(() => openNewTask({ from: 'rule' }));
+  await lab.pass(500);
+  return lab;
+}
+
+const type = (role: string, name: string, value: string): void => {
+  fireEvent.change(screen.getByRole(role, { name }), { target: { value } });
+};
+const click = (name: string): void => void fireEvent.click(screen.getByText(name));
+const words = (): string | null => screen.getByLabelText('The rule in words').textContent;
+
+function script(): string | null {
+  click('Script');
+  const { textContent } = screen.getByLabelText(/^TICKscript of /);
+  click('Form');
+  return textContent;
+}
+
+const changes = ({ host }: RenderedLab) =>
+  host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => `${input.method} ${input.path}`);
+
+test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
+  const lab = await newTask();
+  expect(words()).toBe('Warn when the mean usage_idle of a host over 10 s is below …');
+  expect(screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled')).toBe('true');
+  type('spinbutton', 'Critical at', '10');
+  expect(words()).toBe('Critical when the mean usage_idle of a host over 10 s is below 10 %.');
+  expect(script()).toContain('var crit = 10.0');
+  await lab.pass(1_000);
+  // The sample data contains one period of high CPU usage on the host web-03.
+  expect(screen.getByRole('region', { name: 'When this rule would have fired' }).textContent).toContain(
+    'It would have fired once, for web-03 at 14:34.',
+  );
+});
+
+test('plays all 15 minutes of a lab that writes many other measurements', async () => {
+  const lab = await renderLab('topology');
+  const other = { db: 'telegraf', rp: 'autogen', lines: `log text="${'x'.repeat(50_000)}" 1\n`.repeat(100) };
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  lab.host.bridge.request = async (name, input) => {
+    const answer = await request(name, input);
+    return name === 'data.recent' ? { ok: true, value: { writes: [other, ...answer.value.writes] } } : answer;
+  };
+  act(() => openNewTask({ from: 'rule' }));
+  await lab.pass(500);
+  type('spinbutton', 'Critical at', '10');
+  await lab.pass(1_000);
+  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toContain(
+    'It would have fired once, for web-03 at 14:34.',
+  );
+});
+
+test('proposes a field even if a threshold is typed before the data has been read', async () => {
+  const lab = await renderLab('topology');
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  let answer;
+  const held = new Promise((resolve) => (answer = resolve));
+  lab.host.bridge.request = async (name, input) => {
+    if (name === 'data.recent') await held;
+    return request(name, input);
+  };
+  act(() => openRuleFor({ db: 'telegraf', rp: 'autogen', measurement: 'cpu' }));
+  await lab.pass(500);
+  type('spinbutton', 'Critical at', '10');
+  answer();
+  await lab.pass(500);
+  expect(words()).toContain('the mean usage_idle of a host');
+  expect(script()).toContain('var crit = 10.0');
+  expect(script()).toContain('cpu-alerts');
+});
+
+test('is defined on all members, with a name that is free', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Warning at', '20');
+  type('textbox', 'Task name', 'cpu high');
+  expect(screen.getByText('Use only letters, digits, hyphens, dots and underscores.')).toBeTruthy();
+  type('textbox', 'Task name', 'cpu_high');
+  expect(screen.getByText('There is already a task named cpu_high.')).toBeTruthy();
+  type('textbox', 'Task name', 'idle');
+  fireEvent.click(screen.getByRole('button', { name: 'Save' }));
+  await lab.pass(500);
+  expect(lab.host.cluster.state.commands.slice(-3).map(({ line }) => line)).toEqual(
+    [19_092, 19_095, 19_098].map((port) => {
+      const kapacitor = `kapacitor -url http://127.0.0.1:${port}`;
+      return `${kapacitor} define idle -tick idle.tick -dbrp telegraf.autogen && ${kapacitor} enable idle`;
+    }),
+  );
+  expect(screen.getByLabelText('Status', { selector: '[role=group]' })).toBeTruthy();
+  expect(screen.getByText('idle is saved and enabled on three members.')).toBeTruthy();
+  fireEvent.click(screen.getByLabelText('Back to Tasks'));
+  click('idle');
+  expect(words()).toContain('is below 20 %');
+  expect(screen.queryByRole('textbox', { name: 'Task name' })).toBeNull();
+});
+
+test('a script that the user has emptied stays empty', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Warning at', '20');
+  act(() => changeNewTask({ script: '' }));
+  await lab.pass(1_000);
+  expect(script()).not.toContain('from()');
+});
+
+test('the draft survives leaving the screen, until it is discarded', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Warning at', '33');
+  fireEvent.click(screen.getByRole('link', { name: 'Alerts' }));
+  fireEvent.click(screen.getByRole('link', { name: 'Tasks' }));
+  await lab.pass(100);
+  expect(script()).toContain('var warn = 33.0');
+  fireEvent.click(screen.getByLabelText('Back to Tasks'));
+  await lab.pass(100);
+  click('Discard');
+  act(() => openNewTask({ from: 'rule' }));
+  await lab.pass(500);
+  expect(words()).toMatch(/is below …$/);
+});
+
+test('the form says why it is off while a line of the script is half typed', async () => {
+  await newTask();
+  act(() => changeNewTask({ script: 'stream|from().detai' }));
+  click('Form');
+  expect(screen.getByText('Form').title).toBe('The form can’t show this script.');
+  expect(screen.queryByLabelText('Warning at')).toBeNull();
+});
+
+test('the message is a field, and a menu explains its variables', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Critical at', '10');
+  click('Message and more');
+  type('textbox', 'Message', 'CPU of ');
+  fireEvent.keyDown(screen.getByRole('button', { name: 'Insert variable' }), { key: 'Enter' });
+  const variable = screen.getByRole('menuitem', { name: '{{ index .Tags "host" }}' });
+  expect(variable.textContent).toContain('the host');
+  fireEvent.click(variable);
+  expect(script()).toContain(`.message('CPU of {{ index .Tags "host" }}')`);
+  click('Message and more');
+  await lab.pass(1_000);
+  expect(screen.getByText('For example: CPU of web-03')).toBeTruthy();
+});
+
+test('says that nobody is notified if the rule has no topic', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Critical at', '10');
+  click('Message and more');
+  type('combobox', 'Topic', '');
+  await lab.pass(1_000);
+  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toBe(
+    'Nobody would be notified. alert5 fires 2 times, but has neither a topic nor a handler.',
+  );
+});
+
+test('a task can begin with an empty script', async () => {
+  const lab = await renderLab('topology');
+  act(() => openNewTask());
+  await lab.pass(500);
+  // The button that opened the screen is gone, so focus moves to the title.
+  expect(document.activeElement?.textContent).toBe('New task');
+  fireEvent.click(screen.getByRole('radio', { name: 'Empty script' }));
+  await lab.pass(500);
+  const define = screen.getByRole('button', { name: 'Save' });
+  expect(define.getAttribute('aria-disabled')).toBe('true');
+  act(() => changeNewTask({ own: `stream|from()|alert().crit(lambda: "usage_idle" < 10.0).topic('cpu')` }));
+  type('textbox', 'Task name', 'mine');
+  await lab.pass(1_000);
+  fireEvent.click(define);
+  await lab.pass(500);
+  expect(lab.host.cluster.state.commands.at(-1)?.line).toContain('define mine -tick mine.tick -dbrp telegraf.autogen');
+});
+
+test('restores an unfinished task that another new one has replaced', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Warning at', '33');
+  act(() => openRuleFor({ db: 'telegraf', rp: 'autogen', measurement: 'mem' }));
+  await lab.pass(100);
+  fireEvent.click(screen.getByText('Undo'));
+  await lab.pass(100);
+  expect(script()).toContain('var warn = 33.0');
+});
+
+test('asks for a threshold until there is a line to drag', async () => {
+  await newTask();
+  expect(screen.queryByRole('slider')).toBeNull();
+  expect(screen.getByText('Enter a warning or critical threshold.')).toBeTruthy();
+  type('spinbutton', 'Critical at', '10');
+  expect(screen.getByRole('slider', { name: 'Critical threshold' })).toBeTruthy();
+});
+
+test('Rename selects the suggested name, so that typing replaces it', async () => {
+  const lab = await newTask();
+  fireEvent.click(screen.getByLabelText('Rename'));
+  await lab.user.keyboard('idle');
+  expect(screen.getByLabelText<HTMLInputElement>('Task name').value).toBe('idle');
+});
+
+test('takes a measurement, a field and tags that have not arrived yet', async () => {
+  const lab = await newTask();
+  await lab.user.selectOptions(screen.getByRole('combobox', { name: 'Measurement' }), 'Another name…');
+  // On the way, the text is the name of the sample data.
+  await lab.user.keyboard('cpu_queue{Tab}length');
+  type('textbox', 'One alert for each', 'host, name,');
+  type('spinbutton', 'Critical at', '100');
+  expect(words()).toBe('Critical when the mean length of a host and name over 10 s is above 100.');
+  expect(script()).toContain(".measurement('cpu_queue')");
+  expect(script()).not.toContain('cpu-total');
+  expect(script()).toContain(".topic('cpu_queue-alerts')");
+});
+
+test('warns of a level that can never be reached', async () => {
+  await newTask();
+  type('spinbutton', 'Warning at', '10');
+  type('spinbutton', 'Critical at', '20');
+  expect(screen.getByRole('status', { name: 'Unreachable level' }).textContent).toMatch(/^WARNING can never be/);
+});
+
+test('offers the ready-made rules first, and marks those whose data arrives', async () => {
+  const lab = await renderLab('topology');
+  act(() => openNewTask());
+  await lab.pass(500);
+  const marked = screen.getAllByRole('radio', { name: /has data/ });
+  expect(marked.map((radio) => radio.parentElement?.textContent)).toEqual(['cpu_busy has data A CPU stays busy.']);
+  const data = (): string | null => screen.getByRole('status', { name: 'Data for this rule' }).textContent;
+  expect(data()).toContain('disk. None has arrived');
+  await lab.user.click(screen.getByRole('radio', { name: /^cpu_busy/ }));
+  expect(data()).toContain('cpu, which arrives in telegraf.autogen.');
+  type('textbox', 'hold', 'soon');
+  expect(screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled')).toBe('true');
+});
+
+/** Opens a rule that sends to Slack, with a typed address. `refusing` names members that reject the address. */
+async function slackRule({ isOn = false, refusing = new Set<string>(), plan = {} } = {}) {
+  const lab = await newTask();
+  const urls = new Map<string, string>();
+  const { lab: state } = lab.host.cluster.state;
+  lab.host.cluster.set({ part: 'lab', value: { ...state, plan: { ...state.plan, catchesAlerts: true, ...plan } } });
+  lab.host.options.api['GET /config'] = ({ member }) => ({
+    sections: {
+      smtp: { elements: [{ options: { enabled: isOn, host: 'localhost' } }] },
+      slack: { elements: [{ options: { workspace: '', default: true, enabled: isOn || urls.has(member) } }] },
+    },
+  });
+  lab.host.options.api['POST /config/slack/'] = ({ member, json }) => {
+    if (refusing.has(member)) throw new FakeApiError(500, 'disk full');
+    urls.set(member, json.set.url);
+  };
+  const press = async (name: string): Promise<void> => {
+    fireEvent.click(screen.getAllByText(name).at(-1));
+    await lab.pass(300);
+  };
+  const enter = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  enter('Critical at', '10');
+  enter('Task name', 'idle');
+  enter('Send to', 'slack');
+  await lab.pass(300);
+  if (isOn) enter('Webhook address', '\nnew');
+  enter(isOn ? 'Address' : 'Webhook address', 'https://hooks.example.com/key');
+  enter('Channel', '#idle');
+  return { lab, urls, press, enter };
+}
+
+test('one Save stores address, handler and task, can be retried, and asks before the first alert can leave the lab', async () => {
+  const refusing = new Set(['kapacitor-2']);
+  const { lab, urls, press } = await slackRule({ refusing });
+  await press('Save');
+  expect(screen.getByRole('alert').textContent).toContain('not saved on kapacitor-2: disk full');
+  expect(new Set(changes(lab))).toEqual(new Set(['POST /config/slack/']));
+  refusing.clear();
+  await press('Try again');
+  expect([...urls.values()]).toEqual(Array(3).fill('https://hooks.example.com/key'));
+  expect(changes(lab).slice(6)).toEqual([]);
+  const named = screen.getByLabelText('Destinations').textContent;
+  expect(named).toContain('Slack, #idleBy the handler rule-idle of cpu-alerts, for idle');
+  expect(named).toContain('HTTP POST to pager.example.com');
+  expect(lab.asked()).not.toContain('inbox.catch');
+  await press('Send them for real');
+  expect(changes(lab).slice(6)).toEqual(['POST /alerts/topics/cpu-alerts/handlers', ...Array(3).fill('POST /tasks')]);
+  expect(screen.getByText(/^This lab sends its alerts for real/)).toBeTruthy();
+});
+
+test('a copy gets no offer to send for real, and Make it fire saves first', async () => {
+  const { lab, press } = await slackRule({ plan: { keepsAlerts: true } });
+  await press('Make it fire');
+  expect(changes(lab).at(-1)).toBe('POST /tasks');
+  expect(screen.queryByText('Send them for real')).toBeNull();
+  expect(lab.host.cluster.state.series).toMatchObject([{ text: expect.stringContaining('host=made-up') }]);
+  expect(screen.getByText('End the alert')).toBeTruthy();
+  // A query's event is dated before the click.
+  const late = aHandledAlert(wallNow(), { task: 'idle', event: 'idle:made-up' });
+  lab.host.cluster.set({ part: 'alerts', value: [{ ...late, at: late.at - 60_000 }] });
+  await lab.pass(300);
+  expect(screen.getByLabelText('The made-up alert').textContent).toMatch(/idle:made-up was delivered/);
+});
+
+test('a new address becomes another workspace, and replaces no saved one', async () => {
+  const { lab, press } = await slackRule({ isOn: true, plan: { keepsAlerts: true } });
+  lab.host.options.api['POST /config/slack'] = () => undefined;
+  await press('Save');
+
+  const bodies = lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => JSON.parse(input.body));
+  expect(bodies[0]).toEqual({ add: { workspace: 'idle', enabled: true, url: 'https://hooks.example.com/key' } });
+  expect(bodies[3].options).toEqual({ workspace: 'idle', channel: '#idle' });
+});
+
+test('a typed address counts as unsaved, and belongs to its own draft', async () => {
+  let unsaved = 0;
+  followUnsaved((count) => (unsaved = count));
+  const { lab, press, enter } = await slackRule({ plan: { keepsAlerts: true } });
+  expect(unsaved).toBe(1);
+  await press('Save');
+
+  act(() => openNewTask({ from: 'rule' }));
+  await lab.pass(500);
+  enter('Send to', 'slack');
+  await lab.pass(100);
+  enter('Webhook address', '\nnew');
+  enter('Address', 'https://hooks.example.com/other');
+
+  const before = changes(lab).length;
+  act(() => openTask('idle'));
+  await lab.pass(300);
+  enter('Critical at', '5');
+  await press('Save');
+  expect(new Set(changes(lab).slice(before))).toEqual(new Set(['PATCH /tasks/idle']));
+  act(() => discardNewTask());
+  expect(unsaved).toBe(0);
+});
+
+test('shows a refused option at its field, and sends mail through localhost without a question', async () => {
+  const { lab, press, enter } = await slackRule();
+  lab.host.options.api['POST /config/smtp/'] = ({ json }) => {
+    if (!json.set.from) throw new FakeApiError(400, 'failed validation: [smtp] from: must be set when enabled');
+  };
+  enter('Send to', 'smtp');
+  enter('User', 'ops');
+  await press('Save');
+  expect(screen.getByLabelText('From').parentElement.textContent).toBe('FromThis must be set when enabled.');
+
+  enter('From', 'lab@example.com');
+  await press('Save');
+  expect(changes(lab).at(-1)).toBe('POST /tasks');
+  expect(screen.queryByText('Send alerts for real?')).toBeNull();
+});
+
+test('asks before it replaces settings that rules share', async () => {
+  const { lab, press, enter } = await slackRule({ isOn: true });
+  enter('Send to', 'smtp');
+  enter('Mail server', 'mail.example.com');
+  await press('Save');
+  expect(screen.getByRole('alertdialog').textContent).toContain('Replace the saved settings?');
+  await press('Cancel');
+  expect(changes(lab)).toEqual([]);
+});
+
+test('masks the key in a saved address, and moves the handler with the rule to another topic', async () => {
+  const lab = await newTask();
+  const enter = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  const save = async (): Promise<void> => {
+    await lab.pass(300);
+    click('Save');
+    await lab.pass(300);
+  };
+  enter('Critical at', '10');
+  enter('Task name', 'idle');
+  enter('Send to', 'post');
+  enter('Address', 'http://localhost:9/in?token=t0p5ecret');
+  await save();
+  expect(screen.getByLabelText('Address').value).toBe('http://localhost:9/in?token=[REDACTED]');
+  click('Message and more');
+  enter('Topic', 'night');
+  await save();
+  const sent = lab.host.asked.filter(({ input }) => input?.method && input.path.startsWith('/alerts'));
+  expect(sent.map(({ input }) => [input.method, input.path, JSON.parse(input.body)?.options.url])).toEqual([
+    ['POST', '/alerts/topics/cpu-alerts/handlers', 'http://localhost:9/in?token=t0p5ecret'],
+    ['POST', '/alerts/topics/night/handlers', 'http://localhost:9/in?token=t0p5ecret'],
+    ['DELETE', '/alerts/topics/cpu-alerts/handlers/rule-idle', undefined],
+  ]);
+});

@@ -1,0 +1,60 @@
+import type { LucideIcon } from 'lucide-react';
+import type { ReactElement, ReactNode } from 'react';
+import { useCanChange } from '../../../shared/app/lab-context.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+
+/** One of the three steps of a rule. Its fields fill four columns, or two in a narrow page. */
+export function RuleStep({
+  number,
+  title,
+  children,
+}: {
+  readonly number: number;
+  readonly title: string;
+  readonly children: ReactNode;
+}): ReactElement {
+  return (
+    <section
+      aria-label={title}
+      className="grid gap-y-2 border-line-1 pt-4 pr-4 pb-[19px] pl-5 not-last:border-b @min-[900px]:grid-cols-[155px_minmax(0,1fr)]"
+    >
+      <h2 className="flex h-[22px] items-center gap-2.5 text-md font-semibold">
+        <span
+          aria-hidden="true"
+          className="num grid size-[22px] place-items-center rounded-full bg-press text-xs text-ink-2"
+        >
+          {number}
+        </span>
+        {title}
+      </h2>
+      <div className="grid max-w-[1100px] grid-cols-2 content-start gap-x-4 gap-y-3.5 @min-[720px]:grid-cols-4">
+        {children}
+      </div>
+    </section>
+  );
+}
+
+/** A line below a step's fields. */
+export function StepNote({
+  icon,
+  children,
+}: {
+  readonly icon: LucideIcon;
+  readonly children: ReactNode;
+}): ReactElement {
+  return (
+    <p className="col-span-full -mt-0.5 flex gap-1.5 text-xs wrap-anywhere text-ink-2">
+      <Icon of={icon} size={14} className="mt-px shrink-0" />
+      <span>{children}</span>
+    </p>
+  );
+}
+
+/** Disables its fields on a read-only connection. */
+export function Editable({ children }: { readonly children: ReactNode }): ReactElement {
+  return (
+    <fieldset role="presentation" disabled={!useCanChange()} className="contents">
+      {children}
+    </fieldset>
+  );
+}

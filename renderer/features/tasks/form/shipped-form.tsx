@@ -1,0 +1,115 @@
+/** A task that begins as one of the shipped rules. */
+import { useEffect, type ReactElement } from 'react';
+import { ruleFacts, ruleId, type RuleId } from '../../../../electron/contract/shipped-rules.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { changeNewTask } from '../../../shared/rules/new-task.ts';
+import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
+import type { TryDataState } from '../../../shared/try/try-data.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Chip } from '../../../ui/chip.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { useStable } from '../../../ui/use-stable.ts';
+import { TickEditor } from '../editor/tick-editor.tsx';
+import type { TaskDraft } from '../page/use-task-draft.ts';
+import type { KnownMeasurement } from './measurements.ts';
+import { Variables } from './template-form.tsx';
+import { useRuleData } from './use-rule-data.ts';
+
+const rules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
+
+export function ShippedForm({ draft }: { readonly draft: TaskDraft }): ReactElement {
+  const { form: task, variables: rows } = draft;
+  const { id: name, script } = draft.content;
+  const { isNarrow } = useFrame();
+  const shipped = shippedScript(task.shipped);
+  const { measurement } = ruleFacts(shipped);
+  const { known, ...recent } = useRuleData(measurement, 300);
+  const places = known.filter((one) => one.name === measurement && one.points > 0);
+  const place = places.find(({ db }) => db === 'telegraf') ?? places[0];
+
+  const shippedPlace = useStable(place === undefined ? null : { db: place.db, rp: place.rp });
+  useEffect(() => changeNewTask({ shippedPlace }), [shippedPlace]);
+
+  return (
+    <>
+      <div data-region="canvas" className="flex min-h-0 flex-1">
+        <RuleList chosen={task.shipped} known={known} isNarrow={isNarrow} />
+        <div className="@container flex min-w-0 flex-1 flex-col">
+          <div className="flex min-h-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
+            <div
+              className={classes(
+                'grid shrink-0 grid-cols-[minmax(0,1fr)] content-start gap-3.5 border-line-1 py-3.5 pr-4 pl-5',
+                '@max-[760px]:border-b @min-[760px]:w-[380px] @min-[760px]:overflow-y-auto @min-[760px]:border-r',
+              )}
+            >
+              <p role="status" aria-label="Data for this rule" className="text-xs text-ink-2">
+                {dataSentence(measurement, place, recent)}
+              </p>
+              <Variables
+                rows={rows}
+                values={task.shippedValues}
+                onChange={(shippedValues) => changeNewTask({ shippedValues })}
+              />
+            </div>
+            <TickEditor
+              label={`TICKscript of ${name}`}
+              value={script}
+              isReadOnly
+              className="min-h-[240px] min-w-0 flex-1 bg-sunken"
+            />
+          </div>
+        </div>
+      </div>
+      <OfferCommand line={`kapacitor-lab rules add ${task.shipped}`} />
+    </>
+  );
+}
+
+function dataSentence(measurement: string, place: KnownMeasurement | undefined, { data, error }: TryDataState): string {
+  const reads = `This rule reads Telegraf’s measurement ${measurement}`;
+  if (place !== undefined) return `${reads}, which arrives in ${place.db}.${place.rp}.`;
+  if (data !== null) return `${reads}. None has arrived in the last 5 minutes.`;
+  return error === null ? `${reads}.` : `${reads}. Whether it arrives is unknown: ${error.message}`;
+}
+
+interface RuleListProps {
+  readonly chosen: RuleId;
+  readonly known: readonly KnownMeasurement[];
+  readonly isNarrow: boolean;
+}
+
+function RuleList({ chosen, known, isNarrow }: RuleListProps): ReactElement {
+  return (
+    <div className={classes('flex shrink-0 flex-col border-r border-line-1', isNarrow ? 'w-[240px]' : 'w-[320px]')}>
+      <div role="radiogroup" aria-label="Ready-made rules" className="min-h-0 flex-1 overflow-y-auto p-2">
+        {rules.map(({ id, summary, measurement }) => (
+          <label
+            key={id}
+            className={classes(
+              'relative block rounded-md px-3 py-1.5 hover:bg-hover has-checked:bg-focus-soft',
+              'has-focus-visible:shadow-[inset_0_0_0_1.5px_var(--kl-focus)]',
+            )}
+          >
+            <input
+              type="radio"
+              name="ready-made rule"
+              checked={id === chosen}
+              onChange={() => changeNewTask({ shipped: id, shippedValues: {}, name: '' })}
+              className="absolute inset-0 size-full appearance-none outline-none"
+            />
+            <span className="flex h-5 items-center justify-between gap-2">
+              <span className="truncate font-[550]">{id}</span>{' '}
+              {known.some(({ name }) => name === measurement) && <Chip tone="alive">has data</Chip>}
+            </span>{' '}
+            <span className="block text-xs text-ink-2">{summary}</span>
+          </label>
+        ))}
+      </div>
+      <div className="flex shrink-0 flex-wrap items-center justify-between gap-2 border-t border-line-1 py-2 pr-3 pl-5 text-xs text-ink-2">
+        Something else?
+        <Button onClick={() => changeNewTask({ from: 'rule' })}>Make your own rule</Button>
+      </div>
+    </div>
+  );
+}

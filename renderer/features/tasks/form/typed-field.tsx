@@ -1,0 +1,184 @@
+/** A field for a number, a duration or names. While the text is invalid, the last valid value stays in use. */
+import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import { formatDuration, parseDuration } from '../../../../member/tick/text/duration.ts';
+import { classes } from '../../../ui/class-names.ts';
+import { Field, SelectField, TextField } from '../../../ui/fields.tsx';
+import { secondsOf } from '../../../shared/rules/rule.ts';
+import { numberText, spaced } from '../../../shared/rules/rule-words.ts';
+
+interface Typed<T> {
+  readonly text: string;
+  /**
+   * The value that the field had right after `text` was typed. If something else has changed the value since, the field
+   * shows the new value instead of `text`.
+   */
+  readonly value: T;
+}
+
+interface TypedText {
+  readonly text: string;
+  readonly error: string | null;
+  readonly type: (text: string) => void;
+}
+
+function useTyped<T>(
+  value: T,
+  format: (value: T) => string,
+  read: (text: string) => { readonly value: T } | { readonly error: string },
+  onChange: (value: T) => void,
+): TypedText {
+  const [typed, setTyped] = useState<Typed<T> | null>(null);
+  const text = typed !== null && Object.is(typed.value, value) ? typed.text : format(value);
+  const now = read(text);
+  return {
+    text,
+    error: 'error' in now ? now.error : null,
+    type: (next) => {
+      const answer = read(next);
+      setTyped({ text: next, value: 'error' in answer ? value : answer.value });
+      if (!('error' in answer)) onChange(answer.value);
+    },
+  };
+}
+
+interface FieldProps<T> {
+  readonly label: string;
+  readonly value: T;
+  readonly onChange: (value: T) => void;
+  readonly className?: string;
+}
+
+export function DurationField({
+  value,
+  onChange,
+  ...field
+}: FieldProps<string> & { readonly autoFocus?: boolean }): ReactElement {
+  const { text, error, type } = useTyped(value, spaced, readDuration, onChange);
+  return <TextField {...field} value={text} error={error} onChange={type} />;
+}
+
+const usualDurations = ['10s', '30s', '1m', '5m', '15m', '1h'];
+
+/** Offers the usual durations, and lets the user type any other. */
+export function DurationChoice(field: FieldProps<string>): ReactElement {
+  const [isTyping, setTyping] = useState(false);
+  if (isTyping) return <DurationField {...field} autoFocus />;
+  const durations = [...new Set([...usualDurations, field.value])].toSorted((a, b) => secondsOf(a) - secondsOf(b));
+  return (
+    <SelectField
+      {...field}
+      options={[...durations.map((value) => ({ value, name: spaced(value) })), { value: '', name: 'Other…' }]}
+      onChange={(value) => (value === '' ? setTyping(true) : field.onChange(value))}
+    />
+  );
+}
+
+/** Names that are separated by commas. */
+export function NamesField({
+  label,
+  value,
+  onChange,
+  placeholder,
+}: FieldProps<readonly string[]> & { readonly placeholder: string }): ReactElement {
+  const { text, type } = useTyped(
+    value.join(', '),
+    (names) => names,
+    (typed) => ({ value: namesIn(typed).join(', ') }),
+    (names) => onChange(namesIn(names)),
+  );
+  return <TextField label={label} value={text} placeholder={placeholder} onChange={type} />;
+}
+
+function namesIn(text: string): readonly string[] {
+  return text
+    .split(',')
+    .map((name) => name.trim())
+    .filter((name) => name !== '');
+}
+
+function readDuration(text: string): { readonly value: string } | { readonly error: string } {
+  const written = text.replaceAll(/\s+/g, '').replaceAll('min', 'm');
+  const parsed = parseDuration(written);
+  return parsed.ok && parsed.value > 0n ? { value: written } : { error: 'Enter a duration, such as 10 s or 5 min.' };
+}
+
+/**
+ * Returns half of a duration. Used as a `window` node's `every`, so that consecutive windows overlap. If half is not a
+ * whole number of seconds, returns the duration unchanged.
+ */
+export function halfOf(duration: string): string {
+  const parsed = parseDuration(duration);
+  if (!parsed.ok || parsed.value % 2_000_000_000n !== 0n) return duration;
+  return formatDuration(parsed.value / 2n);
+}
+
+/** A number input that may be left empty. Up and Down change the value by one step, or by ten steps with Shift. */
+export function NumberInput({
+  label,
+  value,
+  onChange,
+  step,
+  unit,
+  glyph,
+}: FieldProps<number | null> & {
+  readonly step: number;
+  readonly unit: string;
+  readonly glyph: ReactNode;
+}): ReactElement {
+  const { text, error, type } = useTyped(
+    value,
+    (number) => (number === null ? '' : numberText(number)),
+    readNumber,
+    onChange,
+  );
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (direction === undefined) return;
+    event.preventDefault();
+    onChange(stepped(value ?? 0, direction * step * (event.shiftKey ? 10 : 1)));
+  };
+  const parts: InputHTMLAttributes<HTMLInputElement> = {
+    role: 'spinbutton',
+    inputMode: 'decimal',
+    'aria-valuenow': value ?? undefined,
+    'aria-valuetext': value === null ? 'none' : `${numberText(value)}${unit}`,
+    placeholder: 'none',
+  };
+  return (
+    <Field label={label} error={error}>
+      {(field) => (
+        <span
+          className={classes(
+            'flex h-7 min-w-0 items-center gap-2 rounded-sm bg-sunken px-[9px] shadow-line-ctl',
+            'focus-within:shadow-[inset_0_0_0_1px_var(--kl-focus),0_0_0_3px_var(--kl-focus-soft)]',
+            'has-aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
+          )}
+        >
+          {glyph}
+          <input
+            {...parts}
+            {...field}
+            autoComplete="off"
+            value={text}
+            onChange={(event) => type(event.target.value)}
+            onKeyDown={onKeyDown}
+            className="num min-w-0 flex-1 bg-transparent outline-none placeholder:text-ink-3"
+          />
+          {unit !== '' && <span className="text-ink-3">{unit.trim()}</span>}
+        </span>
+      )}
+    </Field>
+  );
+}
+
+function readNumber(text: string): { readonly value: number | null } | { readonly error: string } {
+  const written = text.trim().replace('−', '-').replace(',', '.');
+  if (written === '') return { value: null };
+  const value = Number(written);
+  return Number.isFinite(value) ? { value } : { error: 'Enter a number.' };
+}
+
+/** Adds `by` to the value and rounds the sum, so that floating-point errors don't build up (0.1 + 0.2 gives 0.3). */
+export function stepped(value: number, by: number): number {
+  return Number((value + by).toPrecision(12));
+}

@@ -1,0 +1,175 @@
+/** A rule's destination: what the members have, and what the user has entered. */
+import { useMemo } from 'react';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
+import { textOf } from '../../../../member/handlers/json-parts.ts';
+import { topicsIn } from '../../../../member/health/routes/outline.ts';
+import { outlineOfTask } from '../../../../member/tasks/outline-task.ts';
+import { plainFailure } from '../../../shared/api/plain-failure.ts';
+import { useHandlers } from '../../../shared/api/topics.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
+import { serviceFormName, type Destination } from '../../../shared/rules/new-task.ts';
+import { fieldsOf, unmasked, valueOf } from '../../../shared/services/entries.ts';
+import { useServiceInput, type ServiceInput } from '../../../shared/services/use-service-input.tsx';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import type { TaskDraft } from '../page/use-task-draft.ts';
+import {
+  addressProblem,
+  destinationFields,
+  destinationOf,
+  handlerFor,
+  handlerIdOf,
+  isLocal,
+  isSameReceiver,
+  otherHandlers,
+  topicProblem,
+  type DestinationField,
+} from './destination.ts';
+
+export interface RuleDestination {
+  readonly chosen: Destination;
+  /** Null goes back to the saved destination. */
+  readonly choose: (destination: Destination | null) => void;
+  /** The topic that has the rule's handler after a save. Empty if the script has none. */
+  readonly topic: string;
+  readonly handler: HandlerSpec | null;
+  /** The rule's handler on the members. */
+  readonly saved: HandlerSpec | undefined;
+  /** The topic's other handlers. Null until they have been read. */
+  readonly others: readonly HandlerSpec[] | null;
+  readonly service: ServiceInput;
+  /** True if Save writes the service's settings. */
+  readonly changesService: boolean;
+  /** True if Save writes, moves or deletes the rule's handler. */
+  readonly changesHandler: boolean;
+  /** Why the rule can't be saved yet. */
+  readonly problem: string | null;
+  /** True if the user has entered an address that is not on this computer. */
+  readonly isNewOutside: boolean;
+}
+
+export function useDestination(draft: TaskDraft): RuleDestination {
+  const { id } = draft.content;
+  const isLab = useIsLab();
+  const { inboxPort, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
+  const { topic, saved, others, unread, isMoved } = useSavedHandlers(draft);
+
+  const isNewRule = draft.start === 'rule';
+  const usual = { kind: isNewRule && isLab && topic !== '' && others?.length === 0 ? 'inbox' : '', options: {} };
+  const entered = draft.rule === null && draft.start !== null && !isNewRule ? null : draft.form.destination;
+  const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
+
+  const plain = handlerFor(chosen, { task: id, topic, inboxPort }, saved);
+  const service = useServiceInput(plain, serviceFormName(draft.key), true);
+
+  // Teams has no workspaces, so a further address goes into the handler. The stored draft has only an empty text for it.
+  const hasOwnAddress = entered?.options['channel-url'] === '';
+  const handler =
+    plain && hasOwnAddress ? { ...plain, options: { 'channel-url': service.drafts?.['channel-url'] ?? '' } } : plain;
+
+  const changesService = service.drafts !== undefined && !hasOwnAddress;
+  const changesHandler = !isSameReceiver(handler, saved) || handler?.topic !== saved?.topic;
+  const isWritten = changesHandler || changesService;
+
+  // Without the saved handlers, Save could delete or double the rule's own.
+  const needsHandlers = isNewRule || isMoved || entered !== null;
+  const hasInbox = isLab && (keepsAlerts || catchesAlerts);
+  const lack = isWritten && handler !== null ? findLack(handler, service, hasInbox) : null;
+
+  return {
+    chosen,
+    topic,
+    handler,
+    saved,
+    others,
+    service,
+    changesService,
+    changesHandler,
+    choose: (destination) => draft.change({ destination }),
+    problem: (needsHandlers ? unread : null) ?? lack,
+    isNewOutside: isWritten && handler !== null && isEnteredOutside(handler, service),
+  };
+}
+
+function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
+  const answering = useAnswering();
+  const member = answering.find((name) => holders.includes(name)) ?? answering[0] ?? null;
+
+  const before = task === undefined ? [] : factsOf(task).topics;
+  const outline = useMemo(() => outlineOfTask(content), [content]);
+  // A half-typed script says nothing about its topics, and a template has no handler.
+  const after = outline.known === 'nothing' || content.isTemplate === true ? before : topicsIn(outline);
+  const topics = useStable([...new Set([...before, ...after])]);
+  const read = useHandlers(member, topics, { everyMs: 5_000 * topics.length });
+
+  const saved = [...read.values()]
+    .flatMap(({ handlers }) => handlers ?? [])
+    .find(({ id }) => id === handlerIdOf(content.id));
+  const topic = after.find((name) => name === saved?.topic) ?? after[0] ?? '';
+  const inTopic = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
+
+  const missing = [...read.values()].find(({ handlers }) => handlers === null);
+  const why = missing?.error
+    ? `could not be read from ${member}: ${plainFailure(missing.error)}`
+    : 'are still being read';
+
+  return {
+    topic,
+    saved,
+    others: inTopic && otherHandlers(inTopic, content.id),
+    unread: missing === undefined ? null : `The topic’s handlers ${why}.`,
+    isMoved: before.some((name) => !after.includes(name)),
+  };
+}
+
+/** What is wrong with the text in one of the service's fields. */
+export function serviceFieldProblem(
+  { need, drafts }: ServiceInput,
+  { key, isWebhook }: DestinationField,
+): string | null {
+  const text = drafts?.[key];
+  const option = need && fieldsOf(need.change.section)[key];
+  if (option === undefined || typeof text !== 'string') return null;
+  if (isWebhook === true) return addressProblem(text);
+
+  const read = valueOf(option, text, need?.held[key]);
+  return read.ok ? null : read.error;
+}
+
+function findLack(handler: HandlerSpec, service: ServiceInput, hasInbox: boolean): string | null {
+  if (handler.topic === '') return 'Enter a topic under Message and more.';
+  if (topicProblem(handler.topic) !== null) return 'Correct the topic under Message and more.';
+
+  if (handler.kind === 'post' && chosenEntry(handler) === '') {
+    const url = textOf(handler.options?.['url']);
+    if (url === '') return 'Enter the address to send to.';
+    return unmasked(url, undefined).ok ? addressProblem(url) : 'Enter the whole address, without the mask.';
+  }
+
+  // A lone workspace counts as the default one only until there is a second.
+  const hasDefault = service.entries.some(({ name, options }) => name === '' || options['default'] === true);
+  if (service.need?.change.kind === 'add' && service.entries.length > 0 && !hasDefault)
+    return 'In Configuration, first make a saved workspace the default, so that other rules keep their address.';
+
+  const fields = (destinationFields[handler.kind] ?? []).filter(({ of }) => of === 'service');
+  const wrong = fields.find((field) => serviceFieldProblem(service, field) !== null);
+  if (wrong !== undefined) return `Correct “${wrong.label}”.`;
+  if (service.drafts !== undefined)
+    return service.need === undefined ? 'The members’ configuration has not been read yet.' : null;
+  if (service.need?.change.kind === 'add' || handler.options?.['channel-url'] === '') return 'Enter the new address.';
+
+  // The inbox takes the alerts of a service that has no address yet.
+  const [first] = fields;
+  return service.lacking.length > 0 && !hasInbox && first !== undefined ? `Fill in “${first.label}”.` : null;
+}
+
+/** A field that the user has left alone counts with its saved value, such as the mail server `localhost`. */
+function isEnteredOutside({ kind, options }: HandlerSpec, { drafts, need }: ServiceInput): boolean {
+  if (kind === 'post') return !isLocal(textOf(options?.['url']));
+  if (drafts === undefined) return false;
+
+  const addresses = ['url', 'channel-url', 'host'].map((key) => drafts[key] ?? need?.held[key]);
+  return !addresses.some((address) => typeof address === 'string' && isLocal(address));
+}

@@ -1,0 +1,30 @@
+/** The data that a rule is written for. Of a connection's InfluxDB, only the rule's own measurement is read. */
+import { useMemo } from 'react';
+import { useArrivals } from '../../../shared/api/arrivals.ts';
+import { useIsLab } from '../../../shared/app/lab-context.tsx';
+import { useTryData, type TryDataState } from '../../../shared/try/try-data.ts';
+import { useStoredMeasurements } from '../try/use-stored-measurements.ts';
+import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+
+const noData = { writes: [] };
+
+export function useRuleData(
+  measurement: string,
+  seconds: number,
+): TryDataState & { readonly known: readonly KnownMeasurement[] } {
+  const isLab = useIsLab();
+  const { stored, error } = useStoredMeasurements();
+  const isStored = stored?.some(({ name }) => name === measurement);
+  const recent = { kind: 'recent', seconds } as const;
+  const read = useTryData(isLab ? recent : isStored === true ? { ...recent, measurements: [measurement] } : null);
+  const arrived = useStable(
+    useArrivals().flatMap(({ db, rp, measurement: name }) => (rp === '' ? [] : { db, rp, name, fields: [], tags: [] })),
+  );
+  const known = useMemo(
+    // The form must not begin with a bare name while the points are being read.
+    () => withStored(measurementsIn(read.data?.writes ?? []), stored ?? (read.data === null ? [] : arrived)),
+    [read.data, stored, arrived],
+  );
+  return { data: isStored === false ? noData : read.data, error: error ?? read.error, known };
+}

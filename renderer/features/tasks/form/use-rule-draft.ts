@@ -1,0 +1,61 @@
+/** The rule in the form, with the data that it is written for. */
+import { useEffect, useRef } from 'react';
+import type { HostError } from '../../../../electron/contract/requests.ts';
+import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
+import { changeNewTask, type NewTask } from '../../../shared/rules/new-task.ts';
+import { scriptOf } from '../../../shared/rules/rule-script.ts';
+import { topicFor, type Rule } from '../../../shared/rules/rule.ts';
+import type { TaskDraft } from '../page/use-task-draft.ts';
+import { measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
+import { useRuleData } from './use-rule-data.ts';
+
+/**
+ * The last 15 minutes, which is all the data that the lab retains. The script always runs on all of it, because a rule
+ * of the `relative` kind compares each value with an older one.
+ */
+const recentSeconds = 900;
+
+export interface RuleDraft {
+  readonly rule: Rule;
+  readonly setRule: (rule: Rule) => void;
+  readonly script: string;
+  readonly known: readonly KnownMeasurement[];
+  /** The lab's data from the last 15 minutes. Null until it has been read. */
+  readonly writes: readonly PreviewWrite[] | null;
+  readonly dataError: HostError | null;
+}
+
+export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
+  const { data, error, known } = useRuleData(rule.measurement, recentSeconds);
+  useProposal(draft.form, known, draft.start === 'rule');
+
+  return {
+    rule,
+    setRule: draft.setRule,
+    script: draft.content.script,
+    known,
+    writes: data?.writes ?? null,
+    dataError: error,
+  };
+}
+
+/** Fills a new form from the data. That may arrive only after the user has typed a threshold. */
+function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement[], isNew: boolean): void {
+  const isLab = useIsLab();
+  const handled = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
+  // A field that the user has deleted must not come back.
+  const hasHadField = useRef(script !== null);
+  const isUntouched = script === null;
+  // The Data screen opens the form for one measurement.
+  const most = rule.measurement === '' ? known[0] : measurementOf(rule, known);
+  useEffect(() => {
+    hasHadField.current = !isUntouched && (hasHadField.current || rule.field !== '');
+    if (!isNew || most === undefined) return;
+    const lacksField = !hasHadField.current && rule.kind !== 'deadman' && most.fields.length > 0;
+    if (!isUntouched && !lacksField) return;
+    const usual = most.name === 'cpu' || !isLab ? handled : topicFor(most.name);
+    const first = { ...withMeasurement(rule, most), topic: isUntouched || rule.topic === '' ? usual : rule.topic };
+    changeNewTask({ rule: first, script: scriptOf(first) });
+  }, [isUntouched, isNew, most, rule, handled, isLab]);
+}

@@ -1,0 +1,85 @@
+/** Names the receivers that a task's alerts reach. This module has no side effects. */
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { textOf } from '../../../../member/handlers/json-parts.ts';
+import { inlineSpecs } from '../../../../member/handlers/routes/inline-specs.ts';
+import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes.ts';
+import { topicsIn, type Outline } from '../../../../member/health/routes/outline.ts';
+import { isSending, roleRank } from '../../../../member/health/routes/route.ts';
+import { receiverWords } from '../../../shared/alerts/receiver-words.ts';
+import { isFormerHandler } from '../form/destination.ts';
+
+export interface TaskReceiver {
+  readonly handler: HandlerSpec;
+  /** The service, such as `Slack`. */
+  readonly title: string;
+  /** The channel, mail address or host, or else the service. It has no secret. */
+  readonly name: string;
+}
+
+export interface Sending {
+  /** Pagers come first. */
+  readonly receivers: readonly TaskReceiver[];
+  /** Stands in for the receivers if none is known, or follows them if there may be more. */
+  readonly note: string | null;
+  /** The earlier destinations that the rule has kept. */
+  readonly former: readonly HandlerSpec[];
+  /** The topics whose handlers decide this. */
+  readonly topics: readonly string[];
+}
+
+/** `inbox` is the host and port of a lab's inbox. */
+export function findSending(outline: Outline, wiring: Wiring, inbox: string | null): Sending {
+  if (outline.known === 'nothing')
+    return { receivers: [], former: [], topics: [], note: outline.why === 'hidden' ? 'Hidden' : 'Unknown' };
+
+  const routes = routesOf(outline, wiring).filter(({ levels }) => levels.some((level) => level !== 'OK'));
+  const onTheWay = routes.flatMap(({ via, end }) => [
+    ...via.map(({ topic }) => topic),
+    ...(end.kind === 'destination' ? [] : [end.topic]),
+  ]);
+  const topics = [...new Set([...topicsIn(outline), ...onTheWay])].filter((topic) => taskOfTopic(topic) === undefined);
+
+  const globals = (wiring.services?.globals ?? []).map((kind) => ({ kind }));
+  const handlers = [
+    ...outline.alerts.flatMap((alert) => inlineSpecs(alert.handlers, globals, `main:${outline.task}:${alert.node}`)),
+    ...topics.flatMap((topic) => wiring.handlersOf(topic) ?? []),
+  ];
+
+  const receivers = new Map<string, TaskReceiver>();
+  const sending = routes
+    .filter(isSending)
+    .toSorted((a, b) => roleRank(b.end.destination.role) - roleRank(a.end.destination.role));
+  for (const { via } of sending) {
+    const last = via.at(-1);
+    const handler = handlers.find(({ topic, id }) => topic === last?.topic && id === last.handler);
+    const receiver = handler && describeReceiver(handler, inbox);
+    if (receiver !== undefined) receivers.set(`${receiver.title} ${receiver.name}`, receiver);
+  }
+
+  const found = {
+    topics,
+    receivers: [...receivers.values()],
+    former: handlers.filter((handler) => isFormerHandler(handler, outline.task)),
+  };
+  if (routes.some(({ end }) => end.kind === 'unread')) return { ...found, note: 'Not read yet' };
+  if (receivers.size > 0) return { ...found, note: null };
+  if (outline.alerts.length === 0) return { ...found, note: 'Raises no alerts' };
+  // The configuration may add a handler to every task.
+  return { ...found, note: wiring.services === null ? 'No handler' : 'Nobody' };
+}
+
+function describeReceiver(handler: HandlerSpec, inbox: string | null): TaskReceiver {
+  const options = handler.options ?? {};
+  const { title, target } = receiverWords(handler);
+
+  const url = handler.kind === 'post' ? textOf(options['url']) : '';
+  if (URL.canParse(url)) {
+    const { host } = new URL(url);
+    const name = host === inbox ? 'Inbox' : host;
+    return { handler, title: name, name };
+  }
+
+  const isTelling = ['slack', 'smtp', 'post'].includes(handler.kind) && target !== '';
+  return { handler, title, name: isTelling ? target.replace(/^#/, '') : title };
+}

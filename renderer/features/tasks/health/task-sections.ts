@@ -1,0 +1,88 @@
+/** Filters and sorts the tasks, and puts each into one section of the list. This module has no side effects. */
+import { severity } from '../../../../member/api/firing-account.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { templateKey } from '../../../shared/app/session.ts';
+import type { TemplateRow } from '../task-rows.ts';
+import { needsAttention, rankOf } from './diagnosis.ts';
+import type { HealthRow } from './use-health.ts';
+
+const sections = ['Needs attention', 'Firing', 'Running', 'Disabled', 'Templates'] as const;
+export type Section = (typeof sections)[number];
+
+/** These begin folded, and then wait in a bar below the list. */
+export const lastSections: readonly Section[] = ['Disabled', 'Templates'];
+const headingsFrom = 8;
+
+const worstLevel = ({ firing }: HealthRow): number =>
+  (firing ?? []).reduce((worst, { level }) => Math.max(worst, severity[level]), 0);
+const urgency = ({ diagnoses: [worst] }: HealthRow): number => (needsAttention(worst) ? rankOf(worst) : 0);
+
+/** The rows come sorted by name, which decides every tie. */
+export const taskOrders: Readonly<Record<string, (a: HealthRow, b: HealthRow) => number>> = {
+  Severity: (a, b) => urgency(a) - urgency(b) || worstLevel(b) - worstLevel(a),
+  Name: () => 0,
+  Errors: (a, b) => (b.errors ?? -1) - (a.errors ?? -1),
+  'Points/s': (a, b) => (b.pointsPerSecond ?? -1) - (a.pointsPerSecond ?? -1),
+};
+
+export const noTaskFilter = { text: '', problem: '', source: '', order: 'Severity' };
+export type TaskFilter = typeof noTaskFilter;
+
+export interface SectionHeading {
+  readonly kind: 'heading';
+  readonly key: string;
+  readonly section: Section;
+  readonly count: number;
+  readonly isOpen: boolean;
+}
+
+export type ListRow =
+  | SectionHeading
+  | { readonly kind: 'task'; readonly key: string; readonly task: HealthRow }
+  | { readonly kind: 'template'; readonly key: string; readonly template: TemplateRow };
+
+function sectionFor({ diagnoses, firing, enabledOn }: HealthRow): Section {
+  if (needsAttention(diagnoses[0])) return 'Needs attention';
+  if (firing !== null && firing.length > 0) return 'Firing';
+  return enabledOn.length > 0 ? 'Running' : 'Disabled';
+}
+
+/** `parked` are the folded sections for the bar below the list. A filter unfolds all, so that it hides no match. */
+export function listRows(
+  tasks: readonly HealthRow[],
+  templates: readonly TemplateRow[],
+  { text, problem, source, order }: TaskFilter,
+  folded: readonly Section[],
+): { readonly rows: readonly ListRow[]; readonly parked: readonly SectionHeading[] } {
+  const wanted = text.trim().toLowerCase();
+  const hasText = (name: string): boolean => name.toLowerCase().includes(wanted);
+  const hasFacet = problem !== '' || source !== '';
+
+  const fits = ({ id, facts, diagnoses, source: origin }: HealthRow): boolean =>
+    (problem === '' || diagnoses.some(({ kind }) => kind === problem)) &&
+    (source === '' || origin === source) &&
+    [id, facts.name, ...facts.topics, ...facts.measurements].some(hasText);
+  const bySection = grouped(tasks.filter(fits).sort(taskOrders[order]), sectionFor);
+
+  const rowsIn = (section: Section): readonly ListRow[] =>
+    section === 'Templates'
+      ? templates
+          .filter(({ id }) => !hasFacet && hasText(id))
+          .map((template) => ({ kind: 'template', key: templateKey(template.id), template }))
+      : (bySection.get(section) ?? []).map((task) => ({ kind: 'task', key: task.id, task }));
+  if (tasks.length < headingsFrom) return { rows: sections.flatMap(rowsIn), parked: [] };
+
+  const rows: ListRow[] = [];
+  const parked: SectionHeading[] = [];
+  for (const section of sections) {
+    const inside = rowsIn(section);
+    if (inside.length === 0) continue;
+
+    const isOpen = wanted !== '' || hasFacet || !folded.includes(section);
+    const heading = { kind: 'heading', key: `section:${section}`, section, count: inside.length, isOpen } as const;
+    if (isOpen) rows.push(heading, ...inside);
+    else if (lastSections.includes(section) && rows.length > 0) parked.push(heading);
+    else rows.push(heading);
+  }
+  return { rows, parked };
+}

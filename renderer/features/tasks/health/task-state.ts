@@ -1,0 +1,49 @@
+/** A task's state in a few words, for its row and its page. */
+import { Check, CircleAlert, CircleHelp, CirclePause, CircleX } from 'lucide-react';
+import { useMemo } from 'react';
+import { severity, type Firing } from '../../../../member/api/firing-account.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { useFiring } from '../../../shared/alerts/use-firing.ts';
+import { figure } from '../../../state/selectors/words.ts';
+import { alertSubject } from '../life/left-behind.ts';
+import { isProblem, isSevere, needsAttention, problems, type Diagnosis } from './diagnosis.ts';
+import type { HealthRow } from './use-health.ts';
+
+export function lookOf(diagnosis: Diagnosis) {
+  if (needsAttention(diagnosis))
+    return isSevere(diagnosis) ? { icon: CircleX, ink: 'text-dead' } : { icon: CircleAlert, ink: 'text-suspect' };
+  if (diagnosis.kind === 'well') return { icon: Check, ink: 'text-alive' };
+  return { icon: diagnosis.kind === 'disabled' ? CirclePause : CircleHelp, ink: 'text-ink-2' };
+}
+
+/** Whether a task without listed alerts is known to have none. */
+export function useIsQuiet(): boolean {
+  const { isWhole, alerts } = useFiring();
+  return useMemo(() => isWhole && alerts?.every(({ task }) => task !== undefined) === true, [alerts, isWhole]);
+}
+
+/** The state of a task, apart from its open alerts. */
+export function quietState({ diagnoses: [{ kind }], firing, facts }: HealthRow, isQuiet: boolean): string {
+  if (isProblem(kind)) return problems[kind];
+  if (kind === 'unknown') return 'Unknown';
+  if (kind === 'disabled') return 'Disabled';
+
+  const hasAlerts = facts.topics.length > 0 || facts.hasHandlers;
+  return firing !== null && isQuiet && hasAlerts ? 'OK' : 'Running';
+}
+
+/** An alert node with both a topic and a handler lists each alert twice. Here it appears once. */
+export function worstFirst(alerts: readonly Firing[]): readonly Firing[] {
+  const byId = grouped(
+    alerts.toSorted((a, b) => severity[b.level] - severity[a.level]),
+    ({ id }) => id,
+  );
+  return [...byId.values()].flatMap(([first]) => first ?? []);
+}
+
+/** Such as `db-02 and 2 more`. */
+export function subjectsText(alerts: readonly Firing[]): string {
+  const [worst, ...others] = worstFirst(alerts);
+  if (worst === undefined) return '';
+  return others.length === 0 ? alertSubject(worst) : `${alertSubject(worst)} and ${figure(others.length)} more`;
+}

@@ -1,0 +1,72 @@
+/** How the user has left the task list of each cluster, so that Back from a task restores it. */
+import { useState } from 'react';
+import type { LabBridge } from '../../../../electron/contract/bridge.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { useLab } from '../../../shared/app/lab-context.tsx';
+import type { Facet } from '../../../ui/filter.tsx';
+import { problems } from './diagnosis.ts';
+import { lastSections, noTaskFilter, taskOrders, type Section, type TaskFilter } from './task-sections.ts';
+import type { HealthRow } from './use-health.ts';
+
+interface ListState extends TaskFilter {
+  readonly folded: readonly Section[];
+  /** The key of the row that the keyboard is on. */
+  readonly chosen: string | null;
+}
+
+export interface ListView extends ListState {
+  readonly change: (part: Partial<ListState>) => void;
+  readonly top: number;
+  readonly onScroll: (top: number) => void;
+}
+
+const freshList: ListState = { ...noTaskFilter, folded: lastSections, chosen: null };
+const lists = new WeakMap<LabBridge, ListState>();
+const scrollTops = new WeakMap<LabBridge, number>();
+
+export function useListView(): ListView {
+  const { bridge } = useLab();
+  const [state, setState] = useState(lists.get(bridge) ?? freshList);
+
+  const change = (part: Partial<ListState>): void => {
+    const next = { ...(lists.get(bridge) ?? freshList), ...part };
+    lists.set(bridge, next);
+    setState(next);
+  };
+  return { ...state, change, top: scrollTops.get(bridge) ?? 0, onScroll: (top) => void scrollTops.set(bridge, top) };
+}
+
+export function taskFacets(rows: readonly HealthRow[], view: ListView): readonly Facet<string>[] {
+  const facet = (name: string, key: keyof TaskFilter, options: Facet<string>['options']): Facet<string> => ({
+    name,
+    options,
+    value: view[key],
+    defaultValue: noTaskFilter[key],
+    onChange: (value) => view.change({ [key]: value }),
+  });
+
+  const kinds = grouped<string, string>(
+    rows.flatMap(({ diagnoses }) => [...new Set(diagnoses.map(({ kind }) => kind))]),
+    (kind) => kind,
+  );
+  const found = Object.entries(problems).map(([value, name]) => ({
+    value,
+    name,
+    count: kinds.get(value)?.length ?? 0,
+  }));
+  const sources = Array.from(
+    grouped(rows, ({ source }) => source),
+    ([name, tasks]) => ({ value: name, name, count: tasks.length }),
+  );
+  const any = { value: '', name: 'Any' };
+
+  return [
+    facet('Problem', 'problem', [any, ...found.filter(({ value, count }) => count > 0 || value === view.problem)]),
+    facet('Source', 'source', [any, ...sources.sort((a, b) => a.name.localeCompare(b.name))]),
+    facet(
+      'Sort by',
+      'order',
+      Object.keys(taskOrders).map((name) => ({ value: name, name })),
+    ),
+  ];
+}

@@ -1,0 +1,117 @@
+/**
+ * Reads the handlers of the tasks on screen. Each topic takes a request, so it is read when it comes into view, and after
+ * a change. At rest, the topics take turns.
+ */
+import { useEffect, useMemo } from 'react';
+import type { Reading } from '../../../../electron/contract/firing.ts';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { checkHandler, listHandlers } from '../../../../member/api/routes/topics.ts';
+import { ok } from '../../../../member/base/result.ts';
+import type { Wiring } from '../../../../member/handlers/routes/routes.ts';
+import { onChange } from '../../../shared/api/read-again.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { SharedSource, useValues } from '../../../shared/api/use-source.ts';
+import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { listEntries } from '../../../shared/services/entries.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import { globalKinds } from '../form/receivers.ts';
+import { findSending, type Sending } from './task-receivers.ts';
+import type { HealthRow } from './use-health.ts';
+
+interface TopicReading {
+  /** Null if the read has failed. */
+  readonly handlers: readonly HandlerSpec[] | null;
+  readonly at: number;
+  readonly generation: number;
+}
+
+interface ReadHandlers {
+  readonly topics: ReadonlyMap<string, TopicReading>;
+  /** The kinds of handlers that every task gets. Null if that is unknown. */
+  readonly globals: readonly string[] | null;
+  readonly at: number;
+  readonly generation: number;
+}
+
+const turnMs = 10_000;
+const oldestMs = 600_000;
+
+/** The topics of each task on screen. */
+const shownTopics = new Set<readonly string[]>();
+/** Rises whenever handlers may have changed. */
+let currentGeneration = 0;
+const outdate = (): void => void currentGeneration++;
+onChange(outdate);
+
+const memberHandlers = new SharedSource<ReadHandlers>({
+  async read({ get, getAtOnce = get, now }, before) {
+    const generation = currentGeneration;
+    const topics = new Map(before?.topics);
+    const readAt = (topic: string): number => topics.get(topic)?.at ?? 0;
+    const shown = [...new Set([...shownTopics].flat())];
+
+    const urgent = shown.filter(
+      (topic) => topics.get(topic)?.generation !== generation || now - readAt(topic) > oldestMs,
+    );
+    const isCurrent = before?.generation === generation;
+    if (isCurrent && urgent.length === 0 && now - before.at < turnMs) return ok(before);
+
+    const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
+    for (const topic of due) {
+      const list = await (topics.has(topic) ? get : getAtOnce)(listHandlers(topic));
+      const none = !list.ok && list.error.code === 'not-found' ? [] : null;
+      const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : none;
+      topics.set(topic, { handlers, generation, at: now });
+    }
+
+    return ok({ topics, generation, at: now, globals: isCurrent ? before.globals : await fetchGlobals(getAtOnce) });
+  },
+  everyMs: () => 2_000,
+});
+
+async function fetchGlobals(get: Reading['get']): Promise<readonly string[] | null> {
+  const check = await get(checkHandler('log'));
+  if (check.ok && check.value.globals !== undefined) return check.value.globals;
+
+  const entries = await get(listEntries);
+  return entries.ok ? globalKinds(entries.value).map(({ kind }) => kind) : null;
+}
+
+export type Wirings = ReadonlyMap<string, ReadHandlers>;
+
+/** By member. A cluster shares its handlers, so one member is enough. */
+export function useWirings(): Wirings {
+  const answering = useAnswering();
+  const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
+  const handlerCount = useHost((host) => host.topics.reduce((sum, { handlers }) => sum + handlers, 0));
+  useEffect(outdate, [handlerCount]);
+
+  return useValues(memberHandlers, areApart ? answering : answering.slice(0, 1));
+}
+
+export function useSending({ facts, holders, enabledOn }: HealthRow, wirings: Wirings): Sending {
+  const { bridge } = useLab();
+  const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
+  const member = [...enabledOn, ...holders, ...wirings.keys()].find((name) => wirings.has(name));
+  const read = wirings.get(member ?? '');
+
+  const { outline } = facts;
+  const sending = useMemo(() => findSending(outline, toWiring(read), inbox), [outline, read, inbox]);
+
+  const topics = useStable(sending.topics);
+  useEffect(() => {
+    shownTopics.add(topics);
+    // The other rows that have come into view are read along with this one.
+    queueMicrotask(() => memberHandlers.of(bridge).hurry());
+    return () => void shownTopics.delete(topics);
+  }, [bridge, topics]);
+
+  return sending;
+}
+
+function toWiring(read: ReadHandlers | undefined): Wiring {
+  return {
+    handlersOf: (topic) => read?.topics.get(topic)?.handlers ?? null,
+    services: read?.globals ? { globals: read.globals, obstacle: () => null } : null,
+  };
+}

@@ -1,0 +1,124 @@
+/** Decides which open alerts an edited task may never end. This module has no side effects. */
+import { strandedBy, type OpenAlert } from '../../../../electron/contract/stranded.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { utc } from '../../../../member/base/time-zone.ts';
+import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
+import { compileExpression } from '../../../../member/handlers/match.ts';
+import { alertsIn, topicsIn } from '../../../../member/health/routes/outline.ts';
+import type { PipelineNode } from '../../../../member/pipeline/graph/node.ts';
+import { readParameters } from '../../../../member/pipeline/graph/parameters.ts';
+import { FromNode } from '../../../../member/pipeline/nodes/from.ts';
+import { ScheduledQueryNode } from '../../../../member/pipeline/nodes/query/scheduled-query.ts';
+import { WhereNode } from '../../../../member/pipeline/nodes/where.ts';
+import { defineWithStandIns } from '../../../../member/pipeline/outline/stand-ins.ts';
+import { outlineOfTask } from '../../../../member/tasks/outline-task.ts';
+import type { Node } from '../../../../member/tick/syntax/node.ts';
+import { formatExpression } from '../../../../member/tick/syntax/printer.ts';
+import { placesOf, type PlacedScript } from '../../../shared/tasks/script-sources.ts';
+import { varsOf } from '../../../shared/tickscript/script-vars.ts';
+
+export type TaskVersion = PlacedScript & { readonly id: string };
+
+export interface LeftBehind {
+  /** False if the alert's tags can't decide it. */
+  readonly isCertain: boolean;
+  /** Such as `the rule no longer watches /export`. */
+  readonly why: string;
+}
+
+export type LeftBehindJudge = (alert: OpenAlert) => LeftBehind | null;
+
+/** What tells an alert from the others of its rule: its tag values, or else its ID. */
+export function alertSubject({ id, tags = {} }: Pick<OpenAlert, 'id' | 'tags'>): string {
+  return Object.values(namingTags(id, tags)).join(' ') || id;
+}
+
+/** An alert for a single point has all its tags. Only those in the ID are the same for each of its events. */
+function namingTags(id: string, tags: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== '' && id.includes(value)));
+}
+
+/** Null if the edit can't leave any alert behind, as with a new threshold, or if the new script doesn't compile. */
+export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJudge | null {
+  const old = readSelection(before);
+  const next = readSelection(after);
+  if (next.outline.known === 'nothing') return null;
+
+  const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
+  const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
+  if (added.length === 0 && old.data === next.data && old.outlets === next.outlets) return null;
+
+  return (alert) => {
+    if (strandedBy(alert, [old], []) === undefined) return null;
+
+    if (strandedBy(alert, [old], [next]) !== undefined) {
+      const hasTopic = topicsIn(next.outline).includes(alert.topic) || taskOfTopic(alert.topic) !== undefined;
+      return {
+        isCertain: true,
+        why: hasTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`,
+      };
+    }
+
+    const tags = namingTags(alert.id, alert.tags ?? {});
+    const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
+    if (!isReached) return { isCertain: true, why: `the rule no longer watches ${alertSubject(alert)}` };
+
+    const isStillWatched = old.data === next.data && added.every((condition) => testTags(condition, tags) === true);
+    return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
+  };
+}
+
+/** `data` and `outlets` are texts to compare: what the task reads and how it groups it, and its alerts' topics and IDs. */
+function readSelection(task: TaskVersion) {
+  const outline = outlineOfTask(task);
+  const { defined } = defineWithStandIns(task.script, { vars: varsOf(task.vars) });
+  const nodes = defined.ok ? defined.value.nodes : [];
+
+  const sources =
+    outline.known === 'nothing' ? [] : outline.sources.map(({ db, rp, measurement }) => [db, rp, measurement]);
+  const queries = nodes.flatMap((node) => (node instanceof ScheduledQueryNode ? node.query : []));
+  const grouping = readParameters(nodes.flatMap((node) => node.grouping())).hash;
+  const places = placesOf(task).map(({ db, rp }) => [db, rp]);
+  const outlets = alertsIn(outline).map(({ topic, id, handlers }) => [topic, id, handlers.length > 0]);
+
+  return {
+    id: task.id,
+    outline,
+    nodes,
+    data: JSON.stringify([places, sources, queries, grouping]),
+    outlets: JSON.stringify(outlets),
+  };
+}
+
+/** The conditions that a point must all meet to pass this node. */
+function conditionsIn(node: PipelineNode): readonly Node[] {
+  const expression = node instanceof FromNode || node instanceof WhereNode ? node.condition?.expression : undefined;
+  return expression === undefined ? [] : splitAtAnd(expression);
+}
+
+function splitAtAnd(node: Node): readonly Node[] {
+  return node.kind === 'binary' && node.operator === 'AND' ? [node.left, node.right].flatMap(splitAtAnd) : [node];
+}
+
+const conditionText = (expression: Node): string =>
+  formatExpression({ kind: 'lambda', position: expression.position, expression });
+
+function mayReach(node: PipelineNode, tags: Record<string, string>): boolean {
+  if (conditionsIn(node).some((condition) => testTags(condition, tags) === false)) return false;
+  return node.parents.length === 0 || node.parents.some((parent) => mayReach(parent, tags));
+}
+
+const runtime = { nowMs: () => 0, wallNs: () => 0n, zone: utc, backEnd: 'closures' } as const;
+
+/** Undefined if the result depends on more than these tags. */
+function testTags(condition: Node, tags: Record<string, string>): boolean | undefined {
+  const isDecided = new MatchOutcome(conditionText(condition)).conditions.every(
+    ({ references, calls }) =>
+      references.every((name) => Object.hasOwn(tags, name)) && calls.every((name) => name.startsWith('str')),
+  );
+  const matcher = compileExpression(condition, runtime);
+  if (!isDecided || !matcher.ok) return undefined;
+
+  const result = matcher.value({ level: 0, changed: false, name: '', taskName: '', durationNs: 0n, tags, fields: {} });
+  return result.ok ? result.value : undefined;
+}

@@ -1,0 +1,185 @@
+/** The questions that a change to a rule asks. They outlast its page, and the palette asks them too. */
+import { Fragment, useState, type ReactElement } from 'react';
+import { create } from 'zustand';
+import { firingKey } from '../../../../member/api/firing-account.ts';
+import { useIsLab } from '../../../shared/app/lab-context.tsx';
+import { useSession } from '../../../shared/app/session.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { VisibleRows } from '../../../ui/visible-rows.tsx';
+import type { RuleAlert, RuleAlerts } from './rule-alerts.ts';
+
+/** For each cluster, the questions in the order in which they were asked. */
+const useQuestions = create<Readonly<Record<string, readonly ReactElement[]>>>(() => ({}));
+let askedCount = 0;
+
+export function OpenQuestion(): ReactElement | null {
+  const cluster = useSession((state) => state.cluster);
+  return useQuestions((all) => all[cluster]?.[0] ?? null);
+}
+
+export function ask<T>(cluster: string, render: (answer: (value: T) => void) => ReactElement): Promise<T> {
+  return new Promise((resolve) => {
+    const answer = (value: T): void => {
+      useQuestions.setState((all) => ({ [cluster]: (all[cluster] ?? []).filter((other) => other !== question) }));
+      resolve(value);
+    };
+
+    const question = <Fragment key={askedCount++}>{render(answer)}</Fragment>;
+    useQuestions.setState((all) => ({ [cluster]: [...(all[cluster] ?? []), question] }));
+  });
+}
+
+/** What becomes of open alerts. It is `none` if there is none that the app could end. */
+export type AlertsChoice = 'end' | 'keep' | 'none';
+
+export interface AlertsQuestion extends RuleAlerts {
+  readonly title: string;
+  readonly text: string;
+  /** The main button. */
+  readonly action: string;
+  /** What each answer leads to. */
+  readonly effects: Readonly<Record<'end' | 'keep', string>>;
+  /** Only a lab preselects it. */
+  readonly usual: 'end' | 'keep';
+}
+
+/** Null if the user cancels. */
+export function askAboutAlerts(cluster: string, question: AlertsQuestion): Promise<AlertsChoice | null> {
+  return ask(cluster, (answer) => <AlertsDialog question={question} answer={answer} />);
+}
+
+function AlertsDialog({
+  question,
+  answer,
+}: {
+  readonly question: AlertsQuestion;
+  readonly answer: (choice: AlertsChoice | null) => void;
+}): ReactElement {
+  const { title, text, action, effects, usual, alerts, unknown } = question;
+  const [choice, setChoice] = useState(useIsLab() ? usual : null);
+
+  const clearable = alerts.filter(({ canClear }) => canClear);
+  const others = alerts.filter(({ canClear }) => !canClear);
+  const result = clearable.length === 0 ? 'none' : choice;
+  const them = clearable.length === 1 ? 'it' : 'them';
+
+  return (
+    <Dialog
+      role="alertdialog"
+      label={title}
+      isOpen
+      width={560}
+      className="wrap-anywhere"
+      onClose={() => answer(null)}
+      confirm={{ children: action, isOff: result === null, onClick: () => answer(result) }}
+    >
+      <div className="grid min-h-0 gap-3 overflow-y-auto px-[22px] pb-4">
+        <p className="text-ink-2">{text}</p>
+        {unknown !== null && <p className="text-suspect">It is unknown which alerts are open. {unknown}</p>}
+        {clearable.length > 0 && (
+          <>
+            <AlertList label="Open alerts" alerts={clearable} />
+            <div role="radiogroup" aria-label="What becomes of the open alerts" className="grid gap-2">
+              {(['end', 'keep'] as const).map((value) => (
+                <label key={value} className="flex gap-2.5">
+                  <input
+                    type="radio"
+                    name="open alerts"
+                    checked={choice === value}
+                    onChange={() => setChoice(value)}
+                    className="mt-0.5 size-4 shrink-0 accent-(--kl-solid)"
+                  />
+                  <span>
+                    <b className="block font-[550]">{value === 'end' ? `End ${them}` : `Keep ${them} open`}</b>{' '}
+                    <span className="text-xs text-ink-2">{effects[value]}</span>
+                  </span>
+                </label>
+              ))}
+            </div>
+          </>
+        )}
+        {others.length > 0 && (
+          <>
+            <p>These alerts may stay open, and can’t be ended from here. End them at their receivers.</p>
+            <AlertList label="Alerts that may stay open" alerts={others} />
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function AlertList({ label, alerts }: { readonly label: string; readonly alerts: readonly RuleAlert[] }): ReactElement {
+  return (
+    <ul
+      aria-label={label}
+      tabIndex={0}
+      className="max-h-36 overflow-y-auto rounded-md bg-sunken px-3 py-1.5 shadow-line-1"
+    >
+      <VisibleRows rows={alerts} keyOf={firingKey} rowPx={24} as="li">
+        {({ id, topic, level }, place) => (
+          <li {...place} className="flex min-h-6 items-center gap-2">
+            <SeverityGlyph of={level} size={13} />
+            <span className="sr-only">{level}</span> {id} <span className="ml-auto text-xs text-ink-2">in {topic}</span>
+          </li>
+        )}
+      </VisibleRows>
+    </ul>
+  );
+}
+
+export interface RetryQuestion {
+  readonly title: string;
+  /** How things stand if the user stops here. */
+  readonly state: string;
+  /** The button that goes on in spite of the failure, such as `Delete anyway`. */
+  readonly skip?: string;
+}
+
+export type StepOutcome = 'done' | 'skipped' | 'stopped';
+
+/** Repeats a step until it has no failures, or the user gives up. */
+export async function withRetry(
+  cluster: string,
+  question: RetryQuestion,
+  step: () => Promise<readonly string[]>,
+): Promise<StepOutcome> {
+  for (;;) {
+    const failures = await step();
+    if (failures.length === 0) return 'done';
+
+    const choice = await ask<StepOutcome | 'retry'>(cluster, (answer) => (
+      <Dialog
+        role="alertdialog"
+        label={question.title}
+        isOpen
+        onClose={() => answer('stopped')}
+        foot={
+          <>
+            <Button look="ghost" className="ml-auto" onClick={() => answer('stopped')}>
+              Stop here
+            </Button>
+            {question.skip !== undefined && (
+              <Button look="danger" onClick={() => answer('skipped')}>
+                {question.skip}
+              </Button>
+            )}
+            <Button look="primary" onClick={() => answer('retry')}>
+              Retry
+            </Button>
+          </>
+        }
+      >
+        <div className="grid min-h-0 gap-2 overflow-y-auto px-[22px] pb-4 wrap-anywhere">
+          {Array.from(new Set(failures), (failure) => (
+            <p key={failure}>{failure}</p>
+          ))}
+          <p className="text-ink-2">{question.state}</p>
+        </div>
+      </Dialog>
+    ));
+    if (choice !== 'retry') return choice;
+  }
+}

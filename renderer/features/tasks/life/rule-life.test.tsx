@@ -1,0 +1,152 @@
+import { act, fireEvent, screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import { FakeApiError } from '../../../testing/fake-api.ts';
+import { renderLab } from '../../../testing/render-lab.tsx';
+// This screen is lazy-loaded. Importing it here makes it open immediately.
+import '../tasks-screen.tsx';
+
+const topic = '/alerts/topics/cpu-alerts';
+const id = 'cpu_high:web-03';
+const handler = { id: 'rule-cpu_high', kind: 'slack', match: "taskName() == 'cpu_high'", options: {} };
+const alert = {
+  topic: 'cpu-alerts',
+  id,
+  level: 'CRITICAL',
+  message: '',
+  since: '2020-01-01T00:00:00Z',
+  task: 'cpu_high',
+  tags: { host: 'web-03' },
+  delivery: 'delivered',
+};
+
+const failWith = (status: number) => () => {
+  throw new FakeApiError(status, 'no');
+};
+
+/** The page of a rule with its own handler and one open alert. */
+async function firingRule(scene = 'topology', answers = {}) {
+  const lab = await renderLab(scene, { screen: 'tasks', task: 'cpu_high' });
+  const state = { alerts: [alert], handlers: [handler], backlogs: [] };
+  Object.assign(lab.host.options.api, {
+    'GET /alerts/firing': () => ({ alerts: state.alerts }),
+    'GET /cluster/topics': () => ({ topics: [], backlogs: state.backlogs }),
+    [`GET ${topic}/handlers`]: () => ({ handlers: state.handlers }),
+    [`POST ${topic}/handlers`]: ({ json }) => void state.handlers.push(json),
+    [`DELETE ${topic}/handlers/${handler.id}`]: () => void state.handlers.shift(),
+    [`DELETE ${topic}/events/${encodeURIComponent(id)}`]: () => void (state.alerts = []),
+    ...answers,
+  });
+  act(readAgain);
+  await lab.pass(200);
+
+  const press = async (text: string, ms = 400): Promise<void> => {
+    fireEvent.click(screen.getAllByText(text).at(-1));
+    await lab.pass(ms);
+  };
+  const askToDelete = (): Promise<void> => {
+    fireEvent.keyDown(screen.getByLabelText('Actions for cpu_high'), { key: 'Enter' });
+    return press('Delete');
+  };
+  const changes = () => lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => input);
+  const steps = () => [...new Set(changes().map(({ method, path }) => `${method} ${path.split('/').at(-2)}`))];
+  return { state, press, askToDelete, changes, steps };
+}
+
+const question = () => document.querySelector('[role=alertdialog]').textContent;
+
+test('production preselects no answer, and asks for its name once for all steps', async () => {
+  const { press, askToDelete, steps } = await firingRule('remote-well');
+  await askToDelete();
+  await press('Delete');
+  expect(question()).toContain('This deletes the task cpu_high and its handler rule-cpu_high.');
+
+  await press('End it');
+  await press('Delete');
+  expect(steps()).toEqual([]);
+  fireEvent.change(screen.getByLabelText('Type prod-eu to continue'), { target: { value: 'prod-eu' } });
+  await press('Change 3 members');
+  expect(steps()).toEqual(['PATCH tasks', 'DELETE events', 'DELETE tasks', 'DELETE handlers']);
+});
+
+test('deletes nothing while the OK is undelivered, and Undo restores task and handler', async () => {
+  const { state, press, askToDelete, changes, steps } = await firingRule();
+  const times = { 'oldest-event': id, 'oldest-ms': 1, 'last-error-time': null, 'given-up': 0 };
+  state.backlogs = [
+    {
+      ...times,
+      topic: 'cpu-alerts',
+      handler: handler.id,
+      kind: 'slack',
+      waiting: 1,
+      failing: true,
+      'last-error': 'status 503',
+    },
+  ];
+  await askToDelete();
+  await press('Delete', 16_000);
+  expect(question()).toContain('kapacitor-1 is still trying to send through rule-cpu_high: status 503.');
+  expect(steps()).toEqual(['PATCH tasks', 'DELETE events']);
+
+  await press('Delete anyway');
+  expect(state.handlers).toEqual([]);
+  await press('Undo');
+  expect(state.handlers).toEqual([handler]);
+  expect(JSON.parse(changes().at(-1).body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+});
+
+test('only lists the alerts of an original, and never clears there', async () => {
+  const events = [{ id, state: { level: 'CRITICAL', time: alert.since, duration: '1s' } }];
+  const { press, askToDelete, steps } = await firingRule('topology', {
+    'GET /alerts/firing': failWith(404),
+    [`GET ${topic}/events`]: () => ({ events }),
+  });
+  await askToDelete();
+  expect(screen.getByLabelText('Alerts that may stay open').textContent).toContain(id);
+  await press('Delete');
+  expect(steps()).toEqual(['DELETE tasks', 'DELETE handlers']);
+});
+
+test('keeps the handler if it is unknown which alerts are open', async () => {
+  const { press, askToDelete, steps } = await firingRule('topology', { 'GET /alerts/firing': failWith(502) });
+  await askToDelete();
+  expect(question()).toContain('It is unknown which alerts are open.');
+  await press('Delete');
+  expect(steps()).toEqual(['DELETE tasks']);
+});
+
+test('a rename copies the silences that name the rule, before the new task can fire', async () => {
+  const silence = (task) => ({
+    id: task,
+    status: 'active',
+    match: { topic: '', id: '', task, tags: {} },
+    start: alert.since,
+    end: '2099-01-01T00:00:00Z',
+    weekly: null,
+    window: null,
+    ended: null,
+    reason: 'move',
+    author: 'ops',
+  });
+  const { state, press, changes } = await firingRule('topology', {
+    'GET /alerts/silences': () => ({ silences: ['cpu_high', 'other'].map(silence), warnings: [] }),
+    'POST /alerts/silences': () => ({}),
+  });
+  fireEvent.click(screen.getByLabelText('Rename'));
+  fireEvent.change(screen.getByLabelText('New name'), { target: { value: 'busy' } });
+  await press('Rename');
+  await press('Keep it open');
+  await press('Rename');
+
+  expect(
+    changes()
+      .slice(0, 3)
+      .map(({ body }) => JSON.parse(body)),
+  ).toMatchObject([
+    { id: 'rule-busy', match: "taskName() == 'busy'" },
+    { match: { task: 'busy' }, end: '2099-01-01T00:00:00Z' },
+    { id: 'busy' },
+  ]);
+  expect(state).toMatchObject({ alerts: [alert], handlers: [handler, { id: 'rule-busy' }] });
+  expect(screen.getByText('cpu_high is now busy.')).toBeTruthy();
+});

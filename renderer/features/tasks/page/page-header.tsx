@@ -1,0 +1,209 @@
+/** The header of a task's page, and the line below it that a new task has. */
+import { ArrowLeft } from 'lucide-react';
+import { useId, type ReactElement, type ReactNode } from 'react';
+import { ruleNameOf } from '../../../../member/base/rule-name.ts';
+import { keyText } from '../../../shared/app/keys.ts';
+import { openTaskList, type NewTask } from '../../../shared/rules/new-task.ts';
+import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { everywhere, useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
+import { listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { control } from '../../../ui/fields.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { showNote } from '../../../ui/toasts.tsx';
+import { useDataNames } from '../editor/use-data-names.ts';
+import { whyNoForm } from './task-content.ts';
+import type { TaskSaving } from './use-save-task.tsx';
+import type { TaskDraft } from './use-task-draft.ts';
+
+export type PageTab = 'form' | 'script';
+
+interface PageHeaderProps {
+  readonly draft: TaskDraft;
+  readonly tab: PageTab;
+  readonly onTab: (tab: PageTab) => void;
+  readonly actions: ReactNode;
+  /** The task's name. */
+  readonly children: ReactNode;
+}
+
+export function PageHeader({ draft, tab, onTab, actions, children }: PageHeaderProps): ReactElement {
+  const { content, start, form, text } = draft;
+  const newTitle = content.isTemplate === true ? 'New template' : 'New task';
+  const isShared = useTaskSharing().isShared(content) && start === null;
+  const title = keyText('Ctrl E');
+
+  const back = (): void => {
+    openTaskList();
+    if (start !== 'rule' || form.isSaved) return;
+
+    showNote({
+      title: `${content.id} is not saved.`,
+      text: 'New task brings your draft back.',
+      actions: [{ label: 'Discard', run: draft.discardForm }],
+    });
+  };
+
+  return (
+    <ScreenHeader
+      title={start === null ? ruleNameOf(content.id, text.base) : newTitle}
+      isTitleHidden
+      lead={
+        <Button
+          look="ghost"
+          bare
+          icon={ArrowLeft}
+          iconSize={16}
+          aria-label="Back to Tasks"
+          className="-ml-1.5"
+          onClick={back}
+        />
+      }
+      choice={
+        <>
+          {children}
+          <Segmented<PageTab>
+            label="Edit as"
+            areTabs
+            value={tab}
+            onChange={onTab}
+            segments={[
+              { value: 'form', label: 'Form', title, whyOff: whyNoForm(draft) },
+              { value: 'script', label: 'Script', title },
+            ]}
+          />
+        </>
+      }
+      facts={
+        <>
+          {text.isOutdated && <span className="text-suspect">changed since you began editing</span>}
+          {isShared && <span title={everywhere}>shared</span>}
+          {content.isTemplate === true && <span>template</span>}
+          {content.templateId !== '' && <span>from {content.templateId}</span>}
+        </>
+      }
+      actions={actions}
+    />
+  );
+}
+
+interface SaveButtonsProps {
+  readonly draft: TaskDraft;
+  readonly saving: TaskSaving;
+  readonly isEdited: boolean;
+  /** Null if the task can be saved. */
+  readonly whyOff: string | null;
+}
+
+export function SaveButtons({ draft, saving, isEdited, whyOff }: SaveButtonsProps): ReactElement {
+  const { members, isShared } = saving;
+  const where = isShared ? everywhere : `Save on ${listed(members)} (${keyText('Ctrl S')})`;
+
+  const discard = (): void => {
+    draft.text.edit(null);
+    draft.discardForm();
+  };
+
+  return (
+    <>
+      {isEdited && <Button onClick={discard}>Discard</Button>}
+      <Button
+        needs="change"
+        look={isEdited ? 'primary' : 'plain'}
+        isOff={whyOff !== null}
+        title={whyOff ?? where}
+        onClick={() => saving.save()}
+      >
+        {isShared ? 'Save on all' : 'Save'}
+      </Button>
+    </>
+  );
+}
+
+/** It is as high as the status line, which takes its place after the first save. */
+export function StartLine({
+  draft,
+  onStart,
+}: {
+  readonly draft: TaskDraft;
+  readonly onStart: () => void;
+}): ReactElement {
+  const start = (from: NewTask['from']): void => {
+    draft.change({ from, isTemplate: false });
+    onStart();
+  };
+
+  return (
+    <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line-1 py-1 pr-4 pl-5 text-xs text-ink-2">
+      <span aria-hidden="true">Start from</span>
+      <Segmented
+        label="Start from"
+        className="mr-auto"
+        value={draft.form.from}
+        onChange={start}
+        segments={[
+          { value: 'shipped', label: 'Ready-made' },
+          { value: 'rule', label: 'Rule' },
+          { value: 'template', label: 'Template' },
+          { value: 'script', label: 'Empty script' },
+        ]}
+      />
+      {draft.start === 'script' && <ScriptPlace draft={draft} />}
+    </div>
+  );
+}
+
+function ScriptPlace({ draft: { content, form, change } }: { readonly draft: TaskDraft }): ReactNode {
+  const { databases, retentionPolicies } = useDataNames();
+  const [place] = content.dbrps;
+  if (content.isTemplate === true) return 'Declare what each task sets, as in: var crit float';
+  if (place === undefined) return 'The databases are set in the script.';
+
+  return (
+    <>
+      <Place
+        label="Database"
+        value={place.db}
+        known={databases}
+        onChange={(db) => change({ rule: { ...form.rule, db } })}
+      />
+      <Place
+        label="Retention policy"
+        value={place.rp}
+        known={retentionPolicies}
+        onChange={(rp) => change({ rule: { ...form.rule, rp } })}
+      />
+    </>
+  );
+}
+
+interface PlaceProps {
+  readonly label: string;
+  readonly value: string;
+  readonly known: readonly string[];
+  readonly onChange: (value: string) => void;
+}
+
+/** A field for the database or the retention policy. Any name is allowed, because the database may not exist yet. */
+function Place({ label, value, known, onChange }: PlaceProps): ReactElement {
+  const list = useId();
+  return (
+    <label className="flex items-center gap-1.5 whitespace-nowrap">
+      {label}
+      <input
+        list={list}
+        value={value}
+        spellCheck={false}
+        autoComplete="off"
+        onChange={(event) => onChange(event.target.value)}
+        className={classes(control, 'mono h-7 w-28! px-2')}
+      />
+      <datalist id={list}>
+        {known.map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
+    </label>
+  );
+}

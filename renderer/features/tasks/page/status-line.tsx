@@ -1,0 +1,179 @@
+/** The line below a saved task's header: its alerts, where they go, and what the edit on screen would leave behind. */
+import { ChevronRight, Info } from 'lucide-react';
+import { useDeferredValue, useMemo, type ReactElement, type ReactNode } from 'react';
+import { eventAccounts } from '../../../../electron/contract/alert-account.ts';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { stateText } from '../../../../member/api/firing-account.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import type { TaskContent } from '../../../shared/api/tasks.ts';
+import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
+import { openSearch, openTopic } from '../../../shared/app/session.ts';
+import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
+import { capital, coarseAge, counted, dayAndTime, hourMinute, listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { wallNow } from '../../../ui/clock.ts';
+import { SeverityGlyph } from '../../../ui/glyphs.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import type { RuleDestination } from '../form/use-destination.ts';
+import { isWorthNotice } from '../health/diagnosis.ts';
+import type { TaskReceiver } from '../health/task-receivers.ts';
+import { lookOf, quietState, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
+import type { HealthRow } from '../health/use-health.ts';
+import { useSending, useWirings } from '../health/use-sending.ts';
+import { handlerNames } from '../life/delete-rule.ts';
+import { judgeEdit } from '../life/left-behind.ts';
+import { useRuleCluster } from '../life/rule-cluster.ts';
+import { deleteHandlers, deleteHandlerWords, onAllMembers } from '../life/rule-handlers.ts';
+
+interface StatusLineProps {
+  readonly row: HealthRow;
+  readonly content: TaskContent;
+  readonly destination: RuleDestination;
+}
+
+export function StatusLine({ row, content, destination }: StatusLineProps): ReactElement {
+  const sending = useSending(row, useWirings());
+  const [worst] = worstFirst(row.firing ?? []);
+  const [receiver] = sending.receivers;
+  const topic = receiver?.handler.topic ?? row.facts.topics[0];
+  const delivery = useDeliveryText(row);
+  const isQuiet = useIsQuiet();
+  const state = row.enabledOn.length === 0 ? 'Disabled' : quietState(row, isQuiet);
+  const [diagnosis] = row.diagnoses;
+  const look = lookOf(diagnosis);
+  const isNoteOnly = diagnosis.kind !== 'well' && diagnosis.kind !== 'disabled' && !row.diagnoses.some(isWorthNotice);
+
+  return (
+    <div
+      role="group"
+      aria-label="Status"
+      className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line-1 py-1 pr-4 pl-3"
+    >
+      {(worst === undefined || row.enabledOn.length === 0) && (
+        <span className="flex items-center gap-2 px-2 font-[550]">
+          <Icon of={look.icon} size={15} className={look.ink} /> {state}
+          {isNoteOnly && <span className="text-xs font-normal text-ink-2">{diagnosis.text}</span>}
+        </span>
+      )}
+      {worst !== undefined && (
+        <StatusLink
+          glyph={<SeverityGlyph of={worst.level} size={14} />}
+          onClick={() => openSearch(row.id, 'alerts', 'firing')}
+        >
+          <b className="font-semibold">{capital(worst.level.toLowerCase())}</b> for {subjectsText(row.firing ?? [])}{' '}
+          since {sinceText(worst.sinceMs)}
+        </StatusLink>
+      )}
+      {topic !== undefined && (
+        <StatusLink
+          glyph={<Icon of={handlerIcon(receiver?.handler.kind ?? '')} size={14} className="text-ink-2" />}
+          onClick={() => (taskOfTopic(topic) === undefined ? openTopic(topic) : openSearch(row.facts.name, 'topics'))}
+        >
+          {receiver === undefined ? `Sends to: ${sending.note}` : receiversText(sending.receivers)}
+          {receiver !== undefined && delivery !== null && (
+            <span className={row.firing?.[0]?.delivery === 'failing' ? 'text-dead' : 'text-ink-2'}>, {delivery}</span>
+          )}
+        </StatusLink>
+      )}
+      {row.firing?.length === 0 && isQuiet && <FormerDestination handlers={sending.former} />}
+      <EditWarning row={row} content={content} destination={destination} />
+    </div>
+  );
+}
+
+const dayMs = 86_400_000;
+const sinceText = (at: number): string => (wallNow() - at < dayMs / 2 ? hourMinute(at) : dayAndTime(at, wallNow()));
+
+function receiversText(receivers: readonly TaskReceiver[]): string {
+  const titles = [...new Set(receivers.map(({ title }) => title))];
+  return listed(titles.length > 3 ? [...titles.slice(0, 2), `${titles.length - 2} more`] : titles);
+}
+
+function StatusLink({
+  glyph,
+  onClick,
+  children,
+}: {
+  readonly glyph: ReactNode;
+  readonly onClick: () => void;
+  readonly children: ReactNode;
+}): ReactElement {
+  return (
+    <button
+      type="button"
+      onClick={onClick}
+      className="flex min-h-7 min-w-0 items-center gap-[7px] rounded-sm px-2 text-start hover:bg-hover"
+    >
+      {glyph}
+      <span className="wrap-anywhere">{children}</span>
+      <Icon of={ChevronRight} size={13} className="shrink-0 text-ink-2" />
+    </button>
+  );
+}
+
+/** What has become of the open alerts, or else of the last event. Null if nothing is known. */
+function useDeliveryText({ id, firing }: HealthRow): string | null {
+  const sentAt = useHost((host) => {
+    const last = eventAccounts(host).find(({ alert }) => alert.task === id);
+    return last?.fate === 'delivered' ? last.sentAt : null;
+  });
+
+  const undelivered = firing?.find(({ state }) => state !== 'delivered');
+  if (undelivered !== undefined) {
+    const text = stateText(undelivered, {
+      minute: (time) => hourMinute(Date.parse(time)),
+      age: (time) => coarseAge(wallNow() - Date.parse(time)),
+    });
+    return undelivered.failure === undefined ? text.charAt(0).toLowerCase() + text.slice(1) : text;
+  }
+
+  if (sentAt !== null) return `delivered at ${sinceText(sentAt)}`;
+  return firing?.length ? 'delivered' : null;
+}
+
+/** Offered once the alerts have ended for which an earlier destination was kept. */
+function FormerDestination({ handlers }: { readonly handlers: readonly HandlerSpec[] }): ReactElement | null {
+  const cluster = useRuleCluster();
+  if (!useCanChange() || handlers.length === 0) return null;
+
+  const remove = async (): Promise<void> => {
+    const confirmed = await cluster.confirm(cluster.answering(), handlers.map(deleteHandlerWords), true);
+    if (confirmed !== null)
+      await deleteHandlers(
+        confirmed,
+        handlers.flatMap((handler) => onAllMembers(cluster, handler)),
+      );
+  };
+  return (
+    <Button needs="change" title={`${handlerNames(handlers)} still gets this rule’s OKs.`} onClick={remove}>
+      Remove the old destination
+    </Button>
+  );
+}
+
+function EditWarning({ row: { model, firing }, content, destination }: StatusLineProps): ReactElement | null {
+  const edited = useDeferredValue(content);
+  const hasAlerts = firing !== null && firing.length > 0;
+  const judge = useMemo(() => (hasAlerts ? judgeEdit(model, edited) : null), [hasAlerts, model, edited]);
+  const reasons = useMemo(() => (firing ?? []).flatMap((alert) => judge?.(alert) ?? []), [firing, judge]);
+
+  const oldTopic = destination.changesHandler ? destination.saved?.topic : undefined;
+  const count = reasons.length || (firing ?? []).filter(({ topic }) => topic === oldTopic).length;
+  if (count === 0) return null;
+
+  const verb = reasons.every(({ isCertain }) => isCertain) ? 'leaves' : 'may leave';
+  return (
+    <p
+      role="status"
+      className="ml-auto flex min-h-7 items-center gap-2 rounded-sm bg-suspect-soft px-2.5 text-xs wrap-anywhere"
+    >
+      <Icon of={Info} size={14} className="shrink-0 text-suspect" />
+      <span>
+        <b className="font-semibold">
+          Saving {verb} {count === 1 ? 'an alert' : counted(count, 'alert')} behind:
+        </b>{' '}
+        {reasons[0]?.why ?? 'the destination changes'}.
+      </span>
+    </p>
+  );
+}

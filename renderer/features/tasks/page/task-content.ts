@@ -1,0 +1,143 @@
+/** Works out what Save sends, from what is saved and what the user has entered. This module has no side effects. */
+import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
+import type { NewTask } from '../../../shared/rules/new-task.ts';
+import { ruleOf, scriptOf, textProblem } from '../../../shared/rules/rule-script.ts';
+import { askFor } from '../../../shared/rules/rule-words.ts';
+import { missingIn, type Rule } from '../../../shared/rules/rule.ts';
+import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
+import { templateRows, textOf, varsToSend, type TemplateRow } from '../form/template-vars.ts';
+import { followedDbrps } from '../../../shared/tasks/script-sources.ts';
+import { hasOwnDbrps, hasVars } from '../../../shared/tasks/task-changes.ts';
+import { filledScript, shippedRows } from '../form/shipped-draft.ts';
+
+export interface EnteredTask {
+  readonly content: TaskContent;
+  /** What the tab Form shows. Null if the task fits no form. */
+  readonly formKind: 'rule' | 'shipped' | 'template' | null;
+  readonly rule: Rule | null;
+  readonly template: ListedTemplate | undefined;
+  readonly variables: readonly TemplateRow[];
+  /** The texts of the template's variables that don't have their default. */
+  readonly values: NewTask['values'];
+}
+
+const withoutForm = { formKind: null, rule: null, template: undefined, variables: [], values: {} } as const;
+
+export function enteredTemplate(id: string, script: string): EnteredTask {
+  return { ...withoutForm, content: { id, isTemplate: true, script, templateId: '', dbrps: [], vars: {} } };
+}
+
+export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate[]): EnteredTask {
+  const blank = {
+    id: form.name || 'new_task',
+    script: '',
+    templateId: '',
+    vars: {},
+    dbrps: [{ db: form.rule.db, rp: form.rule.rp }],
+  };
+
+  switch (form.from) {
+    case 'rule':
+      return withScript(
+        { ...blank, id: form.name || nameFor(form.rule), script: form.script ?? scriptOf(form.rule) },
+        form,
+      );
+    case 'script':
+      return form.isTemplate
+        ? enteredTemplate(form.name || 'new_template', form.own)
+        : withScript({ ...blank, script: form.own }, form);
+    case 'template': {
+      const template = templates.find(({ id }) => id === form.template) ?? templates[0];
+      return withTemplate({ ...blank, dbrps: form.dbrps ?? blank.dbrps }, template, form.values, form.changes !== null);
+    }
+    case 'shipped': {
+      const shipped = shippedScript(form.shipped);
+      const variables = shippedRows(shipped, form.shippedValues);
+      const script = filledScript(shipped, variables, form.shippedPlace ?? undefined);
+      return {
+        ...withoutForm,
+        formKind: 'shipped',
+        variables,
+        content: { ...blank, id: form.name || form.shipped, script, dbrps: [] },
+      };
+    }
+  }
+}
+
+/** `task` has the script as it is in the editor. */
+export function enteredSavedTask(task: TaskContent, form: NewTask, templates: readonly ListedTemplate[]): EnteredTask {
+  if (task.templateId === '') return withScript(task, form);
+
+  const template = templates.find(({ id }) => id === (form.template || task.templateId));
+  if (template === undefined || task.script === '') return { ...withoutForm, content: task };
+
+  // The first edit sets `form.template`, and copies all values into the form.
+  if (form.template !== '') return withTemplate(task, template, form.values, true);
+
+  const values = Object.entries(task.vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
+  const entered = withTemplate(task, template, Object.fromEntries(values), true);
+  return { ...entered, content: { ...entered.content, vars: task.vars } };
+}
+
+function withScript(task: TaskContent, form: NewTask): EnteredTask {
+  const content = { ...task, dbrps: hasOwnDbrps(task.script) ? [] : followedDbrps(task, task.dbrps) };
+  // Such values override those that the form would show.
+  if (hasVars(task.vars)) return { ...withoutForm, content };
+
+  // The form may hold a text that no script can.
+  const rule = scriptOf(form.rule) === task.script ? form.rule : ruleOf(task.script, form.rule);
+  return { ...withoutForm, content, rule, formKind: rule && 'rule' };
+}
+
+function withTemplate(
+  task: TaskContent,
+  template: ListedTemplate | undefined,
+  values: NewTask['values'],
+  isExisting: boolean,
+): EnteredTask {
+  if (template === undefined) return { ...withoutForm, formKind: 'template', content: task };
+
+  const { id: templateId, script } = template;
+  const variables = templateRows(template, values);
+  const content = {
+    ...task,
+    templateId,
+    script,
+    dbrps: hasOwnDbrps(script) ? [] : task.dbrps,
+    vars: varsToSend(variables, isExisting),
+  };
+  return { content, formKind: 'template', rule: null, template, variables, values };
+}
+
+export function whyNoForm({ formKind, content }: EnteredTask): string | null {
+  if (formKind !== null) return null;
+  if (content.isTemplate === true) return 'A template is edited as a script.';
+  if (content.script === '') return 'There is no script to show as a form.';
+  if (content.templateId !== '') return `Its template ${content.templateId} is missing.`;
+  return hasVars(content.vars) ? 'The task sets variables outside its script.' : 'The form can’t show this script.';
+}
+
+/** Why the task can't be saved yet. */
+export function contentProblem({ content, formKind, rule, variables }: EnteredTask): string | null {
+  if (content.script.trim() === '') return formKind === 'template' ? 'Choose a template.' : 'Write a script.';
+  if (rule !== null) return textProblem(rule) ?? (missingIn(rule).length > 0 ? askFor(rule) : null);
+
+  const wrong = variables.find(({ isMissing, error }) => isMissing || error !== null);
+  return wrong === undefined ? null : `Correct the value of ${wrong.name}.`;
+}
+
+export function nameProblem(name: string, taken: readonly { readonly id: string }[], what = 'task'): string | null {
+  if (!/^[\w.-]+$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';
+  return taken.some(({ id }) => id === name) ? `There is already a ${what} named ${name}.` : null;
+}
+
+/** A name for the task, such as `cpu_usage_idle_low`. It is used until the user types another one. */
+function nameFor({ kind, measurement, field, limits }: Rule): string {
+  const is = limits.warn.value === null ? limits.crit.is : limits.warn.is;
+  const end = { threshold: is.startsWith('>') ? 'high' : 'low', relative: 'changed', deadman: 'silent' }[kind];
+  const words = [measurement || 'new', ...(kind === 'deadman' ? [] : [field]), end];
+  return words
+    .filter((word) => word !== '')
+    .join('_')
+    .replaceAll(/[^\w.-]+/g, '_');
+}

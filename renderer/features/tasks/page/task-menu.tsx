@@ -1,0 +1,120 @@
+import {
+  Database,
+  Ellipsis,
+  History,
+  ListChecks,
+  Pause,
+  Play,
+  RotateCw,
+  Save,
+  Trash2,
+  WandSparkles,
+  type LucideIcon,
+} from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { scriptWithDatabases } from '../../../../member/base/dbrp-statement.ts';
+import { useUnreadCatalogs } from '../../../shared/api/catalog.ts';
+import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
+import { keyText } from '../../../shared/app/keys.ts';
+import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
+import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
+import { download } from '../../../shared/files/download.ts';
+import { kapacitorCommand } from '../../../state/selectors/commands.ts';
+import { Button } from '../../../ui/button.tsx';
+import { ButtonMenu, type MenuItem } from '../../../ui/menu.tsx';
+import { useTaskActions } from '../life/use-task-actions.ts';
+import { DatabasesDialog } from './task-databases.tsx';
+import type { TaskSaving } from './use-save-task.tsx';
+import type { PageSubject } from './use-task-draft.ts';
+
+interface TaskMenuProps extends PageSubject {
+  readonly content: TaskContent;
+  readonly saving: TaskSaving;
+  /** Null if the script can't be edited. */
+  readonly format: (() => void) | null;
+  readonly isEdited: boolean;
+  readonly canSave: boolean;
+}
+
+export function TaskMenu({ task, template, content, saving, format, isEdited, canSave }: TaskMenuProps): ReactElement {
+  const { id } = content;
+  const actions = useTaskActions();
+  const canChange = useCanChange();
+  const isLoading = useUnreadCatalogs().length > 0;
+  const [areDatabasesOpen, setDatabasesOpen] = useState(false);
+  // The commands for the other members would differ only in the address.
+  const address = useAddress(saving.members[0] ?? null);
+
+  const onMembers = (name: string, icon: LucideIcon, words: readonly string[], run: () => Promise<void>): MenuItem => ({
+    name,
+    icon,
+    needs: 'change',
+    isOff: isLoading,
+    command: kapacitorCommand(address, ...words, id),
+    run: () => void run(),
+  });
+
+  const isRunning = task !== undefined && task.enabledOn.length > 0;
+  const isStopped = task !== undefined && task.enabledOn.length < task.holders.length;
+  const databasesNote = content.dbrps.length === 0 ? 'set in the script' : isEdited && 'save first';
+
+  const groups: readonly (readonly (MenuItem | false | null | undefined)[])[] = [
+    [
+      isStopped && onMembers('Enable', Play, ['enable'], () => actions.enable(task)),
+      isRunning && onMembers('Disable', Pause, ['disable'], () => actions.disable(task)),
+      isRunning && onMembers('Reload', RotateCw, ['reload'], () => actions.reload(task)),
+    ],
+    [
+      format && { name: 'Format', icon: WandSparkles, detail: keyText('Ctrl Shift F'), run: format },
+      task && {
+        name: 'Databases',
+        icon: Database,
+        needs: 'change',
+        detail: databasesNote || '',
+        isOff: isLoading || databasesNote !== false,
+        run: () => setDatabasesOpen(true),
+      },
+      !saving.isShared && {
+        name: 'Choose members',
+        icon: ListChecks,
+        needs: 'change',
+        isOff: !canSave,
+        run: saving.choose,
+      },
+      task && { name: 'Backtest', icon: History, run: () => openBacktest({ subject: id }) },
+      { name: 'Save as file', icon: Save, isOff: content.script === '', run: () => saveAsFile(content) },
+    ],
+    [
+      task && onMembers('Delete', Trash2, ['delete', 'tasks'], () => actions.remove(task)),
+      template && onMembers('Delete', Trash2, ['delete', 'templates'], () => actions.removeTemplate(template)),
+    ],
+  ];
+  const offered = groups.map((group) =>
+    group.flatMap((item) => (item && (canChange || item.needs === undefined) ? item : [])),
+  );
+
+  const saveDatabases = (dbrps: readonly Dbrp[]): Promise<void> => {
+    setDatabasesOpen(false);
+    return saving.saveDatabases(dbrps);
+  };
+
+  return (
+    <>
+      <ButtonMenu
+        label={`Actions for ${id}`}
+        width={260}
+        groups={offered.filter((group) => group.length > 0)}
+        trigger={<Button look="ghost" bare icon={Ellipsis} aria-label={`Actions for ${id}`} />}
+      />
+      {areDatabasesOpen && task !== undefined && (
+        <DatabasesDialog row={task} onChange={saveDatabases} onClose={() => setDatabasesOpen(false)} />
+      )}
+    </>
+  );
+}
+
+function saveAsFile(task: TaskContent): void {
+  const vars = Object.keys(task.vars ?? {});
+  const text = `The task sets ${vars.join(', ')} outside its script. To get those values too, export a folder.`;
+  download(`${task.id}.tick`, scriptWithDatabases(task), vars.length === 0 ? {} : { text, durationMs: Infinity });
+}

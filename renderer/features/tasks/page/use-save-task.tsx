@@ -1,0 +1,173 @@
+/** A task's one Save. It asks its questions first, and then writes the service, the handler and the task. */
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { useDefine, type Order } from '../../../shared/tasks/use-define.tsx';
+import { listed } from '../../../state/selectors/words.ts';
+import { showNote } from '../../../ui/toasts.tsx';
+import { receiverOf } from '../form/receivers.ts';
+import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
+import type { RuleDestination } from '../form/use-destination.ts';
+import { agreeOnEdit, settleEdit, writeDestination, type AgreedEdit, type RuleEdit } from '../life/edit-rule.ts';
+import { ask } from '../life/questions.tsx';
+import { useRuleCluster } from '../life/rule-cluster.ts';
+import type { TaskRow } from '../task-rows.ts';
+import type { TaskDraft } from './use-task-draft.ts';
+
+export interface TaskSaving {
+  /** Calls `next` once every member has the task, even if that takes another attempt. */
+  readonly save: (next?: () => Promise<void>) => Promise<void>;
+  /** Lets the user choose the members first. */
+  readonly choose: () => void;
+  readonly saveDatabases: (dbrps: readonly Dbrp[]) => Promise<void>;
+  readonly members: readonly string[];
+  /** True if a save reaches all members by itself. */
+  readonly isShared: boolean;
+  /** Why the service's settings were not saved. */
+  readonly error: string | null;
+  /** The caller must render these. */
+  readonly dialogs: ReactElement;
+}
+
+/** The saved tasks that this content changes. */
+function changedVersions(content: TaskContent, rows: readonly TaskRow[], savedScript: string): RuleEdit['versions'] {
+  const tasks = rows.map(({ model }) => model);
+  if (content.isTemplate !== true)
+    return tasks.filter(({ id }) => id === content.id).map((before) => ({ before, after: content }));
+
+  // An original doesn't list a task's template, but the task has a copy of its script.
+  const users = tasks.filter((task) =>
+    task['template-id'] === undefined ? task.script === savedScript : task['template-id'] === content.id,
+  );
+  return users.map((before) => ({ before, after: { ...before, script: content.script } }));
+}
+
+export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows: readonly TaskRow[]): TaskSaving {
+  const define = useDefine();
+  const cluster = useRuleCluster();
+  const canOffer = useHost(canSendForReal);
+  const [error, setError] = useState<string | null>(null);
+  const isShared = define.isSavedOnce(draft.content);
+  const members = useSaveMembers(draft, isShared);
+  const marks = useSavedMarks(draft);
+  const isSaving = useRef(false);
+
+  const orderFor = (content: TaskContent, next?: () => Promise<void>): Order => {
+    let agreed: AgreedEdit | null = null;
+
+    const prepare = async (): Promise<boolean> => {
+      setError(null);
+      agreed = await agreeOnEdit(cluster, describeEdit(content, draft, destination, rows));
+      if (agreed === null) return false;
+
+      const service = await saveService(cluster.name, content.id, destination, canOffer);
+      if (!service.ok) setError(service.error);
+      return service.ok && writeDestination(agreed);
+    };
+
+    const finish = async (defined: readonly string[]): Promise<void> => {
+      marks.onFinished();
+      // A member with the old script still needs the old handler, and would raise the alerts again.
+      const skipped = draft.holders.filter((member) => !defined.includes(member));
+      if (agreed !== null && skipped.length === 0) await settleEdit(agreed);
+      else if (agreed?.stranded.length)
+        showNote({ title: `The open alerts stay, because the old version still runs on ${listed(skipped)}.` });
+      await next?.();
+    };
+
+    const base = draft.start === null ? draft.text.base : undefined;
+    return { content, base, prepare, finish, status: draft.saved?.status ?? 'enabled', onDefined: marks.onDefined };
+  };
+
+  const run = async (order: Order): Promise<void> => {
+    if (isSaving.current) return;
+
+    isSaving.current = true;
+    await define.run(order, members).finally(() => (isSaving.current = false));
+  };
+
+  return {
+    members,
+    isShared,
+    error,
+    save: (next) => run(orderFor(draft.content, next)),
+    choose: () => define.choose(orderFor(draft.content), members),
+    saveDatabases: (dbrps) => run(orderFor({ ...draft.content, dbrps })),
+    dialogs: (
+      <>
+        {define.dialog}
+        {destination.service.dialog}
+      </>
+    ),
+  };
+}
+
+function useSaveMembers({ start, holders, form }: TaskDraft, isShared: boolean): readonly string[] {
+  const all = useMemberNames();
+  const answering = useAnswering();
+
+  if (start === null) return holders;
+  return (start === 'rule' ? all : answering).filter((name) => isShared || !form.leftOut.includes(name));
+}
+
+/** Records in the draft how far a save has got. What the user enters while the members are answering stays a draft. */
+function useSavedMarks({ start, form, content, text, change, discardForm }: TaskDraft) {
+  const latest = useRef(form);
+  useEffect(() => {
+    latest.current = form;
+  });
+
+  return {
+    onDefined: () =>
+      start === null ? text.onSaved(content.script) : change({ name: content.id, changes: content.id }),
+    onFinished: () => {
+      if (start !== null) change({ isSaved: true });
+      else if (latest.current === form) discardForm();
+    },
+  };
+}
+
+function describeEdit(
+  content: TaskContent,
+  draft: TaskDraft,
+  destination: RuleDestination,
+  rows: readonly TaskRow[],
+): RuleEdit {
+  const { changesHandler, saved, handler } = destination;
+  return {
+    id: content.id,
+    row: content.isTemplate === true ? undefined : rows.find(({ id }) => id === content.id),
+    versions: changedVersions(content, rows, draft.text.base),
+    oldHandler: changesHandler ? (saved ?? null) : null,
+    newHandler: changesHandler ? handler : null,
+  };
+}
+
+/** The error is null if the user has cancelled. `canOffer` is true if the lab may be switched to real alerts. */
+async function saveService(
+  cluster: string,
+  task: string,
+  destination: RuleDestination,
+  canOffer: boolean,
+): Promise<Result<void, string | null>> {
+  const { handler, service, changesService, isNewOutside } = destination;
+  if (handler === null) return ok(undefined);
+
+  if (changesService) {
+    const isAgreed =
+      service.need?.isOn !== true ||
+      (await ask<boolean>(cluster, (answer) => (
+        <ReplaceAddressDialog handler={handler} task={task} onClose={answer} />
+      )));
+    const saved = isAgreed ? await service.save() : err(null);
+    if (!saved.ok) return saved;
+  }
+
+  // The answer must be in force before the rule's first alert.
+  const added = receiverOf(handler, `the handler ${handler.id} of ${handler.topic}`, [task]);
+  if (canOffer && isNewOutside)
+    await ask<boolean>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
+  return ok(undefined);
+}

@@ -1,0 +1,99 @@
+/** The one draft of a task, which both Form and Script edit. */
+import { useMemo } from 'react';
+import type { ListedTask, ListedTemplate } from '../../../shared/api/tasks.ts';
+import { useDraft, type DraftState } from '../../../shared/app/drafts.ts';
+import { useCanChange } from '../../../shared/app/lab-context.tsx';
+import { templateKey, useSession } from '../../../shared/app/session.ts';
+import { changeTaskForm, discardTaskForm, useTaskForm, type NewTask } from '../../../shared/rules/new-task.ts';
+import { ruleOf, scriptOf } from '../../../shared/rules/rule-script.ts';
+import type { Rule } from '../../../shared/rules/rule.ts';
+import type { HealthRow } from '../health/use-health.ts';
+import type { TemplateRow } from '../task-rows.ts';
+import { enteredNewTask, enteredSavedTask, enteredTemplate, type EnteredTask } from './task-content.ts';
+
+/** What a page shows. With neither a task nor a template, it is the new task. */
+export interface PageSubject {
+  readonly task?: HealthRow | undefined;
+  readonly template?: TemplateRow | undefined;
+}
+
+export interface TaskDraft extends EnteredTask {
+  /** As in `session.task`. Null for the new task. */
+  readonly key: string | null;
+  /** How the new task has begun. Null for a saved one. */
+  readonly start: NewTask['from'] | null;
+  readonly saved: ListedTask | undefined;
+  /** The members that have it. */
+  readonly holders: readonly string[];
+  readonly templates: readonly ListedTemplate[];
+  readonly form: NewTask;
+  readonly text: DraftState;
+  readonly isEdited: boolean;
+  readonly change: (part: Partial<NewTask>) => void;
+  /** Null if the script can't be edited here. */
+  readonly setScript: ((script: string) => void) | null;
+  readonly setRule: (rule: Rule) => void;
+  readonly setValues: (values: NewTask['values']) => void;
+  readonly discardForm: () => void;
+}
+
+/** `templateId` is that of the saved task. */
+export function useTaskDraft(
+  { task, template }: PageSubject,
+  templateId: string,
+  templates: readonly ListedTemplate[],
+): TaskDraft {
+  const canChange = useCanChange();
+  const cluster = useSession((state) => state.cluster);
+  const row = task ?? template;
+  const key = template === undefined ? (task?.id ?? null) : templateKey(template.id);
+  const place = { cluster, task: key };
+
+  const form = useTaskForm(place);
+  const text = useDraft(key ?? '', row?.model.script ?? '', true);
+  const saved = task?.model;
+  const script = text.text;
+
+  const entered = useMemo(() => {
+    if (template !== undefined) return enteredTemplate(template.id, script);
+    if (saved === undefined) return enteredNewTask(form, templates);
+    return enteredSavedTask(
+      { id: saved.id, script, templateId, vars: saved.vars, dbrps: saved.dbrps },
+      form,
+      templates,
+    );
+  }, [form, saved, script, template, templateId, templates]);
+
+  const change = (part: Partial<NewTask>): void => changeTaskForm(place, part);
+  const write = (next: string, rule: Rule): void => {
+    if (row === undefined) return change(form.from === 'script' ? { own: next, rule } : { script: next, rule });
+
+    change({ rule });
+    text.edit(next);
+  };
+  const setScript = (next: string): void => {
+    // The editor also reports a text that it has been given.
+    if (next === entered.content.script) return;
+
+    if (row === undefined) write(next, ruleOf(next, form.rule) ?? form.rule);
+    else text.edit(next);
+  };
+  const hasOwnScript = templateId === '' && (entered.formKind === null || entered.formKind === 'rule');
+
+  return {
+    ...entered,
+    key,
+    saved,
+    templates,
+    form,
+    text,
+    change,
+    start: row === undefined ? form.from : null,
+    holders: row?.holders ?? [],
+    isEdited: row === undefined || script !== row.model.script || form.template !== '',
+    setScript: canChange && hasOwnScript ? setScript : null,
+    setRule: (rule) => (canChange ? write(scriptOf(rule), rule) : undefined),
+    setValues: (values) => change({ values, template: entered.content.templateId }),
+    discardForm: () => discardTaskForm(place),
+  };
+}
