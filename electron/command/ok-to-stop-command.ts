@@ -94,11 +94,19 @@ async function printOutlook(
   });
 
   const outlook = outlookOf(member.name, state, duties);
-  const { answer, takeovers, losses, doubts, unchanged } = outlook;
+  const { answer, takeovers, losses, doubts, unchanged, notes = [] } = outlook;
   const asides = unchanged.map((text) => `With or without this member: ${text}`);
-  output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged });
+  output.event({ event: 'ok-to-stop', member: member.name, answer, takeovers, losses, doubts, unchanged, notes });
 
-  const lines = [outlookText(outlook), ...losses, ...doubts, ...asides, ...takeoverTexts(takeovers), unknowable];
+  const lines = [
+    outlookText(outlook),
+    ...losses,
+    ...doubts,
+    ...notes,
+    ...asides,
+    ...takeoverTexts(takeovers),
+    unknowable,
+  ];
   const named = await fetchRuleNamer(lines, state.members, clusterReader(remote));
   output.text(lines.map(named).map(onOneLine).join('\n  '));
   return exitCodes[answer];

@@ -13,6 +13,7 @@ import { inList, isTrouble, withVerb, type Problem } from './problem.ts';
 import { isAboutUnwired } from './reported-problems.ts';
 import { tasksOnlyOn, workingTasks } from './server-problems.ts';
 import { verdictOf } from './verdict.ts';
+import { warmUpOutlook } from './warm-up-outlook.ts';
 
 /** A topic whose alerts another member would send, and how late the first ones could be. */
 export interface Takeover {
@@ -39,6 +40,8 @@ export interface Outlook {
   readonly doubts: readonly string[];
   /** The troubles that exist with or without the member. They don't change the answer. */
   readonly unchanged: readonly string[];
+  /** Sentences about rules that are warming up. They don't change the answer either. */
+  readonly notes?: readonly string[];
   /** Each handler of the member's topics, from each remaining owner that can run it. */
   readonly tests: readonly HandlerTest[];
 }
@@ -110,6 +113,7 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
 
   const peerDuties = new Map([...allDuties].filter(([name]) => peerNames.includes(name)));
   const { lostHandlers, takeovers, tests } = planHandlerTakeovers(member, duties, peerDuties, cluster);
+  const warmUp = warmUpOutlook(duties, [...peerDuties.values()]);
   const unready = peers.filter(({ report }) => report?.isReady !== true).map(({ name }) => name);
 
   const losses: string[] = [];
@@ -133,7 +137,16 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
   if (!duties.compared) doubts.push('The members have not compared their latest tasks and services yet.');
 
   const answer = chooseAnswer(losses, doubts);
-  return { member, answer, takeovers, losses, doubts, unchanged: unchanged.map(({ text }) => text), tests };
+  return {
+    member,
+    answer,
+    takeovers,
+    losses,
+    doubts,
+    unchanged: unchanged.map(({ text }) => text),
+    notes: warmUp.notes,
+    tests,
+  };
 }
 
 /** The problems with which a member does nothing for the rules, databases or handlers that they name. */

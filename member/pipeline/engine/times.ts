@@ -166,3 +166,8 @@ function kindOf(unitNs: bigint): GridKind {
   if (second % unitNs === 0n) return 'within seconds';
   return unitNs % second === 0n ? 'of seconds' : 'other';
 }
+
+/** Seconds since 1970, accurate to a microsecond. */
+export function inSeconds({ seconds, nanos }: Time): number {
+  return seconds + nanos / 1e9;
+}

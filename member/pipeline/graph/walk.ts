@@ -1,3 +1,4 @@
+import { remembered } from '../../base/remembered.ts';
 import type { Graph, PipelineNode } from './node.ts';
 
 /** Returns every node once, parents before children, in the order in which Kapacitor 1.5.4 prints and starts them. */
@@ -23,6 +24,16 @@ export function ancestorsOf(
   const found = new Set(nodes.flatMap(above));
   for (const node of found) for (const parent of above(node)) found.add(parent);
   return found;
+}
+
+const totalShifts = new WeakMap<PipelineNode, number>();
+
+/** How far the times of a node's results are ahead of the data that has just arrived. A join waits for its slowest parent. */
+export function totalShiftSeconds(node: PipelineNode): number {
+  return remembered(totalShifts, node, () => {
+    const above = node.parents.map(totalShiftSeconds);
+    return node.shiftSeconds + (above.length === 0 ? 0 : Math.min(...above));
+  });
 }
 
 /** Graphviz text for a pipeline that is not running. */

@@ -5,6 +5,9 @@ import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 
+/** A remembered group that has had no point for this long is gone. A weekly series may miss one report. */
+export const restoredLastsMs = 15 * 24 * 3_600_000;
+
 export type GroupRow = WatchedGroup & { readonly slot: number; readonly state: JsonValue };
 
 const groupRow = shape({

@@ -1,6 +1,9 @@
-import { ok } from '../../base/result.ts';
+import { never, type Millis } from '../../base/deadline.ts';
+import { ok, type Result } from '../../base/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import type { Cell, ValueType } from '../../tick/lambda/column.ts';
+import { isValueType, type Cell, type ValueType } from '../../tick/lambda/column.ts';
+import type { Group } from '../engine/groups.ts';
+import { decodeCell, encodeCell, isJsonCell } from '../engine/json-cells.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
@@ -8,6 +11,7 @@ import type { Rows } from '../engine/rows.ts';
 import { addingAll, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
+import { restoredLastsMs } from '../memory/node-memory.ts';
 
 const changeDetectDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ChangeDetectNode' });
 
@@ -22,6 +26,15 @@ class ChangeDetectNode extends PipelineNode {
     this.fields = fields;
   }
 
+  /** In a batch, the state begins anew each time. */
+  override get remembers() {
+    return this.wants === 'stream' ? ('state' as const) : undefined;
+  }
+
+  override identities(): readonly unknown[] {
+    return [this.fields];
+  }
+
   override createMachine(context: MachineContext) {
     return ok(new ChangeDetectMachine(context, this));
   }
@@ -34,17 +47,69 @@ class ChangeDetectNode extends PipelineNode {
 interface Previous {
   readonly types: ValueType[];
   readonly values: (Cell | undefined)[];
+  /** True for a group from the task's earlier run, until its first point. */
+  isRestored: boolean;
 }
 
 class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
   private readonly fields = this.node.fields;
+  private expiresMs = never;
+
+  override start(): Result<void, string> {
+    const { memory, environment } = this.context;
+    const rows = memory?.restore((group) => this.listValues(group)?.map(encodeCell) ?? null) ?? [];
+
+    for (const [group, saved] of rows) {
+      const previous = Array.isArray(saved) && saved.every(isJsonCell) && this.readValues(saved.map(decodeCell));
+      if (!previous) continue;
+
+      this.states.set(group.number, { ...previous, isRestored: true });
+      this.expiresMs = environment.clock.monotonicMs() + restoredLastsMs;
+    }
+    return ok(undefined);
+  }
+
+  override onRows(rows: Rows, selected: Int32Array, count: number): void {
+    if (!this.context.ignoresInput) super.onRows(rows, selected, count);
+  }
+
+  override onDeleteGroup(group: Group): void {
+    this.context.memory?.touch(group.number);
+    super.onDeleteGroup(group);
+  }
+
+  override nextDeadline(): Millis {
+    return this.expiresMs;
+  }
+
+  override wake(): void {
+    this.expiresMs = never;
+    this.dropStates(({ isRestored }) => isRestored);
+  }
+
+  /** The types of a group's fields, followed by their values. */
+  private listValues(group: number): (Cell | null)[] | undefined {
+    const previous = this.states.get(group);
+    return previous && [...previous.types, ...previous.values.map((value) => value ?? null)];
+  }
+
+  private readValues(listed: readonly (Cell | null)[]): Previous | undefined {
+    const { length } = this.fields;
+    const types = listed.slice(0, length);
+    if (listed.length !== 2 * length || !types.every(isValueType)) return undefined;
+
+    return { types, values: listed.slice(length).map((value) => value ?? undefined), isRestored: false };
+  }
 
   protected override newState(): Previous {
-    return { types: this.fields.map(() => 'missing'), values: this.fields.map(() => undefined) };
+    return { types: this.fields.map(() => 'missing'), values: this.fields.map(() => undefined), isRestored: false };
   }
 
   protected override visit(rows: Rows, row: number, previous: Previous): boolean {
+    previous.isRestored = false;
     if (!this.hasChanged(rows, row, previous)) return false;
+
+    this.context.memory?.touch(rows.groups[row] ?? 0);
     for (let place = 0; place < this.fields.length; place++) {
       const name = this.fields[place] ?? '';
       const column = fieldOf(rows, name);

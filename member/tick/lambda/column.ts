@@ -6,7 +6,13 @@
  * and wraps around at 64 bits, as Go does. Times (nanoseconds since 1970) and durations (nanoseconds) use the same
  * form.
  */
-export type ValueType = 'float' | 'int' | 'string' | 'bool' | 'time' | 'duration' | 'regex' | 'missing';
+export type ValueType = (typeof valueTypes)[number];
+
+const valueTypes = ['float', 'int', 'string', 'bool', 'time', 'duration', 'regex', 'missing'] as const;
+
+export function isValueType(value: unknown): value is ValueType {
+  return valueTypes.some((type) => type === value);
+}
 
 export type Int = number | bigint;
 

@@ -32,6 +32,7 @@ function listTaskDuties(member: Member): MemberDuties['tasks'] {
     fed: isFed(task),
     // Each member has its own statistics, and nobody misses those of a member that has stopped.
     groups: task.record.isInternal ? [] : [...member.tasks.reportingGroups(task.id)],
+    'warm-at-ms': member.tasks.warmAtMs(task.id),
   }));
 }
 

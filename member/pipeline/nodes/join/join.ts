@@ -11,6 +11,7 @@ import { nodeOf, PipelineNode } from '../../graph/node.ts';
 import { anyField, durationField, listOf, textField } from '../../graph/own-field.ts';
 import { nilValue } from '../../graph/script-values.ts';
 import { JoinMachine } from './join-machine.ts';
+import { ancestorsOf, totalShiftSeconds } from '../../graph/walk.ts';
 
 const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
   goType: '*pipeline.JoinNode',
@@ -80,9 +81,17 @@ export class JoinNode extends PipelineNode {
     return this.wants === 'batch' || (fill.ok && fill.value !== 'none');
   }
 
-  /** The first point after a restart may have lost its partners. */
+  /** For how long one parent's points wait for their partners, because of `shift`. A batch task queries both sides at once. */
+  get leadSeconds(): number {
+    const isQueried = [...ancestorsOf([this])].some(({ kind }) => kind === 'batch');
+    const shifts = this.parents.map((parent) => totalShiftSeconds(parent));
+    return isQueried ? 0 : Math.max(...shifts) - Math.min(...shifts);
+  }
+
+  /** The first point after a restart may have lost its partners. A shifted join drops such points instead. */
   override get recall() {
-    return this.wants === 'stream' && this.passesHalves ? { points: this.parents.length } : undefined;
+    const fillsLostPartners = this.wants === 'stream' && this.passesHalves && this.leadSeconds === 0;
+    return fillsLostPartners ? { points: this.parents.length } : undefined;
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {

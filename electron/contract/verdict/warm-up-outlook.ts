@@ -1,0 +1,25 @@
+/** Finds the rules that would be left to members which are still warming up (rules D32 and D49). */
+import type { MemberDuties } from '../../../member/api/duties.ts';
+import { grouped } from '../../../member/base/grouped.ts';
+import { withWarmTime } from '../../../member/health/tasks/warming-up.ts';
+import { inList } from './problem.ts';
+
+export function warmUpOutlook(duties: MemberDuties, peerDuties: readonly MemberDuties[]) {
+  const peerTasks = peerDuties.flatMap(({ tasks }) => tasks);
+  const copiesById = grouped(peerTasks, ({ id }) => id);
+  const blind: string[] = [];
+
+  for (const task of duties.tasks) {
+    const copies = copiesById.get(task.id) ?? [];
+    const warmTimes = copies.flatMap((copy) => copy['warm-at-ms'] ?? []);
+    if (copies.length === 0 || warmTimes.length < copies.length) continue;
+
+    const name = withWarmTime({ id: task.id, warmAtMs: Math.min(...warmTimes) });
+    blind.push(name);
+  }
+
+  const notes: string[] = [];
+  if (blind.length > 0)
+    notes.push(`These rules are warming up on all other members, and may be blind: ${inList(blind)}.`);
+  return { notes };
+}
