@@ -6,6 +6,7 @@ import type { Column } from '../../tick/lambda/column.ts';
 import type { LambdaRun, OnRowError } from '../../tick/lambda/compiled.ts';
 import { OutputColumn } from '../../tick/lambda/output-column.ts';
 import { LambdaProgram } from '../../tick/lambda/program.ts';
+import type { LambdaStates } from '../../tick/lambda/state.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 import type { Group } from './groups.ts';
 import { inHalves, LambdaInput, mixed } from './lambda-input.ts';
@@ -103,6 +104,11 @@ export class Expressions {
       run.onError = onError;
     }
     this.evaluatePart(rows, selected, count, into, done);
+  }
+
+  /** The states of the lambdas that have running totals. */
+  get totals(): readonly LambdaStates[] {
+    return this.expressions.filter(({ program }) => program.isStateful).map(({ run }) => run.states);
   }
 
   *heldGroups(): Iterable<number> {

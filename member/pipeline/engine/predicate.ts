@@ -4,6 +4,7 @@ import { lambdaOptions } from '../environment.ts';
 import type { Clock, LambdaWorld } from '../environment.ts';
 import { LambdaProgram } from '../../tick/lambda/program.ts';
 import type { LambdaRun, OnRowError } from '../../tick/lambda/compiled.ts';
+import type { LambdaStates } from '../../tick/lambda/state.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import type { Group } from './groups.ts';
 import { inHalves, LambdaInput, mixed } from './lambda-input.ts';
@@ -54,6 +55,11 @@ export class Predicate {
   /** In a batch whose tags were changed, the rows have other groups than the batch that the node has seen. */
   heldGroups(): Iterable<number> {
     return this.run.states.numbers();
+  }
+
+  /** Empty unless the lambda has running totals. */
+  get totals(): readonly LambdaStates[] {
+    return this.program.isStateful ? [this.run.states] : [];
   }
 
   dropGroup(group: Group): void {

@@ -48,6 +48,13 @@ export function wholeHash(values: unknown): string {
   return textHash(text);
 }
 
+/** Returns a function whose result is equal for two nodes that hold the same state. An alert's texts and handlers don't count. */
+export function stateHashes(dbrps: readonly Dbrp[]): (node: PipelineNode) => string {
+  const hashUpstream = upstreamHashes(dbrps);
+  return (node) =>
+    node.remembers === 'level' ? wholeHash([node.parameters(), node.feeders.map(hashUpstream)]) : hashUpstream(node);
+}
+
 /** Returns a function whose result is equal for two nodes that make the same output from the same databases. */
 export function upstreamHashes(dbrps: readonly Dbrp[]): (node: PipelineNode) => string {
   const sources = dbrps.map(({ db, rp }) => JSON.stringify([db, rp])).sort();

@@ -2,6 +2,7 @@ import { ok } from '../../base/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { goTypeOfCell } from '../../tick/lambda/functions/refusal.ts';
 import type { MachineContext } from '../engine/machine.ts';
+import { areNumbers, pastOfStates, type Past } from '../engine/past.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { AddedField } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
@@ -74,6 +75,19 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
 
   protected override newState(): Previous {
     return { isKnown: false, value: Number.NaN, seconds: 0, nanos: 0, atMs: 0 };
+  }
+
+  override past(): Past | undefined {
+    if (this.node.wants !== 'stream') return undefined;
+
+    return pastOfStates(this.states, {
+      list: ({ isKnown, value, seconds, nanos }) => [Number(isKnown), value, seconds, nanos],
+      parse(values) {
+        if (!areNumbers(values, 4)) return undefined;
+        const [known, value = 0, seconds = 0, nanos = 0] = values;
+        return { isKnown: known === 1, value, seconds, nanos, atMs: 0 };
+      },
+    });
   }
 
   protected override visit(rows: Rows, row: number, previous: Previous, values: Float64Array): boolean {

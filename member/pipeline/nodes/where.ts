@@ -6,6 +6,7 @@ import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
 import type { Group } from '../engine/groups.ts';
+import { pastOfLambdas } from '../engine/lambda-past.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
 import { Predicate } from '../engine/predicate.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -56,6 +57,10 @@ class WhereMachine extends GroupMachine<WhereNode> {
       return { rows, selected: kept, count: this.predicate.filter(rows, selected, count, kept, this.onError) };
     });
     this.emitBatch(new PartBatch(batch.header, parts));
+  }
+
+  override past() {
+    return pastOfLambdas(this.predicate.totals, (group) => this.see(group));
   }
 
   override *heldGroups(): Iterable<number> {

@@ -21,6 +21,10 @@ export class LambdaStates {
     return (this.groups[group] ??= newFunctionState());
   }
 
+  find(group: number): FunctionState | undefined {
+    return this.groups[group];
+  }
+
   *numbers(): Iterable<number> {
     for (let group = 0; group < this.groups.length; group++) if (this.groups[group] !== undefined) yield group;
   }

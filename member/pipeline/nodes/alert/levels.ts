@@ -54,6 +54,11 @@ export class Levels {
     return ok(new Levels(levels, resets));
   }
 
+  /** The states of the lambdas that have running totals. */
+  get totals() {
+    return [...this.levels, ...this.resets].flatMap((condition) => condition?.predicate.totals ?? []);
+  }
+
   /** Must be called before requesting the level of any row in the block. */
   begin(rows: Rows, selected: Int32Array, count: number): void {
     for (const condition of this.levels) condition?.begin(rows, selected, count);

@@ -2,6 +2,7 @@
 import { timeNs } from '../../../influx/block.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
+import type { PastValues } from '../../engine/past.ts';
 import { minus, numbersOnly, plus, toFloat, toInt } from './aggregates.ts';
 
 export interface TransformedPoint {
@@ -17,6 +18,9 @@ export interface Transformer {
   add(value: Cell, seconds: number, nanos: number): void;
   /** Undefined if there is no result yet. */
   result(): TransformedPoint | undefined;
+  save(): PastValues;
+  /** Takes what `save` has returned. Returns false for anything else. */
+  load(values: PastValues): boolean;
 }
 
 export interface Transformation {
@@ -46,6 +50,19 @@ export function movingAverage(window: number): Transformation {
   return { points: window, resultType: toFloat, create: (type) => new MovingAverage(window, type) };
 }
 
+function savePoint(point: TransformedPoint | undefined): PastValues {
+  return point === undefined ? [] : [point.value, point.seconds, point.nanos];
+}
+
+function loadPoint([value = null, seconds, nanos]: PastValues): TransformedPoint | undefined {
+  if (value === null || typeof seconds !== 'number' || typeof nanos !== 'number') return undefined;
+  return { value, seconds, nanos };
+}
+
+function isNumeric(value: unknown): value is number | bigint {
+  return typeof value === 'number' || typeof value === 'bigint';
+}
+
 class Elapsed implements Transformer {
   private readonly unitNs: bigint;
   private previous: bigint | undefined;
@@ -67,6 +84,16 @@ class Elapsed implements Transformer {
     // If the two times are very far apart, their difference overflows 64 bits and wraps around, as in Kapacitor 1.5.4.
     const value = BigInt.asIntN(64, timeNs(current.seconds, current.nanos) - previous) / this.unitNs;
     return { ...current, value: intFromBig(value) };
+  }
+
+  save(): PastValues {
+    return [this.previous ?? null, ...savePoint(this.current)];
+  }
+
+  load([previous, ...current]: PastValues): boolean {
+    this.previous = typeof previous === 'bigint' ? previous : undefined;
+    this.current = loadPoint(current);
+    return this.current !== undefined;
   }
 }
 
@@ -96,6 +123,15 @@ class Difference implements Transformer {
     this.previous = undefined;
     return { ...current, value: minus(this.type, current.value, previous) };
   }
+
+  save(): PastValues {
+    return savePoint(this.current);
+  }
+
+  load(values: PastValues): boolean {
+    this.current = loadPoint(values);
+    return isNumeric(this.current?.value);
+  }
 }
 
 class CumulativeSum implements Transformer {
@@ -113,12 +149,21 @@ class CumulativeSum implements Transformer {
   result(): TransformedPoint | undefined {
     return this.current;
   }
+
+  save(): PastValues {
+    return savePoint(this.current);
+  }
+
+  load(values: PastValues): boolean {
+    this.current = loadPoint(values);
+    return isNumeric(this.current?.value);
+  }
 }
 
 class MovingAverage implements Transformer {
   private readonly window: number;
   private readonly type: ValueType;
-  readonly held: Cell[] = [];
+  held: Cell[] = [];
   private position = 0;
   private sum: Cell = 0;
   private seconds = 0;
@@ -141,5 +186,21 @@ class MovingAverage implements Transformer {
   result(): TransformedPoint | undefined {
     if (this.held.length !== this.window) return undefined;
     return { value: Number(this.sum) / this.window, seconds: this.seconds, nanos: this.nanos };
+  }
+
+  save(): PastValues {
+    return [this.position, this.sum, this.seconds, this.nanos, ...this.held];
+  }
+
+  load([position, sum, seconds, nanos, ...held]: PastValues): boolean {
+    if (typeof position !== 'number' || typeof seconds !== 'number' || typeof nanos !== 'number') return false;
+    if (!isNumeric(sum) || !held.every(isNumeric) || held.length > this.window) return false;
+
+    this.position = position;
+    this.sum = sum;
+    this.seconds = seconds;
+    this.nanos = nanos;
+    this.held = held;
+    return true;
   }
 }

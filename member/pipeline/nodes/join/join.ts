@@ -81,6 +81,11 @@ export class JoinNode extends PipelineNode {
     return this.wants === 'batch' || (fill.ok && fill.value !== 'none');
   }
 
+  /** Whether a live task that stops passes on the points whose partners were still to come. */
+  get flushesHalves(): boolean {
+    return this.passesHalves && this.leadSeconds === 0;
+  }
+
   /** For how long one parent's points wait for their partners, because of `shift`. A batch task queries both sides at once. */
   get leadSeconds(): number {
     const isQueried = [...ancestorsOf([this])].some(({ kind }) => kind === 'batch');

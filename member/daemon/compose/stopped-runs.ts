@@ -1,23 +1,23 @@
-/** Holds a stopped task's windows for a moment, because an edit is a disable and an enable (rule D32). */
-import type { KeptWindows } from '../../pipeline/memory/kept-windows.ts';
+/** Holds a stopped task's state for a moment, because an edit is a disable and an enable (rule D32). */
+import type { KeptState } from '../../pipeline/memory/kept-state.ts';
 import type { ClockPort, Timer } from './ports.ts';
 
 /** After a longer pause, a window would lack too many points. */
 const keptMs = 10_000;
 
-export class WindowShelf {
+export class StoppedRuns {
   readonly #clock: ClockPort;
-  readonly #tasks = new Map<string, { readonly kept: KeptWindows; readonly timer: Timer }>();
+  readonly #tasks = new Map<string, { readonly kept: KeptState; readonly timer: Timer }>();
 
   constructor(clock: ClockPort) {
     this.#clock = clock;
   }
 
-  put(task: string, kept: KeptWindows): void {
+  put(task: string, kept: KeptState): void {
     this.#tasks.set(task, { kept, timer: this.#clock.startTimer(keptMs, () => this.#tasks.delete(task)) });
   }
 
-  take(task: string): KeptWindows | undefined {
+  take(task: string): KeptState | undefined {
     const entry = this.#tasks.get(task);
     entry?.timer.cancel();
     this.#tasks.delete(task);

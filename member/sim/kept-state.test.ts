@@ -1,4 +1,4 @@
-/** An edit keeps the points of the windows that it doesn't concern (rule D32). */
+/** An edit keeps the state of the nodes that it doesn't concern (rule D32). */
 import { expect, test } from 'vitest';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
@@ -91,4 +91,32 @@ test('a barrier deletes a kept group that never reports again', async () => {
   expect(groups()).toBe(1);
   await bench.wait(31_000);
   expect(groups()).toBe(0);
+});
+
+/** Each value that the alert gets after the task was saved again with this limit, or was left alone. */
+async function valuesAfterSave(nodes: string, limit: number | null): Promise<string[]> {
+  const script = (least: number): string => `var data = ${from}
+data${nodes}|alert().info(lambda: 9 > ${least}).message('{{ .Fields }}').topic('alerts')`;
+  const bench = await TaskBench.open(1, { t: script(0) });
+
+  for (let minute = 0; minute < 20; minute++) {
+    if (minute === 10) bench.cluster.computed.length = 0;
+    if (minute === 10 && limit !== null) bench.cluster.define('t', script(limit));
+    await feed(bench, minute, 1, minute ** 2);
+  }
+  return bench.cluster.computed.map(({ message }) => message);
+}
+
+test.each([
+  `|shift(5m)|join(data).as('a', 'b')`,
+  `|shift(5m)|join(data).as('a', 'b').fill(0.0)|movingAverage('b.v', 3)`,
+  `|eval(lambda: sigma("v"), lambda: count()).as('s', 'c')`,
+  `|cumulativeSum('v').as('v')${hourly}|mean('v')`,
+  `|derivative('v')`,
+  `|difference('v')|elapsed('difference', 1s)`,
+  `|sample(3)`,
+])('an edit keeps the state of %s, and a reload resets it', async (nodes) => {
+  const undisturbed = await valuesAfterSave(nodes, null);
+  expect(await valuesAfterSave(nodes, 1)).toEqual(undisturbed);
+  expect(await valuesAfterSave(nodes, 0)).not.toEqual(undisturbed);
 });

@@ -1,0 +1,59 @@
+/** What a node holds of earlier data, in a form that an equal node of another run can take (rules D32 and D49). */
+import type { Cell } from '../../tick/lambda/column.ts';
+import type { GroupStates } from './group-states.ts';
+import type { Group } from './groups.ts';
+import type { KeptPoint } from './kept-points.ts';
+
+export type PastValues = readonly (Cell | null)[];
+
+/** One group's state in one node. It must not change when the node gets more points. */
+export interface GroupPast {
+  /** Empty if the node has no state for the group. */
+  readonly values: PastValues;
+  /** The points that the node holds, by parent. */
+  readonly points?: readonly (readonly KeptPoint[])[];
+}
+
+/** Replaces the node's own state. It emits nothing. */
+export type Install = () => void;
+
+/** Reading changes nothing, and returns undefined for a state that the node can't have given. */
+export interface Past {
+  give(group: number): GroupPast;
+  read(group: Group, past: GroupPast): Install | undefined;
+  /** The state that all groups share. */
+  readonly shared?: { give(): PastValues; read(values: PastValues): Install | undefined };
+}
+
+export const noPast: GroupPast = { values: [] };
+
+export function areNumbers(values: PastValues, count: number): values is readonly number[] {
+  return values.length === count && values.every((value) => typeof value === 'number');
+}
+
+interface StateFormat<State> {
+  list(state: State): PastValues;
+  parse(values: PastValues, group: Group): State | undefined;
+  onTaken?(group: Group): void;
+}
+
+/** The past of a node that has one small state for each group. */
+export function pastOfStates<State>(states: GroupStates<State>, format: StateFormat<State>): Past {
+  return {
+    give(group) {
+      const state = states.get(group);
+      return state === undefined ? noPast : { values: format.list(state) };
+    },
+
+    read(group, { values }) {
+      const state = values.length === 0 ? null : format.parse(values, group);
+      if (state === undefined) return undefined;
+
+      return () => {
+        if (state !== null) states.set(group.number, state);
+        else if (states.delete(group) === undefined) return;
+        format.onTaken?.(group);
+      };
+    },
+  };
+}

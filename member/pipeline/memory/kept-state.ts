@@ -1,0 +1,76 @@
+/**
+ * An edit keeps a node's state if neither the node nor anything above it has changed (rule D32). The run that stops
+ * leaves its nodes in memory. The next one goes on with their state, and with their table of groups.
+ */
+import type { Dbrp } from '../definition.ts';
+import type { GroupTable } from '../engine/groups.ts';
+import type { Machine } from '../engine/machine.ts';
+import type { PipelineNode } from '../graph/node.ts';
+import { readParameters, stateHashes } from '../graph/parameters.ts';
+import { JoinNode } from '../nodes/join/join.ts';
+
+export interface KeptState {
+  /** See `RunOptions`. */
+  readonly edition: string;
+  readonly groups: GroupTable;
+  /** True if the run had no past, so that it has missed no data before its start. */
+  readonly wasFirstRun: boolean;
+  readonly nodes: readonly { readonly hash: string; readonly machine: Machine }[];
+}
+
+/** The nodes that a later run may go on with. `machines` must list parents before children. */
+export function nodesToKeep(
+  machines: ReadonlyMap<PipelineNode, Machine>,
+  dbrps: readonly Dbrp[],
+  isSpoiled: (machine: Machine) => boolean = () => false,
+): KeptState['nodes'] {
+  const hashState = stateHashes(dbrps);
+  const kept: KeptState['nodes'][number][] = [];
+  // The old and the new results of a total that starts again don't belong in one window or average.
+  const restarting = new Set<PipelineNode>();
+
+  for (const [node, machine] of machines) {
+    const followsRestart = node.parents.some((parent) => restarting.has(parent));
+    const isKept = !followsRestart && canMove(node, machine) && !isSpoiled(machine);
+
+    if (isKept) kept.push({ hash: hashState(node), machine });
+    else if (followsRestart ? !isRateOfStats(node) : isTotal(node)) restarting.add(node);
+  }
+  return kept;
+}
+
+/** Call this before the machines start, and after they have got their warm-up. */
+export function takeOverState(
+  kept: KeptState,
+  machines: ReadonlyMap<PipelineNode, Machine>,
+  dbrps: readonly Dbrp[],
+): void {
+  const left = [...kept.nodes];
+
+  for (const { hash, machine } of nodesToKeep(machines, dbrps)) {
+    const at = left.findIndex((one) => one.hash === hash);
+    const old = at < 0 ? undefined : left.splice(at, 1)[0]?.machine;
+    if (old === undefined) continue;
+
+    machine.takeOver(old);
+    const { warmUp } = old.context;
+    if (warmUp?.filling)
+      machine.context.warmUp?.filling?.takeOver(warmUp.filling, kept.wasFirstRun && !warmUp.hadGap());
+  }
+}
+
+function canMove(node: PipelineNode, machine: Machine): boolean {
+  if (node instanceof JoinNode) return node.dimensions.length === 0 && !node.flushesHalves;
+  // Saved state comes back from the task's memory.
+  if (node.remembers === 'state') return false;
+  return node.kind === 'window' || machine.past() !== undefined;
+}
+
+function isRateOfStats({ kind, parents }: PipelineNode): boolean {
+  return (kind === 'derivative' || kind === 'difference') && parents[0]?.kind === 'stats';
+}
+
+function isTotal(node: PipelineNode): boolean {
+  if (node.kind === 'cumulativeSum') return node.wants === 'stream';
+  return node.kind === 'stats' || (node.children.length > 0 && readParameters(node.parameters()).isStateful);
+}
