@@ -14,6 +14,8 @@ export const memberDuties = z.object({
       groups: z.array(z.number()),
       /** While the task is warming up: when that ends at the latest, in ms since 1970. Members before 0.9.0 don't say. */
       'warm-at-ms': z.number().nullish(),
+      /** Whether another member can copy all the state that the task needs from this one. */
+      'gives-copy': z.boolean().optional(),
     }),
   ),
   handlers: z.array(

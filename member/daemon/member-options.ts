@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../base/result.ts';
 import { readLimitedFile } from '../base/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
-import { tableBytesLimit } from '../shell/memory/heap.ts';
+import { freeBytes, tableBytesLimit } from '../shell/memory/heap.ts';
 import { joinNameLookup } from '../shell/network/join-name.ts';
 import type { MemberOptions } from './compose/member.ts';
 import { importedIds } from './imported-ids.ts';
@@ -47,6 +47,7 @@ export function memberOptions(
       // As in Kapacitor 1.8, a small value means the default.
       queueLimit: alert['topic-buffer-length'] < 1_000 ? 5_000 : alert['topic-buffer-length'],
     },
+    freeBytes,
     joinSecret: rpc['join-secret'],
     joinAddresses: rpc['join-addresses'],
     lookUpJoinName: joinNameLookup(rpc['join-addresses']),

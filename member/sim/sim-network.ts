@@ -86,7 +86,7 @@ export class SimNetwork {
   }
 
   /** Sends bytes over a connection. They are held while the link is cut, and always arrive in order. */
-  inOrder(from: string, to: string, arrive: () => void): void {
+  inOrder(from: string, to: string, arrive: () => void, random = this.#random): void {
     if (this.#vanished.has(to)) return;
     const link = linkName(from, to);
     if (this.#cuts.has(link)) {
@@ -96,7 +96,7 @@ export class SimNetwork {
       return;
     }
     const atMs = Math.max(
-      this.#scheduler.nowMs + this.#latencyMs() + this.#retransmission(),
+      this.#scheduler.nowMs + this.#latencyMs(random) + this.#retransmission(random),
       this.#lastArrival.get(link) ?? 0,
     );
     this.#lastArrival.set(link, atMs);
@@ -111,14 +111,14 @@ export class SimNetwork {
     }
   }
 
-  #latencyMs(): number {
+  #latencyMs(random = this.#random): number {
     const { minLatencyMs, jitterMs } = this.quality;
-    return minLatencyMs + randomFloat(this.#random) * jitterMs;
+    return minLatencyMs + randomFloat(random) * jitterMs;
   }
 
   /** Returns the extra delay caused by retransmitting a lost segment, or 0 if none was lost. */
-  #retransmission(): number {
-    return randomFloat(this.#random) < this.quality.lossRate ? 200 + randomBelow(this.#random, 200) : 0;
+  #retransmission(random: Random): number {
+    return randomFloat(random) < this.quality.lossRate ? 200 + randomBelow(random, 200) : 0;
   }
 }
 

@@ -1,5 +1,6 @@
 /** Simulates gRPC between members, through the same interface as the real transport. */
 import { present } from '../base/assert.ts';
+import { seededRandom } from '../base/random.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { CallHandler, IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from '../daemon/compose/ports.ts';
@@ -37,6 +38,8 @@ export class SimRpc {
   /** Called when a search of the history gets its result. */
   onSearched = (): void => undefined;
   readonly #network: SimNetwork;
+  /** Copies of tasks' state draw their delays apart, so that their number doesn't decide what else a seed does. */
+  readonly #copyRandom = seededRandom(1);
   readonly #hosts = new Map<string, Host>();
   readonly #onAnswer: (leaving: LeavingAnswer) => void;
 
@@ -101,12 +104,13 @@ export class SimRpc {
     };
     const timer = own.process.clock().startTimer(call.timeoutMs, () => end(err({ kind: 'timeout' })));
     const to = this.#network.resolve(call.address.slice(0, call.address.lastIndexOf(':')));
+    const random = isAboutCopy(call.request) ? this.#copyRandom : undefined;
     const back = (result: Result<MemberResponse, RpcFailure>): void => {
-      this.#network.inOrder(to, own.host, () => own.process.deliver(incarnation, () => end(result)));
+      this.#network.inOrder(to, own.host, () => own.process.deliver(incarnation, () => end(result)), random);
     };
     const broken = (): void => back(err({ kind: 'unreachable', reason: 'connection reset' }));
     const target = this.#hosts.get(to);
-    this.#network.inOrder(own.host, to, () => {
+    const onArrival = (): void => {
       if (isDone) return;
       if (target?.serve === undefined) return back(err({ kind: 'unreachable', reason: 'connection refused' }));
       if (this.#network.breaks()) return broken();
@@ -116,7 +120,8 @@ export class SimRpc {
       const { request, credentials, joinSecret } = call;
       const isAdder = credentials === null && joinSecret !== undefined;
       this.#arrive(target, { request, credentials, isAdder }, back, broken);
-    });
+    };
+    this.#network.inOrder(own.host, to, onArrival, random);
   }
 
   #arrive(target: Host, call: IncomingCall<MemberRequest>, back: Done, broken: () => void): void {
@@ -138,6 +143,10 @@ export class SimRpc {
   #host(host: string): Host {
     return present(this.#hosts.get(host), `host ${host}`);
   }
+}
+
+function isAboutCopy({ service, message }: MemberRequest): boolean {
+  return service === 'tasks' && (message.offersOf !== undefined || message.pageOf !== undefined);
 }
 
 function entriesIn({ service, message }: MemberRequest): number {

@@ -120,7 +120,7 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
   if (peerDuties.size === 0) {
     losses.push('No other member of its cluster is responding.');
   } else {
-    losses.push(...taskLosses(duties, [...peerDuties.values()]));
+    losses.push(...taskLosses(duties, [...peerDuties.values()]), ...warmUp.losses);
     if (lostHandlers.length > 0) losses.push(lostHandlersText(lostHandlers));
     if (unready.length > 0) losses.push(`${withVerb(unready, 'is', 'are')} not ready.`);
   }

@@ -7,6 +7,7 @@ import { inList } from './problem.ts';
 export function warmUpOutlook(duties: MemberDuties, peerDuties: readonly MemberDuties[]) {
   const peerTasks = peerDuties.flatMap(({ tasks }) => tasks);
   const copiesById = grouped(peerTasks, ({ id }) => id);
+  const lastWarm: string[] = [];
   const blind: string[] = [];
 
   for (const task of duties.tasks) {
@@ -15,11 +16,17 @@ export function warmUpOutlook(duties: MemberDuties, peerDuties: readonly MemberD
     if (copies.length === 0 || warmTimes.length < copies.length) continue;
 
     const name = withWarmTime({ id: task.id, warmAtMs: Math.min(...warmTimes) });
-    blind.push(name);
+    // If no copy can come, waiting could hold an upgrade up for a whole day.
+    if (task['warm-at-ms'] === null && task['gives-copy'] === true) lastWarm.push(name);
+    else blind.push(name);
   }
+
+  const losses: string[] = [];
+  if (lastWarm.length > 0)
+    losses.push(`No other member has the earlier data for these rules yet: ${inList(lastWarm)}.`);
 
   const notes: string[] = [];
   if (blind.length > 0)
     notes.push(`These rules are warming up on all other members, and may be blind: ${inList(blind)}.`);
-  return { notes };
+  return { losses, notes };
 }

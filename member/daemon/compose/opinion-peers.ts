@@ -12,6 +12,8 @@ export interface OpinionPeers {
   hasOld(): boolean;
   /** False for a member of 0.3.0 or earlier. */
   sharesHeld(id: MemberId): boolean;
+  /** False for a member of 0.8.0 or earlier. */
+  givesCopies(id: MemberId): boolean;
   /** `[alert] delay-per-member`. */
   delayMs(): Millis;
   /** `done` gets null if the call has failed or timed out. */

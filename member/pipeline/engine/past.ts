@@ -10,7 +10,7 @@ export type PastValues = readonly (Cell | null)[];
 export interface GroupPast {
   /** Empty if the node has no state for the group. */
   readonly values: PastValues;
-  /** The points that the node holds, by parent. */
+  /** The points that the node holds, by parent. Those that it is given to read fill their blocks, in order. */
   readonly points?: readonly (readonly KeptPoint[])[];
 }
 
@@ -21,6 +21,9 @@ export type Install = () => void;
 export interface Past {
   give(group: number): GroupPast;
   read(group: Group, past: GroupPast): Install | undefined;
+  countPoints?(group: number): number;
+  /** For a node that holds points: a time after which it still holds every point of the group that it has got. */
+  holdsAllAfter?(group: number): number;
   /** The state that all groups share. */
   readonly shared?: { give(): PastValues; read(values: PastValues): Install | undefined };
 }

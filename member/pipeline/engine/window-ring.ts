@@ -84,6 +84,11 @@ export class WindowRings {
     this.starts[group] = start;
   }
 
+  /** All numbers that are kept for each group. */
+  get counters() {
+    return [this.starts, this.stops, this.lengths, this.capacities, this.lastSeconds, this.lastNanos];
+  }
+
   forget(group: number): void {
     this.starts[group] = 0;
     this.stops[group] = 0;

@@ -37,7 +37,7 @@ export function readParameters(values: unknown): Parameters {
   return { hash: textHash(text ?? ''), references, isStateful };
 }
 
-/** Unlike `Parameters.hash`, it covers maps and sets too. It is never stored, so it may change with any release. */
+/** Unlike `Parameters.hash`, it covers maps and sets too. It is never stored, but members whose hashes differ give each other no copies. */
 export function wholeHash(values: unknown): string {
   const text = JSON.stringify(values, (key, value: unknown) => {
     if (spelling.has(key)) return undefined;

@@ -8,6 +8,7 @@ import type { Machine } from '../engine/machine.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, stateHashes } from '../graph/parameters.ts';
 import { JoinNode } from '../nodes/join/join.ts';
+import type { StateAges } from './copy/copied-run.ts';
 
 export interface KeptState {
   /** See `RunOptions`. */
@@ -15,6 +16,8 @@ export interface KeptState {
   readonly groups: GroupTable;
   /** True if the run had no past, so that it has missed no data before its start. */
   readonly wasFirstRun: boolean;
+  /** Undefined if the run had nothing to copy. */
+  readonly ages: StateAges | undefined;
   readonly nodes: readonly { readonly hash: string; readonly machine: Machine }[];
 }
 
@@ -39,12 +42,12 @@ export function nodesToKeep(
   return kept;
 }
 
-/** Call this before the machines start, and after they have got their warm-up. */
+/** Call this before the machines start, and after they have got their warm-up. Returns whether any state was kept. */
 export function takeOverState(
   kept: KeptState,
   machines: ReadonlyMap<PipelineNode, Machine>,
   dbrps: readonly Dbrp[],
-): void {
+): boolean {
   const left = [...kept.nodes];
 
   for (const { hash, machine } of nodesToKeep(machines, dbrps)) {
@@ -57,13 +60,14 @@ export function takeOverState(
     if (warmUp?.filling)
       machine.context.warmUp?.filling?.takeOver(warmUp.filling, kept.wasFirstRun && !warmUp.hadGap());
   }
+  return left.length < kept.nodes.length;
 }
 
 function canMove(node: PipelineNode, machine: Machine): boolean {
   if (node instanceof JoinNode) return node.dimensions.length === 0 && !node.flushesHalves;
   // Saved state comes back from the task's memory.
   if (node.remembers === 'state') return false;
-  return node.kind === 'window' || machine.past() !== undefined;
+  return machine.past() !== undefined;
 }
 
 function isRateOfStats({ kind, parents }: PipelineNode): boolean {

@@ -5,6 +5,7 @@ import { isValueType, type Cell, type ValueType } from '../../tick/lambda/column
 import type { Group } from '../engine/groups.ts';
 import { decodeCell, encodeCell, isJsonCell } from '../engine/json-cells.ts';
 import type { MachineContext } from '../engine/machine.ts';
+import { pastOfStates, type Past } from '../engine/past.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -51,13 +52,18 @@ interface Previous {
   isRestored: boolean;
 }
 
+/** The types of the fields, followed by their values. */
+function listValues({ types, values }: Previous): (Cell | null)[] {
+  return [...types, ...values.map((value) => value ?? null)];
+}
+
 class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
   private readonly fields = this.node.fields;
   private expiresMs = never;
 
   override start(): Result<void, string> {
     const { memory, environment } = this.context;
-    const rows = memory?.restore((group) => this.listValues(group)?.map(encodeCell) ?? null) ?? [];
+    const rows = memory?.restore((group) => this.savedState(group)) ?? [];
 
     for (const [group, saved] of rows) {
       const previous = Array.isArray(saved) && saved.every(isJsonCell) && this.readValues(saved.map(decodeCell));
@@ -87,10 +93,19 @@ class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
     this.dropStates(({ isRestored }) => isRestored);
   }
 
-  /** The types of a group's fields, followed by their values. */
-  private listValues(group: number): (Cell | null)[] | undefined {
+  override past(): Past | undefined {
+    if (this.node.wants !== 'stream') return undefined;
+
+    return pastOfStates(this.states, {
+      list: listValues,
+      parse: (values) => this.readValues(values),
+      onTaken: ({ number }) => this.context.memory?.touch(number),
+    });
+  }
+
+  private savedState(group: number) {
     const previous = this.states.get(group);
-    return previous && [...previous.types, ...previous.values.map((value) => value ?? null)];
+    return previous === undefined ? null : listValues(previous).map(encodeCell);
   }
 
   private readValues(listed: readonly (Cell | null)[]): Previous | undefined {

@@ -42,6 +42,16 @@ function usedBytes(): number {
   return used;
 }
 
+/** What a member can do without must leave room for what it can't. */
+const optionalShare = 0.85;
+
+/** How much more the member can keep without coming near the limit of its heap, or that of its container. */
+export function freeBytes(): number {
+  const inHeap = optionalShare * nearlyFullBytes - usedBytes();
+  const containerBytes = process.constrainedMemory();
+  return containerBytes > 0 ? Math.min(inHeap, optionalShare * containerBytes - process.memoryUsage.rss()) : inHeap;
+}
+
 export function isHeapFull(): boolean {
   return usedBytes() > fullBytes;
 }

@@ -3,6 +3,7 @@ import { drawInfluxPlan } from './influx-outages.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
+import { runRolling } from './rolling/judge-rolling.ts';
 
 /** With those in `oracle.test.ts`, ten of each fault level. `npm run sim -- --oracle` tries others. */
 const seeds = Array.from({ length: 27 }, (_, index) => index + 4);
@@ -26,4 +27,8 @@ test.for(seeds.slice(0, 15))('with seed %i, so does a cluster that shares its ta
 
 test.for(seeds.slice(0, 12))('with seed %i, so does a cluster whose InfluxDB has outages', async (seed) => {
   expect((await judgePlan(drawInfluxPlan(seed))).violations).toEqual([]);
+});
+
+test.for(seeds)('with seed %i, so does a cluster whose members restart in turn', async (seed) => {
+  expect((await runRolling(seed)).violations).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { drawClockPlan } from '../oracle/clocks.ts';
 import { drawFleetPlan } from '../oracle/fleet.ts';
 import { drawInfluxPlan } from '../oracle/influx-outages.ts';
 import { drawPlan, type Plan } from '../oracle/plan.ts';
+import { runRolling } from '../oracle/rolling/judge-rolling.ts';
 import { drawSavePlan, drawTaskSavePlan } from '../oracle/saves.ts';
 import { drawScriptPlan } from '../oracle/script-handlers.ts';
 import { drawRunPlan } from '../run-plan.ts';
@@ -23,5 +24,6 @@ export const finders = {
   'the oracle of saves': (seed) => judged(drawTaskSavePlan(seed)),
   'the oracle of services and files': (seed) => judged(drawSavePlan(seed)),
   'the oracle of InfluxDB': (seed) => judged(drawInfluxPlan(seed)),
+  'the oracle of rolling restarts': async (seed) => (await runRolling(seed)).violations,
   'the check of groups': async (seed) => (await runGroups(seed)).violations,
 } satisfies Record<string, Finder>;

@@ -16,6 +16,7 @@ import {
   rulesSwitchedOff,
   type PlantedBug,
 } from './planted-bugs.ts';
+import { copyBugs } from './copy-bugs.ts';
 import { influxBugs } from './influx-bugs.ts';
 import { saveBugs, serviceAndFileBugs } from './save-bugs.ts';
 import { scriptBugs } from './script-bugs.ts';
@@ -42,6 +43,7 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy('the oracle of saves', saveBugs, 5),
   ...soughtBy('the oracle of services and files', serviceAndFileBugs, 1),
   ...soughtBy('the oracle of InfluxDB', influxBugs, 4),
+  ...soughtBy('the oracle of rolling restarts', copyBugs),
   ...soughtBy('the check of groups', groupBugs),
 ];
 

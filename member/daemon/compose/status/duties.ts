@@ -33,6 +33,7 @@ function listTaskDuties(member: Member): MemberDuties['tasks'] {
     // Each member has its own statistics, and nobody misses those of a member that has stopped.
     groups: task.record.isInternal ? [] : [...member.tasks.reportingGroups(task.id)],
     'warm-at-ms': member.tasks.warmAtMs(task.id),
+    'gives-copy': member.tasks.givesCopy(task.id),
   }));
 }
 

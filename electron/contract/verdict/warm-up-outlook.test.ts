@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { warmUpOutlook } from './warm-up-outlook.ts';
+
+const running = (task: object) => ({ tasks: [{ id: 'load', fed: true, groups: [], ...task }] });
+const warm = running({ 'warm-at-ms': null, 'gives-copy': true });
+const cold = (hour: number) => running({ 'warm-at-ms': Date.UTC(2027, 0, 15, hour), 'gives-copy': true });
+const named = [expect.stringContaining('load (until 2027-01-15 09:00 UTC)')];
+
+test("objects to stopping a rule's last warm member, which can give a copy", () => {
+  expect(warmUpOutlook(warm, [cold(10), cold(9)])).toEqual({ losses: named, notes: [] });
+});
+
+test.each([
+  ['is of 0.8.0', running({})],
+  ["has state that can't be copied", running({ 'warm-at-ms': null, 'gives-copy': false })],
+  ['is cold too', cold(8)],
+])('only notes the blind rules if the member %s', (_, member) => {
+  expect(warmUpOutlook(member, [cold(10), cold(9)])).toEqual({ losses: [], notes: named });
+});
+
+test('says nothing while another member is warm', () => {
+  expect(warmUpOutlook(warm, [cold(9), warm])).toEqual({ losses: [], notes: [] });
+});

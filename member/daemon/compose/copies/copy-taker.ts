@@ -1,0 +1,203 @@
+/** Asks the other members what they can give, and fetches the wanted copies page by page (rule D49). */
+import type { DataStart, PageQuestion } from '../../../alerts/publishing/copy-messages.ts';
+import type { Source } from '../../../alerts/publishing/opinions.ts';
+import type { MemberId } from '../../../base/ids.ts';
+import type { TakeResult } from '../../../pipeline/live-task.ts';
+import type { OpinionPeers } from '../opinion-peers.ts';
+import type { ClockPort, Timer } from '../ports.ts';
+import { sameAgeMs, type Giver, type WantedCopy } from './wanted-copy.ts';
+
+export interface CopyTakerOptions {
+  /** The other members of the host set. */
+  readonly peers: OpinionPeers;
+  readonly clock: ClockPort;
+  /** A random string for each process. */
+  readonly run: string;
+  readonly freeBytes: () => number;
+  /** Undefined until this member's own data flows. */
+  readonly findStart: (source: Source) => DataStart | undefined;
+}
+
+const lookMs = 250;
+const callTimeoutMs = 5_000;
+const offersPerCall = 500;
+const passesAtOnce = 4;
+/** If more groups are missing, the next pass asks for all. */
+const mostNamedGroups = 5_000;
+/** How long a member that is down may take to come back with a copy. */
+const absentForMs = 60_000;
+/** No pass begins later than this after the copy was wanted. */
+const giveUpMs = 5 * 60_000;
+
+const noOpinions = { kind: 'opinions', questions: [], sources: [] } as const;
+
+export class CopyTaker {
+  readonly #options: CopyTakerOptions;
+  readonly #wanted = new Set<WantedCopy>();
+  /** The members whose offers are on their way. */
+  readonly #asked = new Set<MemberId>();
+  #timer: Timer | undefined;
+  #openPasses = 0;
+  #passCount = 0;
+
+  constructor(options: CopyTakerOptions) {
+    this.#options = options;
+  }
+
+  /** The living members that are new enough to give a copy. */
+  listPeers(): readonly MemberId[] {
+    const { peers } = this.#options;
+    return peers.list().filter((member) => peers.givesCopies(member));
+  }
+
+  has(wanted: WantedCopy): boolean {
+    return this.#wanted.has(wanted);
+  }
+
+  add(wanted: WantedCopy): void {
+    const { peers, clock } = this.#options;
+    const living = this.listPeers();
+    if (living.length === 0 && peers.canAskAll()) return;
+
+    this.#wanted.add(wanted);
+    wanted.running.run.beginTaking();
+    wanted.running.run.setMayBeLate(wanted.reason === 'start' && living.length > 0);
+    this.#timer ??= clock.startTimer(0, () => this.#look());
+  }
+
+  remove(wanted: WantedCopy): void {
+    if (!this.#wanted.delete(wanted)) return;
+
+    wanted.running.run.endTaking();
+    wanted.running.run.setMayBeLate(false);
+    if (this.#wanted.size > 0) return;
+
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  #look(): void {
+    this.#timer = this.#options.clock.startTimer(lookMs, () => this.#look());
+    this.#dropHopeless();
+    for (const member of this.listPeers()) this.#askForOffers(member);
+    this.#beginPasses();
+  }
+
+  #dropHopeless(): void {
+    const { peers, clock } = this.#options;
+    const living = this.listPeers();
+    const hopelessForMs = peers.canAskAll() ? 0 : absentForMs;
+
+    for (const wanted of this.#wanted) {
+      const hasHope = wanted.hasHope(living);
+      if (!hasHope) wanted.running.run.setMayBeLate(false);
+
+      const waitedMs = clock.nowMs() - wanted.wantedAtMs;
+      if (!wanted.isInPass && waitedMs >= (hasHope ? giveUpMs : hopelessForMs)) this.remove(wanted);
+    }
+  }
+
+  #askForOffers(member: MemberId): void {
+    if (this.#asked.has(member)) return;
+
+    const { peers, clock } = this.#options;
+    // While a gap lasts, its copy is wanted anew again and again.
+    const isDue = (wanted: WantedCopy): boolean => wanted.reason !== 'gap' || this.#findStarts(wanted) !== undefined;
+    const asking = [...this.#wanted]
+      .filter((wanted) => wanted.mustAsk(member) && isDue(wanted))
+      .slice(0, offersPerCall);
+    if (asking.length === 0) return;
+
+    const offersOf = asking.map(({ running }) => ({ task: running.task, key: running.run.key }));
+    this.#asked.add(member);
+
+    peers.call(member, { ...noOpinions, offersOf }, callTimeoutMs, (answer) => {
+      this.#asked.delete(member);
+      if (answer === null) return;
+
+      for (const [index, wanted] of asking.entries()) {
+        if (this.has(wanted)) wanted.noteOffer(member, answer.offers?.[index] ?? { ageMs: null }, clock.nowMs());
+      }
+      this.#dropHopeless();
+      this.#askForOffers(member);
+    });
+  }
+
+  #findStarts({ running }: WantedCopy): readonly DataStart[] | undefined {
+    const starts = running.sources.map((source) => this.#options.findStart(source));
+    return starts.every((start) => start !== undefined) ? starts : undefined;
+  }
+
+  #beginPasses(): void {
+    const nowMs = this.#options.clock.nowMs();
+    const living = this.listPeers();
+
+    for (const wanted of this.#wanted) {
+      if (this.#openPasses >= passesAtOnce) return;
+      if (wanted.isInPass || nowMs < wanted.nextPassMs) continue;
+
+      const starts = this.#findStarts(wanted);
+      const giver = starts && wanted.chooseGiver(living, nowMs);
+      if (starts !== undefined && giver !== undefined) this.#beginPass(wanted, giver, starts);
+    }
+  }
+
+  #beginPass(wanted: WantedCopy, { member, sinceMs }: Giver, starts: readonly DataStart[]): void {
+    const { clock } = this.#options;
+    const { task, run } = wanted.running;
+    const beganMs = clock.nowMs();
+    const missing = run.missingGroups();
+    const question: PageQuestion = {
+      task,
+      key: run.key,
+      pass: `${this.#options.run}/${++this.#passCount}`,
+      page: 0,
+      leastAgeMs: beganMs - sinceMs - sameAgeMs,
+      groups: missing.length > mostNamedGroups ? [] : missing,
+      starts,
+    };
+
+    wanted.hasBegun = true;
+    wanted.isInPass = true;
+    this.#openPasses++;
+
+    this.#fetchPages(wanted, member, question, (result) => {
+      wanted.isInPass = false;
+      this.#openPasses--;
+
+      if (result === 'complete' || result === 'refused') this.remove(wanted);
+      else wanted.noteFailedPass(result === 'incomplete' ? beganMs : clock.nowMs(), clock.nowMs());
+      this.#beginPasses();
+    });
+  }
+
+  #fetchPages(
+    wanted: WantedCopy,
+    member: MemberId,
+    pageOf: PageQuestion,
+    done: (result: TakeResult | 'interrupted') => void,
+  ): void {
+    this.#options.peers.call(member, { ...noOpinions, pageOf }, callTimeoutMs, (answer) => {
+      // No other task should wait for the same timeout.
+      if (answer === null) for (const other of this.#wanted) other.askAgain(member);
+
+      const page = answer?.page ?? '';
+      if (page === '' || !this.has(wanted)) {
+        wanted.askAgain(member);
+        return done('interrupted');
+      }
+
+      const result = this.#takePage(wanted, page);
+      if (result !== 'more') return done(result);
+      this.#fetchPages(wanted, member, { ...pageOf, page: pageOf.page + 1, groups: [] }, done);
+    });
+  }
+
+  #takePage({ running }: WantedCopy, page: string): TakeResult {
+    let result: TakeResult = 'refused';
+    running.act(() => {
+      result = running.run.take(page, this.#options.freeBytes());
+    });
+    return result;
+  }
+}

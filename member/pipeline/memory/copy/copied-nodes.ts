@@ -1,0 +1,138 @@
+/**
+ * Chooses the nodes whose state members copy from each other (rule D49). They are copied group by group, and then go
+ * over that group's newest points again. So all nodes between them must keep the groups, and have no other effect.
+ */
+import type { Dbrp, TaskType } from '../../definition.ts';
+import type { Edge, Machine } from '../../engine/machine.ts';
+import type { Past } from '../../engine/past.ts';
+import type { PipelineNode } from '../../graph/node.ts';
+import { readParameters, stateHashes } from '../../graph/parameters.ts';
+import { ancestorsOf, totalShiftSeconds } from '../../graph/walk.ts';
+import { DefaultNode } from '../../nodes/default.ts';
+import { DeleteNode } from '../../nodes/delete.ts';
+import { EvalNode } from '../../nodes/eval.ts';
+import { InfluxqlNode } from '../../nodes/influxql/influxql.ts';
+import { JoinNode } from '../../nodes/join/join.ts';
+import type { Filling } from '../filling.ts';
+
+export interface CopiedNode {
+  readonly node: PipelineNode;
+  readonly machine: Machine;
+  readonly hash: string;
+  readonly past: Past;
+  readonly filling: Filling | undefined;
+}
+
+/** An edge on which points reach their first copied node. */
+export interface Entry {
+  readonly edge: Edge;
+  /** The position of that node among the copied ones. */
+  readonly nodeIndex: number;
+  readonly shiftSeconds: number;
+}
+
+const lambdaKinds = new Set(['eval', 'where', 'alert']);
+/** Without state, these may stand above or between copied nodes. */
+const plainKinds = new Set([
+  'barrier',
+  'changeDetect',
+  'default',
+  'delete',
+  'derivative',
+  'eval',
+  'http_out',
+  'noop',
+  'sample',
+  'shift',
+  'state_count',
+  'state_duration',
+  'where',
+]);
+/** These may only stand above them. */
+const leadingKinds = new Set([
+  'batch',
+  'from',
+  'groupby',
+  'log',
+  'query',
+  'queryFlux',
+  'sideload',
+  'stream',
+  'trickle',
+]);
+
+/** `machines` must list parents before children. The result has the same order on every member. */
+export function chooseCopiedNodes(
+  machines: ReadonlyMap<PipelineNode, Machine>,
+  type: TaskType,
+  dbrps: readonly Dbrp[],
+): readonly CopiedNode[] {
+  const hashState = stateHashes(dbrps);
+  const copied: CopiedNode[] = [];
+  const stateful = new Set<PipelineNode>();
+  const blocking = new Set<PipelineNode>();
+
+  for (const [node, machine] of machines) {
+    const { warmUp } = machine.context;
+    if (warmUp === undefined || node.parents.some((parent) => blocking.has(parent))) {
+      blocking.add(node);
+      continue;
+    }
+
+    // Each member runs its queries at its own times, so only totals mean the same on all of them.
+    const past = type === 'stream' || lambdaKinds.has(node.kind) ? machine.past() : undefined;
+    if (past !== undefined) copied.push({ node, machine, hash: hashState(node), past, filling: warmUp.filling });
+    if (past !== undefined || node.parents.some((parent) => stateful.has(parent))) stateful.add(node);
+
+    const isPassable = past === undefined ? isStateless(node) : node.kind !== 'alert';
+    if (!isPassable || (stateful.has(node) && !canRepeat(node))) blocking.add(node);
+  }
+
+  // An alert directly below `changeDetect` must still get the change that its member has missed.
+  const needed = copied.filter(({ node }) => node.kind !== 'changeDetect');
+  const above = ancestorsOf(needed.map(({ node }) => node));
+  return copied.filter((one) => needed.includes(one) || above.has(one.node)).sort((a, b) => (a.hash < b.hash ? -1 : 1));
+}
+
+/** Empty if only the totals of lambdas are copied. Those may be off by the points that were on their way. */
+export function findEntries(copied: readonly CopiedNode[]): readonly Entry[] {
+  if (copied.every(({ node }) => lambdaKinds.has(node.kind))) return [];
+
+  const nodes = copied.map(({ node }) => node);
+  const stateful = new Set([...nodes, ...ancestorsOf(nodes, ({ children }) => children)]);
+
+  return copied.flatMap(({ node, machine }, nodeIndex) =>
+    machine.inputs.flatMap((edge) => {
+      const parent = node.parents[edge.source];
+      if (parent === undefined || stateful.has(parent) || node.kind === 'alert') return [];
+      return { edge, nodeIndex, shiftSeconds: totalShiftSeconds(parent) };
+    }),
+  );
+}
+
+/** The edges that lead to no further copied state of a group. */
+export function findExits(copied: readonly CopiedNode[]): readonly Edge[] {
+  const inside = new Set(copied.filter(({ node }) => node.kind !== 'alert').map(({ machine }) => machine));
+  for (const machine of inside) for (const { parent } of machine.inputs) inside.add(parent);
+
+  return [...inside].flatMap(({ outputs }) => outputs.filter(({ child }) => !inside.has(child)));
+}
+
+function isStateless(node: PipelineNode): boolean {
+  if (node.recall !== undefined || readParameters(node.parameters()).isStateful) return false;
+  // Its results come in a later step.
+  if (node instanceof InfluxqlNode) return node.kind !== 'holtWinters';
+  return plainKinds.has(node.kind) || leadingKinds.has(node.kind);
+}
+
+/** Whether the node keeps each point in its group, and may get it twice. */
+function canRepeat(node: PipelineNode): boolean {
+  if (node instanceof EvalNode) return node.tagNames.length === 0;
+  if (node instanceof DefaultNode || node instanceof DeleteNode) return node.tags.size === 0;
+  if (node instanceof JoinNode && node.streamName !== '') return ![...ancestorsOf([node])].some(groupsByMeasurement);
+  return !leadingKinds.has(node.kind);
+}
+
+function groupsByMeasurement(node: PipelineNode): boolean {
+  return 'isByMeasurement' in node && node.isByMeasurement === true;
+}

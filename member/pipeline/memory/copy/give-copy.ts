@@ -1,0 +1,79 @@
+/**
+ * Lists a run's state as records. They are made only as they are read, and the run gets points in between. One group's
+ * records all show the same moment.
+ */
+import { encodeCell } from '../../engine/json-cells.ts';
+import type { Group } from '../../engine/groups.ts';
+import { groupBytes } from '../../engine/retained-bytes.ts';
+import { JoinMachine } from '../../nodes/join/join-machine.ts';
+import { namesOf } from '../node-memory.ts';
+import type { CopiedRun } from './copied-run.ts';
+import { packPoints } from './packed-points.ts';
+import type { CopyRecord, EndRecord, GroupRecord, StartRecord } from './records.ts';
+
+/** A group is taken in one step, and a larger one would hold up the taker's alerts. */
+const mostPointsInGroup = 500_000;
+
+/** `wanted` has the IDs of the groups to give. If it is empty, all are given. */
+export function* giveCopy(run: CopiedRun, wanted: ReadonlySet<string>): Generator<CopyRecord, void> {
+  let leftOut = 0;
+  yield startRecord(run, wanted.size === 0 ? 1 : Math.min(1, wanted.size / run.groups.count));
+
+  for (const group of run.groups.all()) {
+    if (wanted.size > 0 && !wanted.has(group.id)) continue;
+    const isGiven = yield* giveGroup(run, group);
+    if (!isGiven) leftOut++;
+  }
+
+  yield endRecord(run, leftOut);
+}
+
+function startRecord({ nodes }: CopiedRun, share: number): StartRecord {
+  const bytes = nodes.reduce(
+    (sum, { machine }) => sum + machine.cardinality() * groupBytes + machine.bufferedBytes(),
+    0,
+  );
+  const shared = nodes.map(({ past }) => past.shared?.give().map(encodeCell) ?? []);
+  return { kind: 'start', bytes: share * bytes, shared };
+}
+
+/** Returns false if the group can't be given. */
+function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRecord, boolean> {
+  const { number, space, dimensions } = group;
+  const pointCount = nodes.reduce((sum, { past }) => sum + (past.countPoints?.(number) ?? 0), 0);
+  // With a tag that is named twice, a window's results are in another group than its points.
+  if (pointCount > mostPointsInGroup || space.keys.length < dimensions.tagNames.length) return false;
+
+  const pasts = nodes.map(({ past }) => past.give(number));
+  const record: GroupRecord = {
+    kind: 'group',
+    group: namesOf(group),
+    pointCount,
+    nodes: pasts.map(({ values }, index) => ({
+      values: values.map(encodeCell),
+      filling: nodes[index]?.filling?.saveGroup(number).map(encodeCell) ?? [],
+    })),
+    marks: gates.map((gate) => {
+      const { newest, count, previousCount, hasLate } = gate.mark(number);
+      const holdsAllAfter = nodes[gate.entry.nodeIndex]?.past.holdsAllAfter?.(number) ?? Number.POSITIVE_INFINITY;
+      return [newest, count, previousCount, Number(hasLate), holdsAllAfter].map(encodeCell);
+    }),
+  };
+
+  for (const [node, { points = [] }] of pasts.entries()) {
+    for (const [source, held] of points.entries()) {
+      for (const packed of packPoints(held)) yield { kind: 'points', node, source, ...packed };
+    }
+  }
+  yield record;
+  return true;
+}
+
+function endRecord(run: CopiedRun, leftOut: number): EndRecord {
+  const nowMs = run.clock.monotonicMs();
+  const nodes = run.nodes.map(({ machine, filling }) => ({
+    missedAt: encodeCell(machine instanceof JoinMachine ? machine.missedAt : null),
+    filling: filling?.saveWhole(nowMs, run.hasMissedNothing()).map(encodeCell) ?? [],
+  }));
+  return { kind: 'end', ageMs: nowMs - run.ages.unbrokenSinceMs, leftOut, nodes };
+}

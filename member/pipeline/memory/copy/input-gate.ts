@@ -1,0 +1,150 @@
+/** Follows each group's position on an edge into the copied nodes, and holds back the points that a copy has had (rule D49). */
+import { farSeconds } from '../../../alerts/publishing/place.ts';
+import type { Millis } from '../../../base/deadline.ts';
+import { grown } from '../../../base/grown.ts';
+import { deliverRows } from '../../engine/machine.ts';
+import { timeAt, type Rows } from '../../engine/rows.ts';
+import type { Clock } from '../../environment.ts';
+import type { Entry } from './copied-nodes.ts';
+import type { Arrival, Mark, Position, Seam } from './seam.ts';
+
+export interface GateListener {
+  readonly isRecording: boolean;
+  record(gate: InputGate, group: number, arrival: Arrival): void;
+  /** Points were held back, so the nodes below lack their results. */
+  onCovered(): void;
+  /** A point has come that the copy may or may not have had. */
+  onUnsure(): void;
+}
+
+/** Writers have sent their backlogs by then. */
+const seamsLastMs = 15 * 60_000;
+const noTime = Number.NEGATIVE_INFINITY;
+
+export class InputGate {
+  readonly entry: Entry;
+  private readonly clock: Clock;
+  private readonly listener: GateListener;
+  /** By group. See `Mark` and `Arrival`. */
+  private newest = new Float64Array(0);
+  private first = new Float64Array(0);
+  private counts = new Uint32Array(0);
+  private previousCounts = new Uint32Array(0);
+  private late = new Uint8Array(0);
+  private readonly seams = new Map<number, Seam>();
+  private seamsEndMs: Millis = 0;
+
+  constructor(entry: Entry, clock: Clock, listener: GateListener) {
+    this.entry = entry;
+    this.clock = clock;
+    this.listener = listener;
+  }
+
+  pass(rows: Rows, selected: Int32Array, count: number): void {
+    if (this.seams.size > 0 || this.listener.isRecording) return this.passUncovered(rows, selected, count);
+
+    for (let i = 0; i < count; i++) {
+      const row = selected[i] ?? 0;
+      this.advance(rows.groups[row] ?? 0, timeAt(rows, row));
+    }
+    deliverRows(this.entry.edge, rows, selected, count);
+  }
+
+  hasSeen(group: number): boolean {
+    return (this.counts[group] ?? 0) > 0;
+  }
+
+  /** How far the group's state has come. After a copy, that may be further than this member's own points. */
+  mark(group: number): Mark {
+    const own: Mark = {
+      newest: this.newest[group] ?? noTime,
+      count: this.counts[group] ?? 0,
+      previousCount: this.previousCounts[group] ?? 0,
+      hasLate: this.late[group] === 1,
+    };
+    const copied = this.seams.get(group)?.mark;
+    return copied === undefined || isBeyond(own, copied) ? own : copied;
+  }
+
+  setSeam(group: number, seam: Seam): void {
+    this.seams.set(group, seam);
+    this.seamsEndMs = this.clock.monotonicMs() + seamsLastMs;
+  }
+
+  /** After a gap, the positions no longer match those of other members. */
+  restart(): void {
+    this.newest.fill(noTime);
+    this.counts.fill(0);
+  }
+
+  /** Call this before the number is given to another group. */
+  forget(group: number): void {
+    this.seams.delete(group);
+    if (group >= this.newest.length) return;
+
+    this.newest[group] = noTime;
+    this.counts[group] = 0;
+  }
+
+  private passUncovered(rows: Rows, selected: Int32Array, count: number): void {
+    const { listener, seams } = this;
+    if (this.clock.monotonicMs() >= this.seamsEndMs) seams.clear();
+
+    const kept = new Int32Array(count);
+    let keptCount = 0;
+    let isUnsure = false;
+
+    for (let i = 0; i < count; i++) {
+      const row = selected[i] ?? 0;
+      const group = rows.groups[row] ?? 0;
+      this.advance(group, timeAt(rows, row));
+
+      const newest = this.newest[group] ?? noTime;
+      const arrival = { rows, row, newest, count: this.counts[group] ?? 0, first: this.first[group] ?? noTime };
+      listener.record(this, group, arrival);
+
+      const coverage = seams.get(group)?.judge(arrival) ?? 'new';
+      if (coverage === 'new' || coverage === 'unsure') kept[keptCount++] = row;
+      if (coverage === 'unsure') seams.delete(group);
+      isUnsure ||= coverage === 'unsure' || coverage === 'backlog';
+    }
+
+    if (isUnsure) listener.onUnsure();
+    if (keptCount < count) listener.onCovered();
+    if (keptCount > 0) deliverRows(this.entry.edge, rows, kept, keptCount);
+  }
+
+  private advance(group: number, time: number): void {
+    if (group >= this.newest.length) this.reserve(2 * group + 4);
+    const newest = this.newest[group] ?? noTime;
+    const count = this.counts[group] ?? 0;
+
+    if (time <= newest || (time > newest + farSeconds && this.isMisdated(time))) {
+      this.counts[group] = count + 1;
+      if (time !== newest) this.late[group] = 1;
+      return;
+    }
+
+    if (newest === noTime) this.first[group] = time;
+    this.newest[group] = time;
+    this.previousCounts[group] = count;
+    this.counts[group] = 1;
+    this.late[group] = 0;
+  }
+
+  private isMisdated(time: number): boolean {
+    return time - this.entry.shiftSeconds > Number(this.clock.wallNs()) / 1e9 + farSeconds;
+  }
+
+  private reserve(groups: number): void {
+    this.newest = grown(this.newest, groups, noTime);
+    this.first = grown(this.first, groups, noTime);
+    this.counts = grown(this.counts, groups);
+    this.previousCounts = grown(this.previousCounts, groups);
+    this.late = grown(this.late, groups);
+  }
+}
+
+export function isBeyond(a: Position, b: Position): boolean {
+  return a.newest > b.newest || (a.newest === b.newest && a.count > b.count);
+}

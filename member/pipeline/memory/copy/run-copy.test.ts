@@ -1,0 +1,214 @@
+import { expect, test } from 'vitest';
+import { textHash } from '../../../alerts/model/murmur3.ts';
+import { randomBelow, seededRandom } from '../../../base/random.ts';
+import { CopyingScript } from '../../testing/copying-script.ts';
+
+const startMs = 1_799_990_000_000;
+const window = '|window().period(2m).every(20s).align()';
+const relative = `data|shift(2m)|join(data).as('a', 'b')`;
+
+const pipelines = [
+  `data${window}|sum('v')`,
+  `data|window().period(2m).every(70s)|sum('v')`,
+  `data|window().periodCount(9).everyCount(2)|sum('v')`,
+  `stream|from().measurement('m')${window}|count('v')`,
+  relative,
+  `${relative}.fill(0.0)${window}|sum('a.v')`,
+  `var mean = data${window}|mean('v')\nmean|shift(2m)|join(mean).as('a', 'b')`,
+  `data${window}|max('v')|join(data).as('a', 'b').tolerance(20s)`,
+  `data|derivative('v')${window}|sum('v')`,
+  `data|eval(lambda: sigma("v"), lambda: count()).as('s', 'c')|movingAverage('s', 7)`,
+  `data|cumulativeSum('big')|difference('cumulativeSum')|elapsed('difference', 1s)`,
+  `data|sample(3)|changeDetect('isUp')|cumulativeSum('v')`,
+  `data|stateCount(lambda: "v" > 2)|stateDuration(lambda: "state_count" > 1)`,
+];
+
+/** With 55, a late point has the series and time of a copied one. */
+const seeds = [0, 1, 2, 55];
+
+type Draw = (below: number) => number;
+
+/** Host `b` has two series. Until the last steps, points are also late, tied or misdated. */
+function drawWrites(draw: Draw, isMessy: boolean): string[] {
+  const line = (tags: string, step: number): string =>
+    `m,${tags} v=${draw(50)},big=${2n ** 60n + BigInt(draw(9))}i,isUp=${draw(2) === 0},note="x" ${startMs + 10_000 * step}`;
+
+  return Array.from({ length: 60 }, (_, step) => {
+    const lines = ['h=a', 'h=b,cpu=0', 'h=b,cpu=1'].map((tags) => line(tags, step));
+    if (step % 7 === 0) lines.push(line('h=rare', step));
+    if (isMessy && step < 35 && draw(4) === 0) lines.push(line('h=a', step - [0, 1, 2.5, -9_000][draw(4)]));
+
+    const cut = draw(lines.length);
+    return cut === 0 ? [lines.join('\n')] : [lines.slice(0, cut).join('\n'), lines.slice(cut).join('\n')];
+  }).flat();
+}
+
+/** The taker starts late, and is ahead or behind. Both get writes between the pages. */
+function playCopy(nodes: string, seed: number): void {
+  const random = seededRandom(seed);
+  const draw: Draw = (below) => randomBelow(random, below);
+  const writes = drawWrites(draw, seed % 2 === 1);
+  const undisturbed = new CopyingScript(nodes);
+  const expected = writes.map((lines) => undisturbed.write(lines).map(({ text }) => text));
+
+  const giver = new CopyingScript(nodes);
+  const taker = new CopyingScript(nodes, true);
+  const first = 30 + draw(10);
+  const skew = draw(7) - 3;
+  const pageLength = [1, 2_000, 1e6][draw(3)];
+  let given = 0;
+  let pages: Iterator<string, void> | undefined;
+  let isComplete = false;
+
+  giver.world.nowMs = 3_600_000;
+  taker.copy.onSpoiled = () => {
+    isComplete = false;
+    pages = undefined;
+    taker.copy.beginTaking();
+  };
+  taker.copy.beginTaking();
+
+  for (let next = first; next < writes.length; next++) {
+    const results = taker.write(writes[next]);
+    const warm = results.filter(({ isWarm }) => isWarm).map(({ text }) => text);
+    if (next >= writes.length - 10) expect(warm, `seed ${seed}, write ${next}`).toEqual(expected[next]);
+    else if (isComplete) expect(expected[next], `seed ${seed}, write ${next}`).toEqual(expect.arrayContaining(warm));
+
+    // A member gives nothing before it has had the taker's first write.
+    while (given <= Math.min(next + skew, writes.length - 1)) giver.write(writes[given++]);
+    for (let left = given > first ? draw(12) : 0; left > 0 && !isComplete; left--) {
+      pages ??= giver.copy.give(taker.copy.missingGroups(), pageLength);
+      const result = taker.copy.take(pages.next().value, Infinity);
+      expect(result).not.toBe('refused');
+      expect(taker.takeResults()).toEqual([]);
+
+      if (result !== 'more') pages = undefined;
+      isComplete = result === 'complete';
+    }
+  }
+}
+
+test.each(pipelines)('after a copy, every warm result is that of an undisturbed run: %s', (nodes) => {
+  for (const seed of seeds) playCopy(nodes, seed);
+});
+
+const point = (step: number, offsetMs = 0): string => `m,h=a v=${step} ${startMs + 10_000 * step + offsetMs}`;
+const texts = (results: readonly { text: string }[]): string[] => results.map(({ text }) => text);
+
+/** The giver has had the steps up to 20, and the taker only the last one. */
+function openPair(nodes: string, takerOffsetMs = 0) {
+  const giver = new CopyingScript(nodes);
+  const taker = new CopyingScript(nodes, true);
+  for (let step = 0; step <= 20; step++) giver.write(point(step));
+
+  taker.copy.beginTaking();
+  taker.write(point(20, takerOffsetMs));
+  return { giver, taker, page: giver.copy.give([], Infinity).next().value };
+}
+
+test.each([pipelines[0], relative, `data|eval(lambda: sigma("v"), lambda: spread("v")).as('a', 'b')`])(
+  'taking twice changes nothing: %s',
+  (nodes) => {
+    const { giver, taker, page } = openPair(nodes);
+    expect(taker.copy.take(page, Infinity)).toBe('complete');
+    taker.copy.beginTaking();
+    expect(taker.copy.take(page, Infinity)).toBe('complete');
+
+    for (let step = 21; step < 40; step++) expect(taker.write(point(step))).toEqual(giver.write(point(step)));
+  },
+);
+
+test('a backlog that comes after the copy does not count twice', () => {
+  const { giver, taker, page } = openPair(pipelines[0]);
+  taker.copy.take(page, Infinity);
+  for (const run of [giver, taker]) run.write(point(21));
+
+  taker.write(`${point(18)}\n${point(19)}`);
+  expect(taker.write(point(22))).toEqual(giver.write(point(22)));
+});
+
+test.each([-3, 3])('points that the taker has dated %i ms apart leave it cold', (offsetMs) => {
+  const { giver, taker, page } = openPair(`data|movingAverage('v', 5)`, offsetMs);
+  taker.copy.take(page, Infinity);
+  expect(giver.write(point(21))).toMatchObject([{ isWarm: true }]);
+  expect(taker.write(point(21, offsetMs)).filter(({ isWarm }) => isWarm)).toEqual([]);
+});
+
+test.each([
+  ['is cut off', (page: string) => page.slice(0, 200), Infinity],
+  ['lacks points', (page: string) => page.replace(/.*"points".*\n/, ''), Infinity],
+  ['has values of another type', (page: string) => page.replace('"type":"float"', '"type":"string"'), Infinity],
+  ['has another state', (page: string) => page.replace('"values":["m",', '"values":["m",1,'), Infinity],
+  ['does not fit into memory', (page: string) => page.replace(/"bytes":[\d.]+/, '"bytes":2e6'), 1e6],
+])('a copy that %s is refused, and changes nothing', (_, change, freeBytes) => {
+  const { taker, page } = openPair(pipelines[0]);
+  expect(taker.copy.take(change(page), freeBytes)).toBe('refused');
+  expect(taker.write(point(22))).toEqual([{ text: 'a sum=20 1799990220', isWarm: false }]);
+});
+
+test('a large group is split into small pages', () => {
+  const { giver, taker } = openPair(pipelines[0]);
+  const lines = Array.from({ length: 99 }, (_, i) => point(21, i).replace(' v=', ` note="${'x'.repeat(9_000)}",v=`));
+  for (const run of [giver, taker]) run.write(lines.join('\n'));
+
+  const pages = [...giver.copy.give([], 1)];
+  expect(Math.max(...pages.map(({ length }) => length))).toBeLessThan(70_000);
+  for (const page of pages) taker.copy.take(page, Infinity);
+  expect(texts(taker.write(point(22)))).toEqual(texts(giver.write(point(22))));
+});
+
+test('a barrier deletes a copied group that never reports again', () => {
+  const { giver, taker } = openPair(`data|barrier().idle(30s).delete(TRUE)|cumulativeSum('v')`);
+  const countGroups = () =>
+    taker.run.stats().nodes.find(({ kind }) => kind === 'cumulativeSum')?.values['working_cardinality'];
+  giver.write(point(20).replace('h=a', 'h=gone'));
+  taker.copy.take(giver.copy.give([], Infinity).next().value, Infinity);
+
+  expect(countGroups()).toBe(2);
+  taker.run.wake(30_000);
+  expect(countGroups()).toBe(0);
+});
+
+// Rule D49 lists the same.
+test.each([
+  `data|flatten().on('cpu')`,
+  `data|combine(lambda: TRUE, lambda: TRUE).as('a', 'b')`,
+  `data|sum('v')`,
+  `${relative}.on('h')`,
+  `var batches = data${window}\nbatches|shift(2m)|join(batches).as('a', 'b')`,
+  `data|union(data|shift(1m))${window}`,
+  `data|stats(10s)|derivative('emitted')`,
+  `data|stateCount(lambda: count() > 1)`,
+  `data|derivative('v')|groupBy('cpu')${window}`,
+])('some state stays cold in %s', (nodes) => {
+  expect(new CopyingScript(nodes).copiesAll).toBe(false);
+});
+
+// If a key changes, the next upgrade blinds such rules. If what is copied changes, raise `copyFormat`.
+test('the keys and the format are those of the last release', () => {
+  const copies = pipelines.map((nodes) => {
+    const giver = new CopyingScript(nodes);
+    for (let step = 0; step < 9; step++) giver.write(point(step).replace(' v=', ' big=1i,isUp=true,v='));
+
+    expect(giver.copiesAll).toBe(true);
+    const page = giver.copy.give([], Infinity).next().value;
+    return `${giver.copy.key} ${textHash(page.replace(/"bytes":[\d.]+/, ''))}`;
+  });
+  expect(copies).toMatchInlineSnapshot(`
+    [
+      "84c682edc35a4613 d0ad9ab3a9c1b322",
+      "0c7a450d693ff500 4bc9ef16cef0a9bd",
+      "e3e26f1835baffd4 1ce86a670878b3ca",
+      "730b85615e6743ff 9283f80c99cd7d60",
+      "989966370ee8fd8a 763e894020116f54",
+      "b8661d2515672738 c9d877cd35a3a24e",
+      "2df5853bd1614752 f38e22ff4110e52c",
+      "cffa6b3c4f861364 f5c3e573e9600a51",
+      "b46fa4e6ed0646ac a5b346293b97023c",
+      "d0851f8a865f9d16 204bf87417b7e596",
+      "8c6572c929bef196 960a059313a0c915",
+      "2e27077b56342f5a ba1e084c00a3c442",
+      "0f7d03d4bec4fe40 1212f06b9077ad63",
+    ]
+  `);
+});

@@ -1,0 +1,168 @@
+/** A run's side of the copies between members (rule D49): it gives its state in pages, or takes that of an older run. */
+import type { Millis } from '../../../base/deadline.ts';
+import { allow } from '../../../base/work.ts';
+import { wholeHash } from '../../graph/parameters.ts';
+import { ancestorsOf } from '../../graph/walk.ts';
+import type { CopyableRun, TakeResult } from '../../live-task.ts';
+import { JoinMachine } from '../../nodes/join/join-machine.ts';
+import { findEntries } from './copied-nodes.ts';
+import type { CopiedRun, StateAges } from './copied-run.ts';
+import { giveCopy } from './give-copy.ts';
+import { InputGate, type GateListener } from './input-gate.ts';
+import { copyFormat, parseRecord } from './records.ts';
+import type { Arrival } from './seam.ts';
+import { TakenCopy } from './take-copy.ts';
+
+export interface RunCopyOptions extends Omit<CopiedRun, 'gates' | 'ages' | 'hasMissedNothing'> {
+  readonly isFirstRun: boolean;
+  /** Set if an edit has kept state from the task's last run. */
+  readonly keptAges: StateAges | undefined;
+}
+
+/** Runs of nearly the same age have nothing to give to each other. */
+const olderByMs = 1_000;
+/** Members start a task within this time of each other. */
+const sameStartMs = 10_000;
+
+export class RunCopy implements CopyableRun, GateListener {
+  readonly key: string;
+  readonly fullAfterMs: Millis;
+  readonly isFirstRun: boolean;
+  readonly ages: StateAges;
+  onSpoiled: () => void = () => undefined;
+  private readonly run: CopiedRun;
+  private readonly shiftedJoins: readonly JoinMachine[];
+  private readonly startMs: Millis;
+  private taking: TakenCopy | undefined;
+
+  constructor({ isFirstRun, keptAges, ...parts }: RunCopyOptions) {
+    const { nodes, machines, clock, warmUp } = parts;
+    this.isFirstRun = isFirstRun;
+    this.startMs = clock.monotonicMs();
+    this.ages = keptAges ?? { unbrokenSinceMs: this.startMs, heldSinceMs: this.startMs };
+    this.key = wholeHash([copyFormat, nodes.map(({ hash, filling }) => [hash, filling !== undefined])]);
+
+    const gates = findEntries(nodes).map((entry) => new InputGate(entry, clock, this));
+    for (const gate of gates) gate.entry.edge.gate = gate;
+    const hasMissedNothing = (): boolean => isFirstRun && !warmUp.hadGap && !warmUp.isLate;
+    this.run = { ...parts, gates, ages: this.ages, hasMissedNothing };
+
+    this.shiftedJoins = machines.filter((one) => one instanceof JoinMachine).filter((join) => join.leadSeconds > 0);
+    const longestLead = Math.max(0, ...this.shiftedJoins.map(({ leadSeconds }) => leadSeconds));
+    const longestFilling = Math.max(...nodes.map(({ filling }) => filling?.limitSeconds ?? 0));
+    this.fullAfterMs = 1000 * (longestLead + longestFilling);
+  }
+
+  get isWhole(): boolean {
+    const { machines, nodes } = this.run;
+    const filling = machines.filter(({ context }) => context.warmUp?.filling !== undefined);
+    return [...filling, ...this.shiftedJoins].every((one) => nodes.some(({ machine }) => machine === one));
+  }
+
+  ageMs(): Millis {
+    const { machines, clock, ages } = this.run;
+    const hasData = ages.heldSinceMs < this.startMs || machines.some((one) => one.pointCounts().received > 0);
+    return hasData ? clock.monotonicMs() - ages.unbrokenSinceMs : 0;
+  }
+
+  leastGiverAgeMs(): Millis {
+    const nowMs = this.run.clock.monotonicMs();
+    const { unbrokenSinceMs, heldSinceMs } = this.ages;
+    // A day of data with a short gap is worth more than an unbroken hour.
+    const worthMs = Math.min(nowMs - heldSinceMs - sameStartMs, this.fullAfterMs);
+    return Math.max(nowMs - unbrokenSinceMs + olderByMs, worthMs);
+  }
+
+  *give(groups: readonly string[], pageLength: number): Iterator<string, void> {
+    this.run.warmUp.tick(this.run.clock.monotonicMs());
+    let page = '';
+
+    for (const record of giveCopy(this.run, new Set(groups))) {
+      page += `${JSON.stringify(record)}\n`;
+      if (page.length < pageLength && record.kind !== 'end') continue;
+      yield page;
+      page = '';
+    }
+  }
+
+  beginTaking(): void {
+    this.taking = new TakenCopy(this.run);
+  }
+
+  endTaking(): void {
+    this.taking = undefined;
+  }
+
+  missingGroups(): readonly string[] {
+    return this.taking?.missing ?? [];
+  }
+
+  take(page: string, freeBytes: number): TakeResult {
+    const { taking } = this;
+    if (taking === undefined || page.length >= freeBytes) return 'refused';
+
+    for (const line of page.trimEnd().split('\n')) {
+      const record = parseRecord(line);
+      if (record === undefined) return 'refused';
+
+      // The script is not to blame for this work, so it must not stop the task.
+      const result = allow(Number.POSITIVE_INFINITY, () => taking.take(record, freeBytes));
+      if (result !== 'more') return result;
+    }
+    return 'more';
+  }
+
+  setMayBeLate(mayBeLate: boolean): void {
+    for (const join of this.shiftedJoins) join.mayHaveMissed = mayBeLate && this.isFirstRun;
+  }
+
+  noteLate(): void {
+    const { warmUp, clock } = this.run;
+    if (!this.isFirstRun || warmUp.isLate) return;
+
+    warmUp.isLate = true;
+    this.noteMissedAll(clock.monotonicMs() - this.startMs);
+  }
+
+  noteGap(): void {
+    this.ages.unbrokenSinceMs = this.run.clock.monotonicMs();
+    for (const gate of this.run.gates) gate.restart();
+  }
+
+  /** Call this before the numbers are given to other groups. */
+  forget(groups: readonly number[]): void {
+    for (const group of groups) {
+      this.taking?.forget(group);
+      for (const gate of this.run.gates) gate.forget(group);
+    }
+  }
+
+  get isRecording(): boolean {
+    return this.taking !== undefined;
+  }
+
+  record(gate: InputGate, group: number, arrival: Arrival): void {
+    this.taking?.record(gate, group, arrival);
+  }
+
+  onCovered(): void {
+    const { nodes, warmUp, clock } = this.run;
+    const copied = nodes.map(({ node }) => node);
+    const below = [...ancestorsOf(copied, ({ children }) => children)];
+    const uncopied = below.filter((node) => !copied.includes(node));
+    warmUp.restartNodes(uncopied, clock.monotonicMs());
+  }
+
+  onUnsure(): void {
+    const nowMs = this.run.clock.monotonicMs();
+    this.ages.unbrokenSinceMs = nowMs;
+    this.run.warmUp.restart(nowMs);
+    this.noteMissedAll(0);
+    this.onSpoiled();
+  }
+
+  private noteMissedAll(agoMs: Millis): void {
+    const wallSeconds = Number(this.run.clock.wallNs()) / 1e9;
+    for (const join of this.shiftedJoins) join.noteMissedAll(wallSeconds - agoMs / 1000);
+  }
+}

@@ -1,0 +1,209 @@
+/** Takes the records of a copy, over as many passes as it needs. A group is taken whole or not at all, and nothing is emitted. */
+import { TagTable } from '../../../influx/tag-table.ts';
+import type { Group } from '../../engine/groups.ts';
+import { decodeCell } from '../../engine/json-cells.ts';
+import type { KeptPoint } from '../../engine/kept-points.ts';
+import { deliverRows } from '../../engine/machine.ts';
+import { areNumbers, type GroupPast } from '../../engine/past.ts';
+import { rowRange } from '../../engine/rows.ts';
+import type { TakeResult } from '../../live-task.ts';
+import { AlertMachine } from '../../nodes/alert/alert-machine.ts';
+import { BarrierMachine } from '../../nodes/barrier.ts';
+import { JoinMachine } from '../../nodes/join/join-machine.ts';
+import { savedLengths } from '../filling.ts';
+import { groupFrom } from '../node-memory.ts';
+import { findExits } from './copied-nodes.ts';
+import type { CopiedRun } from './copied-run.ts';
+import type { InputGate } from './input-gate.ts';
+import { Journal, type JournalEntry } from './journal.ts';
+import { unpackPoints } from './packed-points.ts';
+import type { Cells, CopyRecord, EndRecord, GroupRecord, PointsRecord, StartRecord } from './records.ts';
+import { Seam, type Arrival } from './seam.ts';
+
+export class TakenCopy {
+  /** The IDs of the groups that the last finished pass has not brought. Empty before one has finished. */
+  missing: readonly string[] = [];
+  private readonly run: CopiedRun;
+  private readonly alerts: readonly AlertMachine[];
+  private readonly barriers: readonly BarrierMachine[];
+  private readonly journal = new Journal();
+  private readonly taken = new Set<number>();
+  private tagTable: TagTable | undefined;
+  /** The points for the next `group` record, by node and parent. */
+  private points: KeptPoint[][][] = [];
+
+  constructor(run: CopiedRun) {
+    this.run = run;
+    this.alerts = run.machines.filter((machine) => machine instanceof AlertMachine);
+    this.barriers = run.machines.filter((machine) => machine instanceof BarrierMachine);
+  }
+
+  record(gate: InputGate, group: number, arrival: Arrival): void {
+    if (!this.taken.has(group)) this.journal.add(group, { gate, arrival });
+  }
+
+  /** Call this before the number is given to another group. */
+  forget(group: number): void {
+    this.taken.delete(group);
+    this.journal.forget(group);
+  }
+
+  take(record: CopyRecord, freeBytes: number): TakeResult {
+    switch (record.kind) {
+      case 'start':
+        return record.bytes >= freeBytes ? 'refused' : this.takeStart(record);
+      case 'points':
+        return this.takePoints(record);
+      case 'group':
+        return this.takeGroup(record);
+      case 'end':
+        return this.takeEnd(record);
+    }
+  }
+
+  private takeStart({ shared }: StartRecord): TakeResult {
+    this.journal.isTaking = true;
+    this.points = this.noPoints();
+
+    const installs = this.run.nodes.flatMap(({ past }, index) =>
+      past.shared === undefined ? [] : [past.shared.read(shared[index]?.map(decodeCell) ?? [])],
+    );
+    if (installs.includes(undefined)) return 'refused';
+
+    for (const install of installs) install?.();
+    return 'more';
+  }
+
+  private takePoints(record: PointsRecord): TakeResult {
+    this.tagTable ??= new TagTable();
+    const rows = unpackPoints(record, this.tagTable);
+    const points = this.points[record.node]?.[record.source];
+    if (rows === undefined || points === undefined) return 'refused';
+
+    for (let row = 0; row < rows.length; row++) points.push({ rows, row });
+    return 'more';
+  }
+
+  private takeGroup(record: GroupRecord): TakeResult {
+    const { points } = this;
+    const { nodes, groups } = this.run;
+    this.points = this.noPoints();
+
+    const group = groupFrom(groups, record.group);
+    if (this.taken.has(group.number)) return 'more';
+
+    const pointCount = points.flat().reduce((sum, { length }) => sum + length, 0);
+    const pasts = record.nodes.map(({ values }, index) => ({
+      values: values.map(decodeCell),
+      points: points[index] ?? [],
+    }));
+    const fillings = this.readFillings(record, savedLengths.group);
+    const seams = this.readSeams(record.marks, pasts);
+    if (pointCount !== record.pointCount || fillings === undefined || seams === undefined) return 'refused';
+
+    // If the two don't fit together yet, the group stays cold until a later pass.
+    const uncovered = this.journal.findUncovered(group.number, seams);
+    if (uncovered === undefined) return 'more';
+
+    const installs = pasts.map((past, index) => nodes[index]?.past.read(group, past));
+    if (installs.includes(undefined)) return 'refused';
+
+    for (const alert of this.alerts) alert.keepCold([group.number]);
+    for (const install of installs) install?.();
+    for (const [index, filled] of fillings.entries()) nodes[index]?.filling?.loadGroup(group.number, filled);
+    for (const [gate, seam] of seams) gate.setSeam(group.number, seam);
+
+    this.replay(uncovered);
+    this.startBarriers(group, pasts);
+    this.taken.add(group.number);
+    this.journal.forget(group.number);
+    return 'more';
+  }
+
+  private takeEnd(record: EndRecord): TakeResult {
+    const { nodes, clock, ages, warmUp, groups } = this.run;
+    const fillings = this.readFillings(record, savedLengths.whole);
+    if (fillings === undefined || record.leftOut > 0) return 'refused';
+
+    this.journal.isTaking = false;
+    this.missing = [...groups.all()].filter(({ number }) => this.isMissing(number)).map(({ id }) => id);
+    if (this.missing.length > 0) return 'incomplete';
+
+    const nowMs = clock.monotonicMs();
+    for (const alert of this.alerts) alert.keepCold();
+    for (const [index, { machine, filling }] of nodes.entries()) {
+      filling?.loadWhole(nowMs, fillings[index] ?? []);
+      const missedAt = decodeCell(record.nodes[index]?.missedAt ?? null);
+      if (machine instanceof JoinMachine && typeof missedAt === 'number') machine.missedAt = missedAt;
+    }
+
+    ages.unbrokenSinceMs = nowMs - record.ageMs;
+    ages.heldSinceMs = ages.unbrokenSinceMs;
+    warmUp.noteCopied();
+    return 'complete';
+  }
+
+  /** Whether this run has had points of the group, and no copy of it. */
+  private isMissing(group: number): boolean {
+    const { nodes, gates } = this.run;
+    if (this.taken.has(group)) return false;
+    if (gates.length > 0) return gates.some((gate) => gate.hasSeen(group));
+    return nodes.some(({ past }) => past.give(group).values.length > 0);
+  }
+
+  /** Gives the copied nodes these points again. Their results stay among those nodes. */
+  private replay(entries: readonly JournalEntry[]): void {
+    if (entries.length === 0) return;
+
+    const exits = findExits(this.run.nodes);
+    for (const edge of exits) edge.isMuted = true;
+
+    for (const { gate, arrival } of entries) {
+      const { edge } = gate.entry;
+      const { rows, row } = arrival;
+      edge.child.context.outside(() => deliverRows(edge, rows, rowRange(row, row + 1), 1));
+    }
+
+    for (const edge of exits) edge.isMuted = false;
+  }
+
+  /** A copied group may never report again. */
+  private startBarriers({ number }: Group, pasts: readonly GroupPast[]): void {
+    for (const [index, { machine }] of this.run.nodes.entries()) {
+      if (pasts[index]?.values.length === 0) continue;
+      for (const barrier of this.barriers) barrier.watchGroup(number, machine);
+    }
+  }
+
+  private readFillings(record: GroupRecord | EndRecord, length: number): readonly (readonly number[])[] | undefined {
+    const { nodes } = this.run;
+    if (record.nodes.length !== nodes.length) return undefined;
+
+    const fillings = record.nodes.map(({ filling }, index) => readNumbers(filling, nodes[index]?.filling ? length : 0));
+    return fillings.every((filled) => filled !== undefined) ? fillings : undefined;
+  }
+
+  private readSeams(marks: readonly Cells[], pasts: readonly GroupPast[]): ReadonlyMap<InputGate, Seam> | undefined {
+    const seams = new Map<InputGate, Seam>();
+
+    for (const [index, gate] of this.run.gates.entries()) {
+      const numbers = readNumbers(marks[index] ?? [], 5);
+      if (numbers === undefined) return undefined;
+
+      const [newest = 0, count = 0, previousCount = 0, late, holdsAllAfter = 0] = numbers;
+      const { nodeIndex, edge } = gate.entry;
+      const held = pasts[nodeIndex]?.points?.[edge.source] ?? [];
+      seams.set(gate, new Seam({ newest, count, previousCount, hasLate: late === 1 }, held, holdsAllAfter));
+    }
+    return seams;
+  }
+
+  private noPoints(): KeptPoint[][][] {
+    return this.run.nodes.map(({ machine }) => machine.inputs.map(() => []));
+  }
+}
+
+function readNumbers(cells: Cells, length: number): readonly number[] | undefined {
+  const values = cells.map(decodeCell);
+  return areNumbers(values, length) ? values : undefined;
+}

@@ -1,0 +1,26 @@
+/** Planted bugs in how members copy their tasks' state from each other (rule D49). */
+import type { PlantedBug } from './planted-bugs.ts';
+
+export const copyBugs: readonly PlantedBug[] = [
+  {
+    name: 'a copy has no seam',
+    file: 'pipeline/memory/copy/take-copy.ts',
+    right: 'gate.setSeam(group.number, seam)',
+    wrong: 'void 0',
+    seed: 2,
+  },
+  {
+    name: "a copy is taken before the member's own data flows",
+    file: 'daemon/compose/copies/source-progress.ts',
+    right: 'quietMs < longestQuietMs',
+    wrong: 'false',
+    seed: 2,
+  },
+  {
+    name: 'a copy from a cold giver counts as warm',
+    file: 'pipeline/memory/filling.ts',
+    right: 'this.isActive = active === 1',
+    wrong: 'this.isActive = false',
+    seed: 6,
+  },
+];
