@@ -18,6 +18,8 @@ export const finders = {
   'the simulator': (seed) => violationsOf({ kind: 'plain', plan: drawRunPlan(seed, 'short') }),
   'a saved plan': (round, savedPlan) => violationsOf(inRound(parsePlan(savedPlan), round)),
   'the oracle': (seed) => judged(drawPlan(seed, { members: [0, 1, 2], isHealthy: false })),
+  'the oracle without copies': (seed) =>
+    judged({ ...drawPlan(seed, { members: [0, 1, 2], isHealthy: false }), lacksCopies: true }),
   "a fleet's oracle": (seed) => judged(drawFleetPlan(seed)),
   'the oracle of scripts': (seed) => judged(drawScriptPlan(seed)),
   'the oracle of clocks': (seed) => judged(drawClockPlan(seed)),

@@ -7,14 +7,14 @@ export const copyBugs: readonly PlantedBug[] = [
     file: 'pipeline/memory/copy/take-copy.ts',
     right: 'gate.setSeam(group.number, seam)',
     wrong: 'void 0',
-    seed: 2,
+    seed: 1,
   },
   {
     name: "a copy is taken before the member's own data flows",
     file: 'daemon/compose/copies/source-progress.ts',
     right: 'quietMs < longestQuietMs',
     wrong: 'false',
-    seed: 2,
+    seed: 13,
   },
   {
     name: 'a copy from a cold giver counts as warm',
@@ -22,5 +22,16 @@ export const copyBugs: readonly PlantedBug[] = [
     right: 'this.isActive = active === 1',
     wrong: 'this.isActive = false',
     seed: 6,
+  },
+];
+
+/** A copy would hide these, because it ends the warm-up. */
+export const warmUpBugs: readonly PlantedBug[] = [
+  {
+    name: 'a window is cold for only 15 minutes',
+    file: 'pipeline/memory/warm-up.ts',
+    right: 'limit + periodOf(recall)',
+    wrong: 'limit',
+    seed: 185,
   },
 ];

@@ -16,7 +16,7 @@ import {
   rulesSwitchedOff,
   type PlantedBug,
 } from './planted-bugs.ts';
-import { copyBugs } from './copy-bugs.ts';
+import { copyBugs, warmUpBugs } from './copy-bugs.ts';
 import { influxBugs } from './influx-bugs.ts';
 import { saveBugs, serviceAndFileBugs } from './save-bugs.ts';
 import { scriptBugs } from './script-bugs.ts';
@@ -44,6 +44,7 @@ export const soughtBugs: readonly SoughtBug[] = [
   ...soughtBy('the oracle of services and files', serviceAndFileBugs, 1),
   ...soughtBy('the oracle of InfluxDB', influxBugs, 4),
   ...soughtBy('the oracle of rolling restarts', copyBugs),
+  ...soughtBy('the oracle without copies', warmUpBugs),
   ...soughtBy('the check of groups', groupBugs),
 ];
 

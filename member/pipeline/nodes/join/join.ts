@@ -11,7 +11,7 @@ import { nodeOf, PipelineNode } from '../../graph/node.ts';
 import { anyField, durationField, listOf, textField } from '../../graph/own-field.ts';
 import { nilValue } from '../../graph/script-values.ts';
 import { JoinMachine } from './join-machine.ts';
-import { ancestorsOf, totalShiftSeconds } from '../../graph/walk.ts';
+import { totalShiftSeconds } from '../../graph/walk.ts';
 
 const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
   goType: '*pipeline.JoinNode',
@@ -88,7 +88,7 @@ export class JoinNode extends PipelineNode {
 
   /** For how long one parent's points wait for their partners, because of `shift`. A batch task queries both sides at once. */
   get leadSeconds(): number {
-    const isQueried = [...ancestorsOf([this])].some(({ kind }) => kind === 'batch');
+    const isQueried = this.graph.sources[0]?.kind === 'batch';
     const shifts = this.parents.map((parent) => totalShiftSeconds(parent));
     return isQueried ? 0 : Math.max(...shifts) - Math.min(...shifts);
   }
