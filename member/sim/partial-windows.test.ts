@@ -5,6 +5,9 @@ import { byHost, from, TaskBench } from './testing/task-bench.ts';
 const summed = `${from}|window().period(60s).every(60s).align()|sum('v')`;
 const script = `${summed}|influxDBOut().database('sums')`;
 
+/** A copy would make the window whole (rule D49). */
+const withoutCopies = { rpcVersions: [9, 9] };
+
 async function feed(bench: TaskBench, first: number, end: number, to?: number[]): Promise<void> {
   for (let second = first; second < end; second++) await bench.write(second, { a: 1 }, to, 500);
 }
@@ -17,7 +20,7 @@ async function sumsOf(bench: TaskBench, member: number): Promise<number[]> {
 test.each([0, 10])(
   'a restarted member skips its part of a window that began at %i, and writes the next',
   async (first) => {
-    const bench = await TaskBench.open(2, { t: script });
+    const bench = await TaskBench.open(2, { t: script }, withoutCopies);
     await feed(bench, first, 45);
     await bench.restart(1);
     expect(bench.cluster.member(1).tasks.lacks()).toEqual([]);
@@ -27,7 +30,7 @@ test.each([0, 10])(
 );
 
 test('a member skips a window in which only the other has got data for a while', async () => {
-  const bench = await TaskBench.open(2, { t: script });
+  const bench = await TaskBench.open(2, { t: script }, withoutCopies);
   await feed(bench, 0, 20);
   await feed(bench, 20, 45, [0]);
   await feed(bench, 45, 61);
@@ -35,7 +38,7 @@ test('a member skips a window in which only the other has got data for a while',
 });
 
 test("all members write a task's first window", async () => {
-  const bench = await TaskBench.open(2, { t: script });
+  const bench = await TaskBench.open(2, { t: script }, withoutCopies);
   await feed(bench, 45, 61);
   expect([await sumsOf(bench, 0), await sumsOf(bench, 1)]).toEqual([[15], [15]]);
 });
@@ -48,7 +51,7 @@ test.each<[string, (bench: TaskBench) => unknown]>([
   ['has another InfluxDB', ({ cluster }) => (cluster.tasks(0).influx.server = 'other')],
   ["can't write", ({ cluster }) => (cluster.tasks(0).influx.isDown = true)],
 ])('a restarted member writes its part if the other %s', async (_, spoil) => {
-  const bench = await TaskBench.open(2, { t: script });
+  const bench = await TaskBench.open(2, { t: script }, withoutCopies);
   await feed(bench, 0, 30);
   await spoil(bench);
   await feed(bench, 30, 45);
@@ -59,11 +62,19 @@ test.each<[string, (bench: TaskBench) => unknown]>([
 
 test('a group that only the restarted member gets is written, and its alert is sent', async () => {
   const both = `var s = ${summed}\ns|influxDBOut().database('sums')\ns|alert().crit(lambda: "sum" > 70)${byHost}`;
-  const bench = await TaskBench.open(2, { t: both });
+  const bench = await TaskBench.open(2, { t: both }, withoutCopies);
   await feed(bench, 0, 45);
   await bench.restart(1);
   await feed(bench, 45, 61);
   for (const second of [50, 60]) await bench.write(second, { b: 77 }, [1]);
   expect(await sumsOf(bench, 1)).toEqual([77]);
   expect(bench.told()).toEqual(['b=CRITICAL']);
+});
+
+test('a restarted member that has got a copy writes the whole window', async () => {
+  const bench = await TaskBench.open(2, { t: script });
+  await feed(bench, 0, 45);
+  await bench.restart(1);
+  await feed(bench, 45, 61);
+  expect(await sumsOf(bench, 1)).toEqual([60]);
 });
