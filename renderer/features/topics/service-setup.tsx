@@ -19,22 +19,28 @@ export interface ServiceSetup extends Pick<ServiceInput, 'dialog' | 'save' | 'di
   /** Null if the service lacks nothing. */
   readonly fields: ReactElement | null;
   readonly isEdited: boolean;
+  /** Whether one of the fields says why the last save has failed. */
+  readonly showsError: boolean;
 }
 
 /** `formKey` changes when another handler is edited. */
 export function useServiceSetup(handler: HandlerSpec | null, formKey: string): ServiceSetup {
-  const { need, lacking, drafts, setDrafts, ...rest } = useServiceInput(handler, formKey);
+  const { need, lacking, drafts, setDrafts, refused, ...rest } = useServiceInput(handler, formKey);
   const where = lacking.length === useMemberNames().length ? '' : ` on ${listed(lacking) || 'every member'}`;
   const title = `${handlerKind(handler?.kind ?? '')?.form.title ?? ''} is not set up${where} yet`;
   const fields =
-    need === undefined ? null : <NeedFields need={need} title={title} drafts={drafts} onDrafts={setDrafts} />;
-  return { ...rest, fields, isEdited: need !== undefined && drafts !== undefined };
+    need === undefined ? null : (
+      <NeedFields need={need} title={title} drafts={drafts} refused={refused} onDrafts={setDrafts} />
+    );
+  const showsError = refused !== null && need?.keys.includes(refused.key) === true;
+
+  return { ...rest, fields, showsError, isEdited: need !== undefined && drafts !== undefined };
 }
 
 const askedFields = ({ change, keys }: ServiceNeed) =>
   Object.entries(fieldsOf(change.section)).filter(([key]) => keys.includes(key));
 
-interface NeedFieldsProps {
+interface NeedFieldsProps extends Pick<ServiceInput, 'refused'> {
   readonly need: ServiceNeed;
   readonly title: string;
   /** Undefined if Save should leave the service as it is. */
@@ -42,7 +48,7 @@ interface NeedFieldsProps {
   readonly onDrafts: (drafts: ServiceDrafts | undefined) => void;
 }
 
-function NeedFields({ need, title, drafts, onDrafts }: NeedFieldsProps): ReactElement {
+function NeedFields({ need, title, drafts, refused, onDrafts }: NeedFieldsProps): ReactElement {
   const refusal = useRefusal('configure');
   const isOff = !useCanChange() || refusal !== undefined;
   return (
@@ -59,6 +65,7 @@ function NeedFields({ need, title, drafts, onDrafts }: NeedFieldsProps): ReactEl
           field={field}
           held={need.held[key]}
           draft={drafts?.[key]}
+          refusal={refused?.key === key ? refused.text : undefined}
           onDraft={(draft) => onDrafts({ ...drafts, [key]: draft })}
           isOff={isOff}
         />

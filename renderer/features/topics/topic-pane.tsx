@@ -127,7 +127,8 @@ function RecentEvents({ block, handlers, events }: Omit<TopicPaneProps, 'closeBu
 function ownersInWords(owners: readonly Owner[]): string {
   const named = (role: Owner['role']): readonly string[] =>
     owners.filter((owner) => owner.role === role).map(({ name }) => name);
-  const [handles, silent] = [named('delivers'), named('silent')];
+  const handles = named('delivers');
+  const silent = named('silent');
   const doNotAnswer = `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} not responding`;
   if (owners.length === 0) return '';
   if (silent.length === owners.length) return doNotAnswer;

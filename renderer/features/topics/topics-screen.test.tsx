@@ -265,6 +265,18 @@ test('one Save stores the address and then the handler; a member that fails is n
   expect(created(lab)).toMatchObject({ path: '/alerts/topics/cpu-alerts/handlers' });
 });
 
+test('an address that the members refuse has its error at its field', async () => {
+  const { lab, save } = await typeSlackAddress('topics');
+  lab.host.options.api['POST /config/slack/'] = () => {
+    throw new FakeApiError(400, 'failed to override configuration slack/: failed validation: url must be a URL');
+  };
+  await save();
+
+  expect(screen.getByLabelText('url').ariaInvalid).toBe('true');
+  expect(screen.getByText('This must be a URL.')).toBeTruthy();
+  expect(screen.queryByRole('alert')).toBeNull();
+});
+
 test('on a connection, Save opens the review, and going back from it saves nothing', async () => {
   const { lab, save } = await typeSlackAddress('topics-read-only');
   const { connection } = lab.host.cluster.state;

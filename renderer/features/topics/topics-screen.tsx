@@ -288,7 +288,8 @@ function Drawer({ block, data, editing, onClose }: DrawerProps): ReactElement {
 
 /** All handlers, including unsaved changes to the one being edited. */
 function withEdited({ handlers }: TopicData, editing: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
-  const [{ choice, valid }, topic] = [editing, editedTopic(editing)];
+  const { choice, valid } = editing;
+  const topic = editedTopic(editing);
   if (choice === null || valid === null || topic === null) return handlers;
   const before = handlers.get(topic) ?? [];
   const shown = { ...valid, topic, id: choice.id ?? valid.id };

@@ -94,6 +94,8 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const valid = useValid(key, read);
   const service = useServiceSetup(read.ok ? read.value : valid, key);
   const { refusal, refuse, clearRefusal } = useLastRefusal(key, text, live === null);
+  // The error at the service's field replaces the one above the form.
+  if (service.showsError && refusal !== null) clearRefusal();
   const save = async (): Promise<boolean> => {
     if (!read.ok || choice === null || data.member === null) return false;
     const problem = problemOf(read.value, choice, data);
@@ -113,10 +115,6 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     return true;
   };
 
-  const choose = ({ topic: own, id }: HandlerSpec): void => {
-    if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
-  };
-
   return {
     address,
     choice,
@@ -129,7 +127,9 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     service,
     isEdited: text !== savedText || service.isEdited,
     refusal,
-    choose,
+    choose: ({ topic: own, id }) => {
+      if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
+    },
     close: () => setWanted(null),
     create: () => {
       if (topic === null) return;

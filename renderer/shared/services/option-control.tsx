@@ -14,13 +14,15 @@ export interface OptionControlProps {
   readonly draft: string | null | undefined;
   readonly onDraft: (draft: string | null | undefined) => void;
   readonly isOff: boolean;
+  /** Why a member has refused the draft. */
+  readonly refusal?: string | undefined;
 }
 
-export function OptionControl({ name, field, held, draft, onDraft, isOff }: OptionControlProps): ReactElement {
+export function OptionControl({ name, field, held, draft, onDraft, isOff, refusal }: OptionControlProps): ReactElement {
   const text = draft ?? (field.secret ? '' : textOf(masked(held)));
   const value = typeof draft === 'string' ? valueOf(field, draft, held) : null;
   const help = <Marked text={field.help} />;
-  const common = { label: name, hint: help, error: value?.ok === false ? value.error : null, disabled: isOff };
+  const common = { label: name, hint: help, error: value?.ok === false ? value.error : refusal, disabled: isOff };
   if (field.secret) {
     const secret = {
       ...common,
