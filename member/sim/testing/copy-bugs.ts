@@ -25,7 +25,7 @@ export const copyBugs: readonly PlantedBug[] = [
   },
 ];
 
-/** A copy would hide these, because it ends the warm-up. */
+/** A copy would hide these, because it ends the warm-up and gives unaligned windows the same phase. */
 export const warmUpBugs: readonly PlantedBug[] = [
   {
     name: 'a window is cold for only 15 minutes',
@@ -33,5 +33,12 @@ export const warmUpBugs: readonly PlantedBug[] = [
     right: 'limit + periodOf(recall)',
     wrong: 'limit',
     seed: 185,
+  },
+  {
+    name: "every member's repeats are sent",
+    file: 'alerts/ownership/deduplication.ts',
+    right: 'head !== null && head.placeNs > event.afterNs',
+    wrong: 'false',
+    seed: 19,
   },
 ];

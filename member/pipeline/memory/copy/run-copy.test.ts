@@ -43,8 +43,8 @@ function drawWrites(draw: Draw, isMessy: boolean): string[] {
   }).flat();
 }
 
-/** The taker starts late, and is ahead or behind. Both get writes between the pages. */
-function playCopy(nodes: string, seed: number): void {
+/** The taker starts late, and is ahead or behind. Both get writes between the pages. Returns the writes with wrong results. */
+function playCopy(nodes: string, seed: number): number[] {
   const random = seededRandom(seed);
   const draw: Draw = (below) => randomBelow(random, below);
   const writes = drawWrites(draw, seed % 2 === 1);
@@ -56,6 +56,7 @@ function playCopy(nodes: string, seed: number): void {
   const first = 30 + draw(10);
   const skew = draw(7) - 3;
   const pageLength = [1, 2_000, 1e6][draw(3)];
+  const wrong: number[] = [];
   let given = 0;
   let pages: Iterator<string, void> | undefined;
   let isComplete = false;
@@ -71,8 +72,9 @@ function playCopy(nodes: string, seed: number): void {
   for (let next = first; next < writes.length; next++) {
     const results = taker.write(writes[next]);
     const warm = results.filter(({ isWarm }) => isWarm).map(({ text }) => text);
-    if (next >= writes.length - 10) expect(warm, `seed ${seed}, write ${next}`).toEqual(expected[next]);
-    else if (isComplete) expect(expected[next], `seed ${seed}, write ${next}`).toEqual(expect.arrayContaining(warm));
+    const hasFalseResult = isComplete && !warm.every((text) => expected[next].includes(text));
+    const endsOtherwise = next >= writes.length - 10 && warm.join() !== expected[next].join();
+    if (hasFalseResult || endsOtherwise) wrong.push(next);
 
     // A member gives nothing before it has had the taker's first write.
     while (given <= Math.min(next + skew, writes.length - 1)) giver.write(writes[given++]);
@@ -86,10 +88,11 @@ function playCopy(nodes: string, seed: number): void {
       isComplete = result === 'complete';
     }
   }
+  return wrong;
 }
 
 test.each(pipelines)('after a copy, every warm result is that of an undisturbed run: %s', (nodes) => {
-  for (const seed of seeds) playCopy(nodes, seed);
+  for (const seed of seeds) expect(playCopy(nodes, seed), `seed ${seed}`).toEqual([]);
 });
 
 const point = (step: number, offsetMs = 0): string => `m,h=a v=${step} ${startMs + 10_000 * step + offsetMs}`;
