@@ -70,10 +70,10 @@ test('the index leads to every page of the manual', () => {
 });
 
 test('each path has at most five guides, begins in the README, and leads from one guide to the next', () => {
-  const [{ rows }] = tokensOf(index, 'table');
-  expect(rows).toHaveLength(3);
-  for (const [, cell] of rows) {
-    const guides = cell.tokens.filter(({ type }) => type === 'link').map(({ href }) => `resources/docs/${href}`);
+  const routes = tokensOf(index, 'paragraph').filter(({ text }) => text.includes('→'));
+  expect(routes).toHaveLength(3);
+  for (const route of routes) {
+    const guides = route.tokens.filter(({ type }) => type === 'link').map(({ href }) => `resources/docs/${href}`);
     expect(guides.length).toBeLessThanOrEqual(5);
     expect(linksOf('README.md')).toContain(guides[0]);
     for (const [at, next] of guides.slice(1).entries()) {

@@ -1,5 +1,6 @@
 /** The pages of the manual, parsed. A *place* is a page's path in the repository, with an optional `#heading`. */
-import { lexer, type MarkedToken } from 'marked';
+import { lexer, walkTokens, type MarkedToken } from 'marked';
+import { present } from '../../../member/base/assert.ts';
 import { readHeading } from './heading.ts';
 
 /** A heading and everything up to the next one. */
@@ -58,22 +59,25 @@ export function resolveLink(path: string, href: string): string {
   return pathname.slice(1) + hash;
 }
 
-const firstPages = [
-  'README.md',
-  'resources/docs/index.md',
-  'resources/docs/guides/install.md',
-  'resources/docs/guides/first-steps.md',
-];
-const inFolder = (name: string): readonly Page[] =>
-  pages
-    .filter(({ path }) => path.includes(`/${name}/`) && !firstPages.includes(path))
-    .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
+const indexPage = present(pageAt('resources/docs/index.md'), "the manual's index");
 
+/** A link to a file outside the manual is left out. */
+function pagesListedIn(section: Section): readonly Page[] {
+  const listed: Page[] = [];
+
+  void walkTokens([...section.tokens], (token) => {
+    if (token.type !== 'link') return;
+    const page = pageAt(resolveLink(indexPage.path, token.href));
+    if (page !== undefined) listed.push(page);
+  });
+
+  return listed;
+}
+
+/** Each section of the index is a chapter. The index itself stands in for its introduction. */
 export const chapters: Readonly<Record<string, readonly Page[]>> = {
-  Start: firstPages.flatMap((path) => pageAt(path) ?? []),
-  Guides: [...inFolder('guides'), ...inFolder('samples')],
-  Reference: inFolder('reference'),
-  Internals: inFolder('internals'),
+  Contents: [indexPage],
+  ...Object.fromEntries(indexPage.sections.slice(1).map((section) => [section.title, pagesListedIn(section)])),
 };
 
 export interface Match {

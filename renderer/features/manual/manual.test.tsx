@@ -21,6 +21,13 @@ test('the contents list every page once', () => {
   expect(listed.map(({ path }) => path).toSorted()).toEqual(pages.map(({ path }) => path).toSorted());
 });
 
+test('the contents follow the groups and the order of the index', () => {
+  expect(Object.keys(chapters).slice(0, 3)).toEqual(['Contents', 'Start', "Developer's path"]);
+
+  const titles = chapters["Developer's path"].map(({ title }) => title);
+  expect(titles.slice(1)).toEqual(['Sending alerts', 'Testing rules', 'Deploy from git']);
+});
+
 test('a link opens its page, and Back returns', async () => {
   const article = await open('reference/commands.md');
   expect(article.textContent).not.toContain('<!--');
@@ -36,7 +43,7 @@ test('a page shows its pictures with their descriptions, but not the animation',
   await userEvent.click(within(screen.getByLabelText('Pages')).getByText('Kapacitor Lab'));
   const pictures = within(article).getAllByRole('img');
   expect(pictures.map((picture) => /\w+\.webp/.exec(picture.src)?.[0])).toEqual(['topology.webp']);
-  expect(pictures[0].alt).toContain('The desktop app');
+  expect(pictures[0].alt).toContain('The topology view');
 });
 
 test('the search lists a matching heading first, and opens it', async () => {
