@@ -40,17 +40,17 @@ export function problems(find: (text: string) => readonly Problem[]): Extension 
   ];
 }
 
-/** A tooltip is about this many lines high, and opens on whichever side has room. */
+/** A tooltip is about this many lines high. */
 const tooltipLines = 6;
 
-/** Whether a tooltip at this position could cover an error's message, or the warning of its own line. */
+/** Whether a tooltip above this position could cover an error's message, which is below the error's line. */
 export function isNearProblem(state: EditorState, position: number): boolean {
   const line = state.doc.lineAt(position).number;
 
   let isNear = false;
   forEachDiagnostic(state, ({ severity }, from) => {
-    const distance = Math.abs(state.doc.lineAt(from).number - line);
-    isNear ||= distance <= (severity === 'error' ? tooltipLines : 0);
+    const distance = line - state.doc.lineAt(from).number;
+    isNear ||= severity === 'error' && distance > 0 && distance <= tooltipLines;
   });
   return isNear;
 }
