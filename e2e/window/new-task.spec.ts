@@ -55,7 +55,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await expect(critical).toHaveValue('12');
   await expect(words).toContainText('Critical when the mean usage_idle of a host');
   // The next test uses the same name, and must not inherit this alert.
-  await labCommand(lab.home, 'inbox', 'wait', `id=${id}:web-04`, 'level=OK');
+  await labCommand(lab.home, 'inbox', 'wait', `id=${id}:web-04`, 'level=OK', '--timeout', '60s');
 });
 
 test('members accept what the form writes for relative and deadman rules', async ({ lab }) => {

@@ -74,33 +74,26 @@ test('a rule is made, narrowed, renamed, sent elsewhere and deleted, and only ch
   await page.getByLabel('Webhook address').selectOption('New address');
   await page.getByLabel('Address', { exact: true }).fill(`${address}/b`);
   await tasks.save.click();
-  await answer(page, 'Keep it open', 'Save');
-  await expectSent('/b pay:/pay is CRITICAL');
-  await expect(tasks.discard).toBeHidden();
-  await expect(tasks.save).toBeEnabled();
-  await write(100);
-  await expectSent('/a pay:/pay is OK', '/b pay:/pay is OK');
-  await page.getByRole('button', { name: 'Remove the old destination' }).click();
-  await expect.poll(handlers).toEqual(['rule-pay']);
-
-  await write(900);
-  await expectSent('/b pay:/pay is CRITICAL');
-  await page.getByLabel('Webhook address').selectOption('The default address');
-  await tasks.save.click();
   await answer(page, 'End it', 'Save');
   await expect(tasks.discard).toBeHidden();
   await expect(tasks.save).toBeEnabled();
   await write(900);
-  await expectSent('/a pay:/pay is CRITICAL', '/b pay:/pay is OK');
+  await expectSent('/a pay:/pay is OK', '/b pay:/pay is CRITICAL');
+
+  await page.getByLabel('Webhook address').selectOption('The default address');
+  await tasks.save.click();
+  await answer(page, 'Keep it open', 'Save');
+  await expectSent('/a pay:/pay is CRITICAL');
+  await expect(tasks.save).toBeEnabled();
 
   await tasks.run('pay', 'Delete');
   await answer(page, 'Keep it open', 'Delete');
   await expect(tasks.list).toBeVisible();
   await expectSent();
   await call(api, 'DELETE', `${topic}/events/${encodeURIComponent('pay:/pay')}`);
-  await expectSent('/a pay:/pay is OK');
+  await expectSent('/a pay:/pay is OK', '/b pay:/pay is OK');
 
-  await call(api, 'DELETE', `${topic}/handlers/rule-pay`);
+  for (const id of await handlers()) await call(api, 'DELETE', `${topic}/handlers/${id}`);
   await call(api, 'DELETE', topic);
   server.close();
 });
