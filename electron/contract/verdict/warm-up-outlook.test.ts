@@ -21,3 +21,9 @@ test.each([
 test('says nothing while another member is warm', () => {
   expect(warmUpOutlook(warm, [cold(9), warm])).toEqual({ losses: [], notes: [] });
 });
+
+test('a warm member with other hosts is no stand-in', () => {
+  const watching = (groups: number[]) => running({ ...warm.tasks[0], groups });
+  expect(warmUpOutlook(watching([1, 2]), [cold(9), watching([3])]).losses).toEqual(named);
+  expect(warmUpOutlook(watching([1, 2]), [cold(9), watching([2, 1])]).losses).toEqual([]);
+});

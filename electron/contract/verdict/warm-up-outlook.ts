@@ -11,7 +11,7 @@ export function warmUpOutlook(duties: MemberDuties, peerDuties: readonly MemberD
   const blind: string[] = [];
 
   for (const task of duties.tasks) {
-    const copies = copiesById.get(task.id) ?? [];
+    const copies = (copiesById.get(task.id) ?? []).filter((copy) => !areApart(task.groups, copy.groups));
     const warmTimes = copies.flatMap((copy) => copy['warm-at-ms'] ?? []);
     if (copies.length === 0 || warmTimes.length < copies.length) continue;
 
@@ -29,4 +29,12 @@ export function warmUpOutlook(duties: MemberDuties, peerDuties: readonly MemberD
   if (blind.length > 0)
     notes.push(`These rules are warming up on all other members, and may be blind: ${inList(blind)}.`);
   return { losses, notes };
+}
+
+/** Whether two members watch different hosts, as those of two host sets do. Neither has the other's earlier data then. */
+function areApart(groups: readonly number[], otherGroups: readonly number[]): boolean {
+  if (groups.length === 0 || otherGroups.length === 0) return false;
+
+  const own = new Set(groups);
+  return !otherGroups.some((group) => own.has(group));
 }

@@ -34,6 +34,7 @@ function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: ()
           <Sentences title="What would be lost" texts={outlook.losses} />
           <Sentences title="Who would take over" texts={takeoverTexts(outlook.takeovers)} />
           <Sentences title="What is already wrong" texts={outlook.unchanged} />
+          <Sentences title="What is warming up" texts={outlook.notes ?? []} />
           <Sentences title="What is uncertain" texts={[...outlook.doubts, unknowable]} />
           {outlook.tests.length > 0 && <OwnerTests tests={outlook.tests} />}
         </>
