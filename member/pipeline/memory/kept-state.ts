@@ -8,7 +8,7 @@ import type { Machine } from '../engine/machine.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, stateHashes } from '../graph/parameters.ts';
 import { JoinNode } from '../nodes/join/join.ts';
-import type { StateAges } from './copy/copied-run.ts';
+import type { RunCopy } from './copy/run-copy.ts';
 
 export interface KeptState {
   /** See `RunOptions`. */
@@ -17,7 +17,7 @@ export interface KeptState {
   /** True if the run had no past, so that it has missed no data before its start. */
   readonly wasFirstRun: boolean;
   /** Undefined if the run had nothing to copy. */
-  readonly ages: StateAges | undefined;
+  readonly copy: RunCopy | undefined;
   readonly nodes: readonly { readonly hash: string; readonly machine: Machine }[];
 }
 

@@ -59,6 +59,8 @@ function listValues({ types, values }: Previous): (Cell | null)[] {
 
 class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
   private readonly fields = this.node.fields;
+  /** A derivative makes nothing of its first point, so a change that is invented after a crash raises no alert. */
+  private readonly savesEachChange = this.node.children.some(({ kind }) => kind !== 'derivative');
   private expiresMs = never;
 
   override start(): Result<void, string> {
@@ -99,8 +101,13 @@ class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
     return pastOfStates(this.states, {
       list: listValues,
       parse: (values) => this.readValues(values),
-      onTaken: ({ number }) => this.context.memory?.touch(number),
+      onTaken: ({ number }) => this.noteChange(number),
     });
+  }
+
+  private noteChange(group: number): void {
+    if (this.savesEachChange || this.states.get(group) === undefined) this.context.memory?.touch(group);
+    else this.context.memory?.defer(group);
   }
 
   private savedState(group: number) {
@@ -124,7 +131,7 @@ class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
     previous.isRestored = false;
     if (!this.hasChanged(rows, row, previous)) return false;
 
-    this.context.memory?.touch(rows.groups[row] ?? 0);
+    this.noteChange(rows.groups[row] ?? 0);
     for (let place = 0; place < this.fields.length; place++) {
       const name = this.fields[place] ?? '';
       const column = fieldOf(rows, name);

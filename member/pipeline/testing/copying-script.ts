@@ -6,7 +6,8 @@ import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { tagsAt, timeAt } from '../engine/rows.ts';
-import type { CopyableRun, LiveTask } from '../live-task.ts';
+import type { AttachedRun, CopyableRun, LiveTask } from '../live-task.ts';
+import type { KeptState } from '../memory/kept-state.ts';
 import type { PipelineRun, RunWatch } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
 
@@ -17,22 +18,46 @@ export interface ScriptResult {
 
 export class CopyingScript {
   readonly world = new FakeWorld();
-  readonly run: PipelineRun;
+  run: PipelineRun;
+  /** The task's memory. */
+  readonly saved = new Map<string, JsonValue>();
+  private readonly nodes: string;
+  private edits = 0;
+  private kept: KeptState | undefined;
+  private attached: AttachedRun | undefined;
   private copyable: CopyableRun | undefined;
   private readonly parser = new LineProtocolParser();
   private readonly results: ScriptResult[] = [];
 
   /** `nodes` can use `data`, which is grouped by `h`. They get an alert that never fires. */
   constructor(nodes: string, isResumed = false) {
+    this.nodes = nodes;
+    if (isResumed) this.saved.set('nodes', []);
+    this.run = this.start();
+  }
+
+  /** An edit that concerns none of the nodes. */
+  edit(): void {
+    this.run.close();
+    this.edits++;
+    this.run = this.start();
+  }
+
+  noteGap(): void {
+    present(this.attached, 'an attached run').noteGap();
+  }
+
+  private start(): PipelineRun {
     const defined = definePipeline(`var data = stream|from().measurement('m').groupBy('h')
-${nodes}|log()|alert().crit(lambda: FALSE)`);
+${this.nodes}|log()|alert().crit(lambda: FALSE)
+// Edit ${this.edits}`);
     if (!defined.ok) throw new Error(defined.error.message);
 
-    const environment = { ...this.world.environment('task'), live: this.fakeMember(isResumed) };
+    const environment = { ...this.world.environment('task'), live: this.fakeMember() };
     const watch: RunWatch = { rows: this.noteRows, batch: () => undefined };
     const started = defined.value.start(environment, { dbrps: [{ db: 'db', rp: 'rp' }], watch });
     if (!started.ok) throw new Error(started.error);
-    this.run = started.value;
+    return started.value;
   }
 
   get copy(): CopyableRun {
@@ -69,12 +94,22 @@ ${nodes}|log()|alert().crit(lambda: FALSE)`);
     }
   };
 
-  private fakeMember(isResumed: boolean): LiveTask {
-    const rows = new Map<string, JsonValue>(isResumed ? [['nodes', []]] : []);
+  private fakeMember(): LiveTask {
+    const set = (key: string, row: JsonValue | null): void => {
+      if (row === null) this.saved.delete(key);
+      else this.saved.set(key, row);
+    };
+
     const used: Partial<LiveTask> = {
-      memory: { rows: () => rows, set: ignore, commit: ignore },
-      takeState: ignore,
-      attach: () => ignore,
+      memory: { rows: () => this.saved, set, commit: ignore },
+      keepState: (kept) => {
+        this.kept = kept;
+      },
+      takeState: () => this.kept,
+      attach: (run) => {
+        this.attached = run;
+        return ignore;
+      },
       attachCopy: (run) => {
         this.copyable = run;
         return ignore;

@@ -72,7 +72,7 @@ function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRe
 function endRecord(run: CopiedRun, leftOut: number): EndRecord {
   const nowMs = run.clock.monotonicMs();
   const nodes = run.nodes.map(({ machine, filling }) => ({
-    missedAt: encodeCell(machine instanceof JoinMachine ? machine.missedAt : null),
+    missed: machine instanceof JoinMachine ? machine.saveMissed().map(encodeCell) : [],
     filling: filling?.saveWhole(nowMs, run.hasMissedNothing()).map(encodeCell) ?? [],
   }));
   return { kind: 'end', ageMs: nowMs - run.ages.unbrokenSinceMs, leftOut, nodes };

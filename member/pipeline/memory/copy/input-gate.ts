@@ -31,7 +31,7 @@ export class InputGate {
   private counts = new Uint32Array(0);
   private previousCounts = new Uint32Array(0);
   private late = new Uint8Array(0);
-  private readonly seams = new Map<number, Seam>();
+  private seams = new Map<number, Seam>();
   private seamsEndMs: Millis = 0;
 
   constructor(entry: Entry, clock: Clock, listener: GateListener) {
@@ -69,6 +69,17 @@ export class InputGate {
   setSeam(group: number, seam: Seam): void {
     this.seams.set(group, seam);
     this.seamsEndMs = this.clock.monotonicMs() + seamsLastMs;
+  }
+
+  /** Goes on where the same gate of the task's last run has stopped. Both runs have the same table of groups. */
+  takeOver(old: InputGate): void {
+    this.newest = old.newest;
+    this.first = old.first;
+    this.counts = old.counts;
+    this.previousCounts = old.previousCounts;
+    this.late = old.late;
+    this.seams = old.seams;
+    this.seamsEndMs = old.seamsEndMs;
   }
 
   /** After a gap, the positions no longer match those of other members. */

@@ -13,15 +13,18 @@ const mostWhileWaiting = 200;
 const mostWhileTaking = 20_000;
 
 export class Journal {
-  isTaking = false;
+  /** An overloaded member may never get a copy. So a journal that is full before the first pass is `paused` until then. */
+  phase: 'waiting' | 'paused' | 'taking' | 'between passes' = 'waiting';
   private readonly byGroup = new Map<number, JournalEntry[]>();
   private size = 0;
 
   add(group: number, entry: JournalEntry): void {
-    if (this.size >= (this.isTaking ? mostWhileTaking : mostWhileWaiting)) {
+    if (this.size >= (this.phase === 'taking' ? mostWhileTaking : mostWhileWaiting)) {
       this.byGroup.clear();
       this.size = 0;
+      if (this.phase === 'waiting') this.phase = 'paused';
     }
+    if (this.phase === 'paused') return;
 
     remembered(this.byGroup, group, (): JournalEntry[] => []).push(entry);
     this.size++;

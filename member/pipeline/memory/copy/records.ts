@@ -51,7 +51,7 @@ export interface EndRecord {
   readonly ageMs: number;
   /** How many groups were too large to be given. */
   readonly leftOut: number;
-  readonly nodes: readonly { readonly missedAt: JsonCell; readonly filling: Cells }[];
+  readonly nodes: readonly { readonly missed: Cells; readonly filling: Cells }[];
 }
 
 export type CopyRecord = StartRecord | PointsRecord | GroupRecord | EndRecord;
@@ -78,7 +78,7 @@ const copyRecord = oneOf({
     nodes: list(shape({ values: cells, filling: cells })),
     marks: list(cells),
   }),
-  end: shape({ ageMs: number, leftOut: count, nodes: list(shape({ missedAt: cell, filling: cells })) }),
+  end: shape({ ageMs: number, leftOut: count, nodes: list(shape({ missed: cells, filling: cells })) }),
 });
 
 const isCopyRecord = (value: unknown): value is CopyRecord => copyRecord(value, 'record') === null;

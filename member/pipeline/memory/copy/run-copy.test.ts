@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { textHash } from '../../../alerts/model/murmur3.ts';
 import { randomBelow, seededRandom } from '../../../base/random.ts';
 import { CopyingScript } from '../../testing/copying-script.ts';
@@ -130,6 +130,35 @@ test('a backlog that comes after the copy does not count twice', () => {
   expect(taker.write(point(22))).toEqual(giver.write(point(22)));
 });
 
+describe.each(['giver', 'taker'] as const)('an edit on the %s', (edited) => {
+  test.each([pipelines[0], `data|cumulativeSum('v')`, `data|stateCount(lambda: TRUE)`])(
+    'makes a taker that is behind count nothing twice: %s',
+    (nodes) => {
+      const { giver, taker } = openPair(nodes);
+      const ahead = `${point(21)}\n${point(22)}`;
+      giver.write(ahead);
+
+      if (edited === 'giver') giver.edit();
+      expect(taker.copy.take(giver.copy.give([], Infinity).next().value, Infinity)).toBe('complete');
+      if (edited === 'taker') taker.edit();
+
+      taker.write(ahead);
+      for (const step of [23, 24]) expect(texts(taker.write(point(step)))).toEqual(texts(giver.write(point(step))));
+    },
+  );
+});
+
+test('a busy taker keeps no points until a copy begins, and takes none that leaves a hole', () => {
+  const { giver, taker, page } = openPair(`data|cumulativeSum('v')`);
+  const lines = Array.from({ length: 300 }, (_, index) => point(21 + index)).join('\n');
+  for (const run of [giver, taker]) run.write(lines);
+  expect(taker.copy).toHaveProperty('isRecording', false);
+
+  expect(taker.copy.take(page, Infinity)).toBe('incomplete');
+  expect(taker.copy.take(giver.copy.give([], Infinity).next().value, Infinity)).toBe('complete');
+  expect(taker.write(point(321))).toEqual(giver.write(point(321)));
+});
+
 test.each([-3, 3])('points that the taker has dated %i ms apart leave it cold', (offsetMs) => {
   const { giver, taker, page } = openPair(`data|movingAverage('v', 5)`, offsetMs);
   taker.copy.take(page, Infinity);
@@ -199,19 +228,19 @@ test('the keys and the format are those of the last release', () => {
   });
   expect(copies).toMatchInlineSnapshot(`
     [
-      "84c682edc35a4613 d0ad9ab3a9c1b322",
-      "0c7a450d693ff500 4bc9ef16cef0a9bd",
-      "e3e26f1835baffd4 1ce86a670878b3ca",
-      "730b85615e6743ff 9283f80c99cd7d60",
-      "989966370ee8fd8a 763e894020116f54",
-      "b8661d2515672738 c9d877cd35a3a24e",
-      "2df5853bd1614752 f38e22ff4110e52c",
-      "cffa6b3c4f861364 f5c3e573e9600a51",
-      "b46fa4e6ed0646ac a5b346293b97023c",
-      "d0851f8a865f9d16 204bf87417b7e596",
-      "8c6572c929bef196 960a059313a0c915",
-      "2e27077b56342f5a ba1e084c00a3c442",
-      "0f7d03d4bec4fe40 1212f06b9077ad63",
+      "84c682edc35a4613 63682c661a7c068f",
+      "0c7a450d693ff500 9e1012e67728b915",
+      "e3e26f1835baffd4 7d58d11513227044",
+      "730b85615e6743ff ebce243b07491a84",
+      "989966370ee8fd8a 4c49002635fce2a2",
+      "b8661d2515672738 98201303aab03ef8",
+      "2df5853bd1614752 67826fefc2b23030",
+      "cffa6b3c4f861364 b245b6b295f8e91e",
+      "b46fa4e6ed0646ac c8858b114b3c5c01",
+      "d0851f8a865f9d16 d53b310827c57181",
+      "8c6572c929bef196 aef4242eca402f47",
+      "2e27077b56342f5a fefe215b2b83c867",
+      "0f7d03d4bec4fe40 e9629f5e6414b8a6",
     ]
   `);
 });

@@ -1,5 +1,6 @@
 /** A run's side of the copies between members (rule D49): it gives its state in pages, or takes that of an older run. */
 import type { Millis } from '../../../base/deadline.ts';
+import { grouped } from '../../../base/grouped.ts';
 import { allow } from '../../../base/work.ts';
 import { wholeHash } from '../../graph/parameters.ts';
 import { ancestorsOf } from '../../graph/walk.ts';
@@ -51,6 +52,19 @@ export class RunCopy implements CopyableRun, GateListener {
     const longestLead = Math.max(0, ...this.shiftedJoins.map(({ leadSeconds }) => leadSeconds));
     const longestFilling = Math.max(...nodes.map(({ filling }) => filling?.limitSeconds ?? 0));
     this.fullAfterMs = 1000 * (longestLead + longestFilling);
+  }
+
+  /** After an edit, the unchanged nodes still hold the same points, which may be ahead of this member's own. */
+  takeOverGates(old: RunCopy): void {
+    const oldGates = grouped(old.run.gates, (gate) => old.nameGate(gate));
+
+    for (const [name, gates] of grouped(this.run.gates, (gate) => this.nameGate(gate))) {
+      for (const [index, oldGate] of oldGates.get(name)?.entries() ?? []) gates[index]?.takeOver(oldGate);
+    }
+  }
+
+  private nameGate({ entry }: InputGate): string {
+    return [this.run.nodes[entry.nodeIndex]?.hash, entry.edge.source].join();
   }
 
   get isWhole(): boolean {
@@ -138,7 +152,7 @@ export class RunCopy implements CopyableRun, GateListener {
   }
 
   get isRecording(): boolean {
-    return this.taking !== undefined;
+    return this.taking?.isRecording === true;
   }
 
   record(gate: InputGate, group: number, arrival: Arrival): void {

@@ -38,6 +38,10 @@ export class TakenCopy {
     this.barriers = run.machines.filter((machine) => machine instanceof BarrierMachine);
   }
 
+  get isRecording(): boolean {
+    return this.journal.phase !== 'paused';
+  }
+
   record(gate: InputGate, group: number, arrival: Arrival): void {
     if (!this.taken.has(group)) this.journal.add(group, { gate, arrival });
   }
@@ -62,7 +66,7 @@ export class TakenCopy {
   }
 
   private takeStart({ shared }: StartRecord): TakeResult {
-    this.journal.isTaking = true;
+    this.journal.phase = 'taking';
     this.points = this.noPoints();
 
     const installs = this.run.nodes.flatMap(({ past }, index) =>
@@ -123,9 +127,10 @@ export class TakenCopy {
   private takeEnd(record: EndRecord): TakeResult {
     const { nodes, clock, ages, warmUp, groups } = this.run;
     const fillings = this.readFillings(record, savedLengths.whole);
-    if (fillings === undefined || record.leftOut > 0) return 'refused';
+    const missed = record.nodes.map((node) => readNumbers(node.missed, node.missed.length));
+    if (fillings === undefined || missed.includes(undefined) || record.leftOut > 0) return 'refused';
 
-    this.journal.isTaking = false;
+    this.journal.phase = 'between passes';
     this.missing = [...groups.all()].filter(({ number }) => this.isMissing(number)).map(({ id }) => id);
     if (this.missing.length > 0) return 'incomplete';
 
@@ -133,8 +138,7 @@ export class TakenCopy {
     for (const alert of this.alerts) alert.keepCold();
     for (const [index, { machine, filling }] of nodes.entries()) {
       filling?.loadWhole(nowMs, fillings[index] ?? []);
-      const missedAt = decodeCell(record.nodes[index]?.missedAt ?? null);
-      if (machine instanceof JoinMachine && typeof missedAt === 'number') machine.missedAt = missedAt;
+      if (machine instanceof JoinMachine) machine.loadMissed(missed[index] ?? []);
     }
 
     ages.unbrokenSinceMs = nowMs - record.ageMs;
