@@ -2,7 +2,7 @@
  * Runs the examples in the guides that need a lab, a member or an InfluxDB. The commands and their expected output come
  * from the pages. `.tools/docs/examples.test.ts` runs the examples that need none of these.
  */
-import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { aConnection } from '../electron/contract/testing/states.ts';
@@ -15,7 +15,7 @@ import { GuideShell } from './fixtures/guide-shell.ts';
 import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
 import { followSetUp, hasPrometheus } from './fixtures/three-servers.ts';
-import { membersOf } from './fixtures/running-lab.ts';
+import { inboxOf, membersOf } from './fixtures/running-lab.ts';
 
 const test = base.extend<{
   readonly shell: GuideShell;
@@ -103,9 +103,9 @@ test('the guide about integration tests prints what it shows', async ({ shell })
   await shell.prepare('kapacitor-lab inbox wait level=OK --timeout 0s --lab ci; test $? = 1');
 });
 
-test('the guides about changing a cluster print what they show', async ({ shell }) => {
+test('rollout.md prints what it shows', async ({ shell }) => {
   test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
-  const [first = '', second = ''] = await startLab(shell, 'prod', 'spawn');
+  const [first = ''] = await startLab(shell, 'prod', 'spawn');
   const connection = aConnection({ name: 'prod-eu', urls: [first], isReadOnly: false, isProduction: false });
   writeFileSync(join(shell.home, 'connections.json'), JSON.stringify({ version: 1, connections: [connection] }));
   const editCopy = async (): Promise<void> => {
@@ -118,11 +118,27 @@ test('the guides about changing a cluster print what they show', async ({ shell 
     replace: { '--to prod-eu': '--to prod-eu --pause 0s' },
     ignore: /^On .*, the health of cpu_high is unknown.*\n/gm,
   });
+});
 
-  await deployRules(shell, first);
-  await editTask(second, 'disk_full', 'warn = 85.0', 'warn = 50.0');
-  // The members need a few seconds to notice that they differ.
-  await shell.play('deploy.md', { replace: { 'http://127.0.0.1:19101': first }, ignore: /^Warning from .*\n/gm });
+test('deploy.md prints what it shows', async ({ shell }) => {
+  const [api = ''] = await startLab(shell, 'staging');
+  shell.variables['KAPACITOR_URL'] = api;
+  shell.variables['ALERT_URL'] = `${await inboxOf(shell.home)}/t/infra`;
+
+  const inProject = 'cd alert-rules &&';
+  const git = 'git -c user.name=Reader -c user.email=reader@example.com';
+  await shell.prepare('kapacitor-lab init alert-rules');
+  await shell.prepare(`${inProject} git init -b main && git add . && ${git} commit -m "Add alert rules"`);
+  await shell.prepare(`${inProject} kapacitor-lab apply . --env staging --pause 0s --yes`);
+
+  const script = join(shell.home, 'alert-rules/tasks/disk_full.tick');
+  writeFileSync(script, readFileSync(script, 'utf8').replace('var warn = 85.0', 'var warn = 80.0'));
+
+  // A sample host may report no disk during so short a pause.
+  await shell.play('deploy.md', {
+    replace: { 'kapacitor-lab ': `${inProject} echo yes | kapacitor-lab `, 'git ': `${inProject} ${git} ` },
+    ignore: /^Warning from .*\n|On \S+, the health of disk_full is unknown.*\n/gm,
+  });
 });
 
 test('the guides about one member print what they show', async ({ shell, member }) => {
@@ -159,6 +175,7 @@ test('alerts.md prints what it shows', async ({ shell, member }) => {
   await shell.prepare(`kapacitor define ping -tick ${sample}/script.tick && kapacitor enable ping`);
   await shell.prepare(`sed s/30s/2s/ ${sample}/group.yaml > group.yaml && kapacitor define-topic-handler group.yaml`);
   await shell.prepare(write(`@${sample}/data.lp`));
+  await shell.play('../reference/delivery.md');
   await shell.play('alerts.md');
 });
 

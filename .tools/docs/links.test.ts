@@ -97,6 +97,7 @@ test.each([
   'reference/configuration.md',
   'reference/handlers.md',
   'reference/nodes.md',
+  'reference/scenario-files.md#actions',
 ])('%s, to which a release points, still exists', (place) => {
   const [file, anchor] = place.split('#');
   expect(pages).toContain(`resources/docs/${file}`);

@@ -111,6 +111,55 @@ test('a lab, for the manual', async ({ fresh }) => {
   await takeForManual(page, 'rule');
 });
 
+test('the everyday screens, for the manual', async ({ fresh }) => {
+  const page = await smallDarkWindow(fresh);
+  await new FirstStart(page).startLab();
+  const lab = new LabWindow(page, home);
+  await fillDisk(lab);
+
+  await lab.goTo('Scenarios');
+  await takeForManual(page, 'course');
+
+  await page.setViewportSize({ ...manualSize, height: 720 });
+  await raiseDelay(lab);
+  await takeForManual(page, 'configuration');
+  await page.getByRole('button', { name: 'Discard' }).click();
+
+  await page.setViewportSize({ ...manualSize, height: 560 });
+  await lab.goTo('Tasks');
+  await expect(lab.tasks.task('disk_full')).toBeVisible();
+  await takeForManual(page, 'task-list');
+
+  await lab.goTo('Topics and handlers');
+  await expect(page.getByRole('main')).toContainText('Nothing waiting');
+  await takeForManual(page, 'topics');
+
+  await page.setViewportSize(manualSize);
+  await lab.goTo('Topology');
+  await typeInTerminals(lab);
+  await takeForManual(page, 'terminals');
+});
+
+/** Adds two ready-made rules, and waits for the alert of `disk_full`. */
+async function fillDisk(lab: LabWindow): Promise<void> {
+  await labCommand(lab.home, 'fault', 'incident', 'web-05', 'swap_full');
+  await labCommand(lab.home, 'fault', 'incident', 'web-03', 'disk_full');
+  await labCommand(lab.home, 'inbox', 'wait', 'id=disk_full:*', 'level=CRITICAL', '--timeout', '90s');
+}
+
+/** Edits an option of the whole cluster, without saving it. */
+async function raiseDelay(lab: LabWindow): Promise<void> {
+  const { page } = lab;
+  await lab.goTo('Configuration');
+
+  const editor = page.getByRole('textbox', { name: /^kapacitor.conf of / });
+  await editor.locator('.cm-line').filter({ hasText: 'delay-per-member' }).first().click();
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Shift+End');
+  await page.keyboard.insertText('delay-per-member = "5s"');
+  await expect(page.getByRole('button', { name: /^Save on all/ })).toBeEnabled();
+}
+
 /** Writes a quarter of an hour with one slow spell, and fills in a rule for it. */
 async function ruleForShop(lab: LabWindow): Promise<void> {
   const { page } = lab;
@@ -254,7 +303,8 @@ async function picturesOf(lab: LabWindow): Promise<void> {
   await takeBoth(page, 'commands');
   await lab.openDock('Logs');
   await takeBoth(page, 'logs');
-  await terminals(lab);
+  await typeInTerminals(lab);
+  await takeBoth(page, 'terminals');
   await lab.openDock('Timeline');
   await openTakeover(lab);
   await takeBoth(page, 'alerts');
@@ -325,12 +375,11 @@ async function closeIfOpen(page: Page, name: string): Promise<void> {
   if (await button.isVisible()) await button.click();
 }
 
-async function terminals(lab: LabWindow): Promise<void> {
+async function typeInTerminals(lab: LabWindow): Promise<void> {
   await lab.openDock('Terminals');
   for (const name of ['kapacitor-1', 'kapacitor-2', 'kapacitor-3']) await lab.terminals.expectPrompt(name);
   await lab.terminals.say('kapacitor-2', 'kapacitor list topics');
   await lab.terminals.say('kapacitor-2', 'echo $KAPACITOR_URL');
   await lab.terminals.say('kapacitor-3', 'kapacitor list topic-handlers');
   await lab.terminals.say('kapacitor-1', 'kapacitorctl member list');
-  await takeBoth(lab.page, 'terminals');
 }

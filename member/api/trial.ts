@@ -1,4 +1,4 @@
-/** What the program that tries a plan's changes on recent data is given, and what it answers (deploy.md#the-trial). */
+/** What the program that tries a plan's changes on recent data is given, and what it answers (deployment.md#the-trial). */
 import { z } from 'zod';
 import { backtestJob, scriptVersion, type BacktestJob, type ScriptVersion } from './backtest.ts';
 import type { ProjectSilence } from './project.ts';

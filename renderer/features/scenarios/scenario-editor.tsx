@@ -68,7 +68,7 @@ export default function ScenarioEditor({
         }
         actions={
           <>
-            <Button look="ghost" icon={BookOpen} onClick={() => openManual('guides/scenarios.md#actions')}>
+            <Button look="ghost" icon={BookOpen} onClick={() => openManual('reference/scenario-files.md#actions')}>
               Actions and conditions
             </Button>
             <Button icon={Download} onClick={() => download(`${name}.yml`, text)}>
