@@ -103,6 +103,18 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(bench.told().slice(3).sort()).toEqual(['failing=OK', 'gone=OK']);
   });
 
+  test('after a handler was deleted, the remaining one gets the next change once', async () => {
+    const bench = await TaskBench.open(count, { t: threshold });
+    const { handlers } = bench.cluster.member(0);
+    await bench.write(0, { a: 9 });
+    await bench.cluster.finish(handlers.create({ ...handlers.list('alerts')[0], id: 'second' }));
+    await bench.write(1, { a: 1 });
+    await bench.cluster.finish(handlers.delete('alerts', 'second'));
+    await bench.write(2, { a: 9 });
+    await bench.wait(5_000);
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=OK', 'a=CRITICAL']);
+  });
+
   test('the handlers of a deleted topic get its next events', async () => {
     const bench = await TaskBench.open(count, { t: threshold });
     await bench.write(0, { a: 9 });

@@ -8,7 +8,7 @@ import { record } from '../history/event-notes.ts';
 import { eventRef } from '../model/event-key.ts';
 import { movesHeadUnchanged } from '../model/publication.ts';
 import { registerOf, type Register } from '../model/register.ts';
-import { joinSends, noSends, type OwnSend } from '../model/sends.ts';
+import { joinSends, noSends, type OwnSend, type Sends } from '../model/sends.ts';
 import { sourceForPeers } from '../older-members.ts';
 import { countEvent } from '../peers/batching.ts';
 import { tell } from '../peers/queues.ts';
@@ -27,6 +27,7 @@ import { isSteady, noteHeadway } from './headway.ts';
 import { noteLate } from './missed-changes.ts';
 import { happenedMs, hasEarlier, isLateForAny, removePending } from './pending.ts';
 import { shownAlert, withdrawAnnounced } from './seen.ts';
+import { sendsToOthers } from './sends.ts';
 import type { OwnershipState, Pending } from './state.ts';
 
 /** Called when this member starts to send an event, or finds that no handler wants it. */
@@ -115,9 +116,17 @@ function registerFor(state: OwnershipState, pending: Pending, ownSend: OwnSend |
     confirmedMs: pending.confirmedMs ?? (last?.level === publication.level ? last.confirmedMs : null),
     origin: originOf(state, publication, pending.trail),
     followers: followersOf(state, pending),
-    sends,
+    sends: joinSends(sends, sendsToDeletedHandlers(state, pending)),
     ownSend,
   });
+}
+
+/** No delivery lists these. This member would take them for overtaken, and send the event twice (rule D31). */
+function sendsToDeletedHandlers(state: OwnershipState, { publication, source, deliveries }: Pending): Sends {
+  const earlier = findHead(state, publication.topic, publication.event, source)?.ownSend ?? null;
+  if (earlier === null || deliveries.length === 0) return noSends;
+
+  return sendsToOthers(deliveries, earlier.sends);
 }
 
 /** Unless the topic was deleted since, the event counts as arriving after the one that the topic shows. */

@@ -21,8 +21,15 @@ export function hasSent(member: MemberId, delivery: Delivery): boolean {
 }
 
 export function sendsTo({ line }: Delivery, sends: Sends): Sends {
-  return filterSends(sends, (key) => key.slice(key.indexOf(' ') + 1) === line.queue.spec.id);
+  return filterSends(sends, (key) => handlerId(key) === line.queue.spec.id);
 }
+
+/** The sends to handlers that have none of these deliveries. */
+export function sendsToOthers(deliveries: readonly Delivery[], sends: Sends): Sends {
+  return filterSends(sends, (key) => deliveries.every(({ line }) => line.queue.spec.id !== handlerId(key)));
+}
+
+const handlerId = (key: string): string => key.slice(key.indexOf(' ') + 1);
 
 /** The sends of this delivery's own event, without those of earlier events. */
 export function sendsOfEvent({ publication }: Delivery, sends: Sends): Sends {
