@@ -31,10 +31,10 @@ test('the young generation stops growing at 16 MiB', () => {
 });
 
 test.each([
-  ['a small heap with garbage', 30e6, 50e6, 6_000, 1],
+  ['a small heap with garbage', 30e6, 50e6, 11_000, 1],
   ['one that was just collected', 30e6, 50e6, 1_000, 0],
-  ['one with little garbage', 30e6, 40e6, 6_000, 0],
-  ['a large heap', 300e6, 350e6, 6_000, 0],
+  ['one with little garbage', 30e6, 40e6, 11_000, 0],
+  ['a large heap', 300e6, 350e6, 11_000, 0],
 ])('the trigger for %s', (_name, liveBytes, usedBytes, pauseMs, trigger) => {
   expect(collectionFlag({ liveBytes, usedBytes, pauseMs })).toBe(`--incremental-marking-hard-trigger=${trigger}`);
 });

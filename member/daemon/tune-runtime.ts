@@ -48,7 +48,7 @@ export function youngGrowthFlag(capacityBytes: number): string {
 
 const smallGarbageBytes = 16e6;
 /** Collecting a small heap this often costs about 1% of a core. */
-const shortestPauseMs = 5_000;
+const shortestPauseMs = 10_000;
 
 /** What the last full collection has left, and what has happened since. */
 interface OldGeneration {
