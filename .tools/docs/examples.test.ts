@@ -58,7 +58,7 @@ test('the script in check.md gets the warning that is printed', () => {
 
 test('the template and the task in projects.md have no findings', () => {
   expect(checked(exampleOf('projects.md').folder)).toEqual([
-    { file: 'tasks/mem_high.yaml', findings: [] },
+    { file: 'tasks/swap_high.yaml', findings: [] },
     { file: 'templates/used_percent.tick', findings: [] },
   ]);
 });
