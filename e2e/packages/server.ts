@@ -21,9 +21,9 @@ const defineTask = `
   kapacitor define own -tick own.tick -dbrp telegraf.autogen
   kapacitor enable own`;
 
-/** What the guide says for systems without apt. */
+/** What the manual says for systems without apt. */
 function installArchive(debian: Debian): void {
-  const guide = readFileSync(join(root, 'resources/docs/guides/operating.md'), 'utf8');
+  const guide = readFileSync(join(root, 'resources/docs/reference/servers.md'), 'utf8');
   const [steps = 'false'] = /(?<=## Without apt\n[^]*?\n\n)( {4}.*\n)+/.exec(guide) ?? [];
   debian.run(`
     dpkg-deb --extract ${deb} unpacked

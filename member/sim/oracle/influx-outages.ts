@@ -33,7 +33,7 @@ function withShortOutages(dice: Dice, plan: Plan): Plan {
   });
 
   // An action would find another level than on the standalone member, whose run is not late.
-  // A cleared alert would return late too ("Late" in reliability.md), which looks like a false OK.
+  // A cleared alert would return late too ("Late" in rare-cases.md), which looks like a false OK.
   const isRunLate = (second: number): boolean =>
     [firstDue, secondDue].some((due) => due <= second && second < due + 12);
   const actions = new Map([...plan.actions].filter(([second, { kind }]) => !isRunLate(second) && kind !== 'clear'));
@@ -50,7 +50,7 @@ function withLongOutage(dice: Dice, plan: Plan): Plan {
   const to = secondDue + dice.between(1, 12);
   const outage = { members: plan.members, from, to, flushedAt: to + dice.between(5, 15) };
 
-  // That range is skipped, so its changes are lost ("Lost" in reliability.md), and a cleared alert returns a run later.
+  // That range is skipped, so its changes are lost ("Lost" in rare-cases.md), and a cleared alert returns a run later.
   const tasks = plan.tasks.filter((task) => task !== 'slow');
   const actions = new Map([...plan.actions].filter(([, { kind }]) => kind !== 'clear'));
   return { ...plan, tasks, actions, influxOutages: [outage] };
