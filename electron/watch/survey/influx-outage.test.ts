@@ -13,6 +13,7 @@ test.each([
   ['points still arrive', [{}, { ...failing, points: 9 }], false],
   ['another query is answered', [{}, { errors: 2 }], false],
   ['the queries have never worked', [{ emitted: 0 }, { ...failing, emitted: 0 }], false],
+  ['the queries had only empty answers', [{ emitted: 0 }, { emitted: 0 }, { ...failing, emitted: 0 }], true],
   ['the errors are old', [failing, failing], false],
   ['answers have come back', [{}, failing, { ...failing, emitted: 9 }], false],
 ])('judges whether InfluxDB is down when %s', (_name, readings, seemsDown) => {

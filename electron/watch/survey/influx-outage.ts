@@ -19,6 +19,8 @@ export class InfluxOutage {
   #inputs: ReadonlyMap<string, Input> = new Map();
   /** The inputs that have had an error since data last came. */
   readonly #failed = new Set<string>();
+  /** For each input, since when it has had no error, and the longest such span. */
+  #calm: ReadonlyMap<string, { readonly since: number; readonly longestMs: number }> = new Map();
   #dataAt = 0;
   #readAt = 0;
 
@@ -27,6 +29,7 @@ export class InfluxOutage {
     const before = this.#inputs;
     this.#inputs = listInputs(tasks, findScript);
     this.#readAt = at;
+    this.#measureCalm(before, at);
 
     let hasData = before.size === 0;
     for (const [key, input] of this.#inputs) {
@@ -41,6 +44,15 @@ export class InfluxOutage {
     }
   }
 
+  #measureCalm(before: ReadonlyMap<string, Input>, at: number): void {
+    const spans = Array.from(this.#inputs, ([key, { errors }]) => {
+      const earlier = this.#calm.get(key) ?? { since: at, longestMs: 0 };
+      const since = errors === before.get(key)?.errors ? earlier.since : at;
+      return [key, { since, longestMs: Math.max(earlier.longestMs, at - since) }] as const;
+    });
+    this.#calm = new Map(spans);
+  }
+
   /** Warns if each query that was due since the last data has failed. One that has never worked is no evidence. */
   warnings(): readonly Warning[] {
     const silentMs = this.#readAt - this.#dataAt;
@@ -49,7 +61,9 @@ export class InfluxOutage {
     for (const [key, { received, everyMs }] of this.#inputs) {
       if (everyMs === null) continue;
 
-      if (this.#failed.has(key)) hasStoppedWorking ||= received > 0;
+      // No counter shows an empty answer, so two runs without an error stand for one.
+      const wasAnswered = everyMs > 0 && (this.#calm.get(key)?.longestMs ?? 0) > 2 * everyMs;
+      if (this.#failed.has(key)) hasStoppedWorking ||= received > 0 || wasAnswered;
       else if (everyMs < silentMs) return [];
     }
 
