@@ -15,13 +15,15 @@ export function problemTitle({ code, text, subjects: [name] }: Problem): string 
   return name === 'default' ? 'InfluxDB can’t be reached' : `InfluxDB “${name}” can’t be reached`;
 }
 
-/** The member's whole sentence, without the beginning that only repeats the problem. */
-export function problemEvidence({ text, detail }: Problem): string {
+/** The member's whole sentence, without what only repeats the problem or its remedy. */
+export function problemEvidence({ text, detail, remedy }: Problem): string {
   const summary = text.replace(/( \(on [^()]*\))?\.$/, '');
   const repeatsSummary = detail.toLowerCase().startsWith(summary.toLowerCase());
   if (!repeatsSummary) return detail;
 
   const rest = detail.slice(summary.length).replace(/^[:;,.]?\s*/, '');
+  if (remedy.toLowerCase().includes(rest.toLowerCase())) return '';
+
   // A single task's error stands in brackets, before advice that the remedy has too.
   return /^\((.*)\); [^()]*$/s.exec(rest)?.[1] ?? rest;
 }
