@@ -8,6 +8,8 @@ const surveyedTask = z.object({
   /** The name of a rule that Chronograf has made, or else the ID. */
   name: z.string(),
   findings: taskFindings,
+  /** True if it has had data, but none since the app began to watch. The counters don't say how long ago that was. */
+  isInputUnseen: z.boolean().exactOptional(),
   /** Equal on two servers that have the same script, vars and databases. Empty if they have not been read. */
   digest: z.string(),
   changedAt: z.number(),

@@ -1,4 +1,4 @@
-/** The field `health` of `GET /tasks`, and the request to `POST /cluster/intended`. */
+/** The fields `health` and `receivers` of `GET /tasks`, and the request to `POST /cluster/intended`. */
 import { z } from 'zod';
 import { roles } from '../health/routes/route.ts';
 
@@ -13,6 +13,9 @@ export const taskFindings = z.array(
     topic: z.string().exactOptional(),
   }),
 );
+
+/** A handler that sends a task's alerts. Its options are left out, so every reader may see it. */
+export const reportedReceiver = z.object({ topic: z.string(), handler: z.string(), kind: z.string() });
 
 export const intention = z.strictObject({
   /** The data or the receivers that these tasks lack at present are meant to be missing. */
@@ -30,4 +33,5 @@ export const intention = z.strictObject({
 export const intentionAnswer = z.object({ unknown: z.array(z.string()) });
 
 export type TaskFindings = z.infer<typeof taskFindings>;
+export type ReportedReceiver = z.infer<typeof reportedReceiver>;
 export type Intention = z.infer<typeof intention>;

@@ -50,7 +50,7 @@ export function routesOf(parts: Parts, writes: WriteApi): readonly Route[] {
     ...taskRoutes(
       parts.sharing.api,
       (id) => parts.recordings.replays.running(id),
-      () => new Map(member.status.tasks().map(({ id, findings }) => [id, findings])),
+      () => new Map(member.status.tasks().map((task) => [task.id, task])),
     ),
     intendedRoute((intended) => member.status.accept(intended)),
     ...carriedAlertRoutes(tasks),

@@ -211,6 +211,7 @@ export class Surveyor {
       id,
       name,
       findings: [...findings],
+      ...(executing && record.supply === null && { isInputUnseen: true }),
       digest: digest === '' ? '' : [digest, ...databases.toSorted()].join(),
       changedAt: Math.max(this.#localTime(task.modified), this.#localTime(task['last-enabled'])),
       databases,

@@ -1,7 +1,7 @@
 /** The routes for tasks and templates (http-api.md#tasks). */
 import { z } from 'zod';
 import { fluxTasksPath, tasksPath, templatesPath, taskPath, templatePath, wholeTaskPath } from '../paths.ts';
-import { taskFindings } from '../task-health.ts';
+import { reportedReceiver, taskFindings } from '../task-health.ts';
 import { FieldTable } from './field-table.ts';
 import { change, ignoredBody, listOrNull, read, readItem, type QueryParameters } from './route.ts';
 
@@ -42,6 +42,8 @@ export const taskBody = templateBody.extend({
   'last-errors': z.record(z.string(), z.object({ error: z.string() })).nullish(),
   /** Only lists have it. */
   health: listOrNull(taskFindings.element),
+  /** Only lists have it, and only after 0.8.0. Null while the task is not running. */
+  receivers: z.array(reportedReceiver).nullish(),
 });
 
 export type TaskBody = z.output<typeof taskBody>;

@@ -80,6 +80,8 @@ test('a limited login sees what is firing and failing, but no key from a script,
     { id: 'a', tags: { error: 'disk' }, delivery: 'failing', failure: { handler: 'h' } },
   ]);
   expect(JSON.parse(await read('read', 'cluster')).warnings).toContainEqual(expect.stringContaining('handler "h"'));
+  const [{ receivers }] = JSON.parse(await read('read', 'tasks?fields=receivers')).tasks;
+  expect(receivers).toEqual([{ topic: 't', handler: 'h', kind: 'post' }]);
   expect(JSON.parse(await read('root', 'users/silence')).permissions).toEqual(['silence']);
 
   const silence = { match: { id: 'a' }, for: '1h', reason: 'work', author: 'ada' };

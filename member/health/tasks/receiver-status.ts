@@ -1,7 +1,7 @@
 /** Turns a task's routes into what the judge needs to know about its receivers. */
 import type { KnownOutline, OutlinedAlert } from '../routes/outline.ts';
 import { bestRole, highestLevel, reachOf, type NodeReach } from '../routes/reach.ts';
-import { isSending, receiverName, type Route, type SendingRoute } from '../routes/route.ts';
+import { isSending, receiverName, roleRank, type Route, type SendingRoute } from '../routes/route.ts';
 import type { CurrentFacts, Receiver, UnheardTopic, UnusableReceiver } from './record.ts';
 
 /** The part of a task's facts that is about its receivers. */
@@ -69,6 +69,16 @@ export function receiverStatus(
 
   const receivers = sending.map((route) => Object.assign({ name: receiverName(route), route }, stateOf(route)));
   return { receivers, reach, unusable, unheard };
+}
+
+/** The last handler on the way to each receiver, once. Pagers come first. Null if the receivers are unknown. */
+export function listSenders(receivers: readonly Receiver[] | null) {
+  if (receivers === null) return null;
+
+  const rank = ({ route }: Receiver): number => roleRank(route.end.destination.role);
+  const steps = receivers.toSorted((a, b) => rank(b) - rank(a)).flatMap(({ route }) => route.via.slice(-1));
+  const byName = new Map(steps.map(({ topic, handler, kind }) => [`${topic}/${handler}`, { topic, handler, kind }]));
+  return [...byName.values()];
 }
 
 /** The best receivers of one node, if none of them can send. */

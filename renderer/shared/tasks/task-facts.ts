@@ -28,6 +28,12 @@ export function factsOf(task: Task): TaskFacts {
   return facts;
 }
 
+/** Whether the login may not see this task's script. */
+export function hasHiddenScript(task: Task): boolean {
+  const { outline } = factsOf(task);
+  return outline.known === 'nothing' && outline.why === 'hidden';
+}
+
 function factsOfTwin({ id, script, vars }: Task): TaskFacts | undefined {
   const twin = last.get(id);
   return twin?.script === script && JSON.stringify(twin.vars) === JSON.stringify(vars) ? known.get(twin) : undefined;

@@ -48,7 +48,7 @@ type Values<Item, Definition, Body> = {
 type TaskDefinition = ReturnType<typeof defineTask>;
 type TemplateDefinition = ReturnType<typeof defineTemplate>;
 
-const taskValues: Values<Task, TaskDefinition, Omit<SentTask, AddedField | 'template-id' | 'health'>> = {
+const taskValues: Values<Task, TaskDefinition, Omit<SentTask, AddedField | 'template-id' | 'health' | 'receivers'>> = {
   link: ({ id }) => selfLink(`/kapacitor/v1/tasks/${id}`),
   id: ({ id }) => id,
   type: ({ type }) => type,

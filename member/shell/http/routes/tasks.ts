@@ -1,6 +1,8 @@
 /** `/tasks` and `/templates` (http-api.md#tasks), and the outputs of a task's `httpOut` nodes. */
 import { err, ok, type Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
+import { listSenders } from '../../../health/tasks/receiver-status.ts';
+import type { JudgedTask } from '../../../health/tasks/task-report.ts';
 import { queryResultJson } from '../../../influx/result-json.ts';
 import type { DotView } from '../../../pipeline/run.ts';
 import { badRequest } from '../../../tasks/api-error.ts';
@@ -32,7 +34,7 @@ const defaults: ViewOptions = { scriptFormat: 'formatted', dotView: 'attributes'
 export type RunningReplay = (id: string) => { readonly task: string; readonly runner: TaskRunner } | undefined;
 
 /** What the judge has found about each task. */
-type HealthOf = () => ReadonlyMap<string, GoJson>;
+type HealthOf = () => ReadonlyMap<string, JudgedTask>;
 
 export function taskRoutes(api: TaskApi, runningReplay: RunningReplay, healthOf: HealthOf): readonly Route[] {
   const [tasks, templates] = [`${basePath}/tasks`, `${basePath}/templates`];
@@ -125,11 +127,14 @@ function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainR
   // A client that asks for `template-id` gets it even if it is empty, so it can tell that this member knows the field.
   const noTemplate = exchange.query.all('fields').length === 0 ? undefined : '';
   let health: ReturnType<HealthOf> | undefined;
+  const judged = ({ id }: Task) => (health ??= healthOf()).get(id);
+
   const valueOf = (task: Task, field: string): GoJson => {
-    if (field === 'health') return (health ??= healthOf()).get(task.id);
+    if (field === 'health') return judged(task)?.findings;
+    if (field === 'receivers') return listSenders(judged(task)?.record.receivers ?? null);
     return field === 'template-id' ? task.templateId || noTemplate : taskField(task, field, options.value, api.view);
   };
-  const known = [...taskFields, 'template-id', 'health'];
+  const known = [...taskFields, 'template-id', 'health', 'receivers'];
   return listPage(exchange, 'tasks', [...usualTaskFields, 'template-id'], inOrder(api.catalog().tasks), valueOf, known);
 }
 

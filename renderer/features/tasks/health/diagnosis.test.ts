@@ -51,3 +51,9 @@ test('a task with handlers in its script pages several times, or depends on one 
   expect(said([well, well], {}, { facts, sharesHandlers: true })).toEqual(['well: No problem found.']);
   expect(said([well], {}, { facts, row, members: ['a'] })).toEqual(['well: No problem found.']);
 });
+
+test('does not call an original’s task well for data from before the app watched', () => {
+  const unverified = { state: 'unverified', cause: 'unverified', text: '' };
+  expect(said([unverified], {}, { isInputUnseen: true })[0]).toMatch(/^unknown: /);
+  expect(said([unverified], {}, { isInputUnseen: false })[0]).toMatch(/^well: /);
+});

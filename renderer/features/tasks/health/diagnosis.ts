@@ -62,6 +62,8 @@ export interface Evidence {
   readonly away: readonly string[];
   /** By member. One that lacks the task, or has not said, is missing. */
   readonly findings: ReadonlyMap<string, TaskFindings>;
+  /** See `SurveyedTask`. */
+  readonly isInputUnseen: boolean;
   /** For InfluxData's servers, the verdict has one note about all handlers in scripts. */
   readonly areOriginals: boolean;
   readonly sharesHandlers?: boolean;
@@ -77,6 +79,8 @@ export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[
     (a, b) => rankOf(a) - rankOf(b),
   );
   if (worst !== undefined) return [worst, ...others];
+  if (isEnabled && evidence.isInputUnseen)
+    return [{ kind: 'unknown', text: 'Health is unknown, because the app has not seen it get data yet.' }];
   return [isEnabled ? { kind: 'well', text: 'No problem found.' } : { kind: 'disabled', text: 'Disabled.' }];
 }
 

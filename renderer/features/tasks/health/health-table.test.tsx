@@ -1,7 +1,10 @@
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { aHost } from '../../../../electron/contract/testing/states.ts';
+import { hiddenText } from '../../../../member/api/hidden.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
+import { FakeApiError } from '../../../testing/fake-api.ts';
+import { aTask } from '../../../testing/fake-tasks.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import '../tasks-screen.tsx';
@@ -38,4 +41,26 @@ test("shows the members' warnings about their differences by name, and says what
     'Owners differ in [smtp] port: one version on kapacitor-1, another on kapacitor-2.',
     expect.stringMatching(/^An older release runs on kapacitor-3, so it is unknown/),
   ]);
+});
+
+test.each([
+  ['tells its receivers', true, 'Slack'],
+  ['is too old for that', false, 'Hidden'],
+])('shows where a hidden script sends, and its health, if the member %s', async (_name, knowsField, sendsTo) => {
+  const { host, pass } = await renderLab('topology', { screen: 'tasks' });
+  const task = {
+    ...aTask('door'),
+    script: `// ${hiddenText}\n`,
+    health: [{ state: 'quiet', cause: 'quiet', text: '' }],
+    receivers: [{ topic: 'ops', handler: 'chat', kind: 'slack' }],
+  };
+  host.options.api['GET /tasks'] = ({ query }) => {
+    if (!knowsField && query.getAll('fields').includes('receivers')) throw new FakeApiError(400, 'unsupported field');
+    return { tasks: [task] };
+  };
+  readAgain();
+  await pass(1_000);
+  await pass(1_000);
+
+  expect(screen.getByText('door').closest('[role=row]').textContent).toMatch(new RegExp(`No input lately.*${sendsTo}`));
 });

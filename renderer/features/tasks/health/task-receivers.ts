@@ -1,12 +1,13 @@
 /** Names the receivers that a task's alerts reach. This module has no side effects. */
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { textOf } from '../../../../member/handlers/json-parts.ts';
 import { inlineSpecs } from '../../../../member/handlers/routes/inline-specs.ts';
 import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes.ts';
 import { topicsIn, type Outline } from '../../../../member/health/routes/outline.ts';
 import { isSending, roleRank } from '../../../../member/health/routes/route.ts';
-import { receiverWords } from '../../../shared/alerts/receiver-words.ts';
+import { kindTitle, receiverWords } from '../../../shared/alerts/receiver-words.ts';
 import { isFormerHandler } from '../form/destination.ts';
 
 export interface TaskReceiver {
@@ -67,6 +68,17 @@ export function findSending(outline: Outline, wiring: Wiring, inbox: string | nu
   if (outline.alerts.length === 0) return { ...found, note: 'Raises no alerts' };
   // The configuration may add a handler to every task.
   return { ...found, note: wiring.services === null ? 'No handler' : 'Nobody' };
+}
+
+/** For a hidden script. A member tells only the kinds of its receivers. */
+export function describeReported(reported: readonly ReportedReceiver[]): Sending {
+  const byKind = new Map<string, TaskReceiver>();
+  for (const { topic, handler: id, kind } of reported) {
+    const title = kindTitle(kind);
+    byKind.set(kind, { handler: { id, topic, kind, options: null, match: '' }, title, name: title });
+  }
+
+  return { receivers: [...byKind.values()], note: byKind.size === 0 ? 'Nobody' : null, former: [], topics: [] };
 }
 
 function describeReceiver(handler: HandlerSpec, inbox: string | null): TaskReceiver {

@@ -1,22 +1,58 @@
 /** What the judge has found about each task: from a member that judges its own, and otherwise from the app's survey. */
 import { useMemo } from 'react';
+import type { Reading } from '../../../../electron/contract/firing.ts';
 import { listTasks } from '../../../../member/api/routes/tasks.ts';
-import { type TaskFindings } from '../../../../member/api/task-health.ts';
+import type { ReportedReceiver, TaskFindings } from '../../../../member/api/task-health.ts';
 import { ok } from '../../../../member/base/result.ts';
-import { SharedSource, useValues } from '../../../shared/api/use-source.ts';
+import { catalogs } from '../../../shared/api/catalog.ts';
+import { SharedSource, usePicked, useValues } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
+import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 
-/** By the task's ID. */
-type Findings = ReadonlyMap<string, TaskFindings>;
+interface TaskReport {
+  readonly id: string;
+  readonly health: TaskFindings;
+  readonly isInputUnseen?: boolean | undefined;
+  readonly receivers?: readonly ReportedReceiver[] | null | undefined;
+}
 
-export const memberFindings = new SharedSource<Findings>({
-  async read({ get }) {
-    const list = await get(listTasks({ fields: ['health'] }));
-    return list.ok ? ok(new Map(list.value.tasks.map(({ id, health }) => [id, health]))) : list;
-  },
-  everyMs: (value) => Math.min(10_000, 2_000 + 12 * (value?.size ?? 0)),
-});
+interface Findings {
+  /** By the task's ID. */
+  readonly tasks: ReadonlyMap<string, TaskReport>;
+  readonly hasReceivers: boolean;
+}
+
+function toFindings(tasks: readonly TaskReport[], hasReceivers = false): Findings {
+  return { tasks: new Map(tasks.map((task) => [task.id, task])), hasReceivers };
+}
+
+async function fetchFindings({ get }: Reading) {
+  const list = await get(listTasks({ fields: ['health'] }));
+  return list.ok ? ok(toFindings(list.value.tasks)) : list;
+}
+
+/** A member of 0.8.0 refuses the field `receivers`, and is not asked for it again. */
+async function fetchWithReceivers(reading: Reading, before: Findings | null) {
+  if (before?.hasReceivers === false) return fetchFindings(reading);
+
+  const list = await reading.get(listTasks({ fields: ['health', 'receivers'] }));
+  if (list.ok) return ok(toFindings(list.value.tasks, true));
+  return before === null && list.error.code === 'refused' ? fetchFindings(reading) : list;
+}
+
+const everyMs = (value: Findings | null): number => Math.min(10_000, 2_000 + 12 * (value?.tasks.size ?? 0));
+const plainFindings = new SharedSource<Findings>({ read: fetchFindings, everyMs });
+const findingsWithReceivers = new SharedSource<Findings>({ read: fetchWithReceivers, everyMs });
+
+/** If the login can't see the scripts, only the members can say where a task sends. */
+export function useFindingsSource(): SharedSource<Findings> {
+  const [areHidden] = usePicked(catalogs, (lives) => {
+    const firstTasks = [...lives.values()].flatMap(({ value }) => value?.tasks[0] ?? []);
+    return [firstTasks.some(hasHiddenScript)];
+  });
+  return areHidden === true ? findingsWithReceivers : plainFindings;
+}
 
 /** The responding members that judge their own tasks. */
 export function useJudging(): readonly string[] {
@@ -28,16 +64,19 @@ export function useJudging(): readonly string[] {
 
 /** By the member's name. One that does not respond is missing. */
 export function useFindings(): ReadonlyMap<string, Findings> {
-  const own = useValues(memberFindings, useJudging());
+  const own = useValues(useFindingsSource(), useJudging());
   const surveyed = useStable(
     useHost((host) => host.members).flatMap(({ name, process, survey }) =>
       process === 'running' && survey?.error === null
-        ? { name, tasks: survey.tasks.map(({ id, findings }) => [id, findings] as const) }
+        ? {
+            name,
+            tasks: survey.tasks.map(({ id, findings, isInputUnseen }) => ({ id, health: findings, isInputUnseen })),
+          }
         : [],
     ),
   );
   return useMemo(
-    () => new Map([...surveyed.map(({ name, tasks }) => [name, new Map(tasks)] as const), ...own]),
+    () => new Map([...surveyed.map(({ name, tasks }) => [name, toFindings(tasks)] as const), ...own]),
     [own, surveyed],
   );
 }

@@ -1,6 +1,7 @@
 /** Gathers what the members say about each task, and diagnoses it. */
 import { useMemo } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
+import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { belongsAt } from '../../../../member/base/placement.ts';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
@@ -17,7 +18,7 @@ import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { taskRows, type TaskRow } from '../task-rows.ts';
 import { diagnose, type Diagnosis } from './diagnosis.ts';
-import { memberFindings, useFindings, useJudging } from './use-findings.ts';
+import { useFindings, useFindingsSource, useJudging } from './use-findings.ts';
 import { isFromChronograf } from '../../../../member/base/rule-name.ts';
 
 export interface HealthRow extends TaskRow {
@@ -32,6 +33,8 @@ export interface HealthRow extends TaskRow {
   readonly worstNode: string | null;
   /** Null if the members don't say which task has raised an alert. */
   readonly firing: readonly Firing[] | null;
+  /** Where the members say that it sends. Only a login that can't see the script asks them. */
+  readonly reportedReceivers: readonly ReportedReceiver[] | null;
 }
 
 export const loadSource = '[load] folder';
@@ -48,7 +51,7 @@ export function useOldestReading(members: readonly string[]): number {
   return oldestOf([
     ...useLives(catalogLists, members).values(),
     ...useLives(taskFigures, members).values(),
-    ...useLives(memberFindings, useJudging()).values(),
+    ...useLives(useFindingsSource(), useJudging()).values(),
     ...useLives(firingLists, useFiring().members).values(),
     ...[...useLives(loadedDefinitions, members).values()].filter(({ value }) => value !== notReported),
   ]);
@@ -92,6 +95,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
       const facts = factsOf(model);
       const own = new Map<string, TaskFigures>();
       for (const [member, all] of figures) for (const one of [all.get(id) ?? []].flat()) own.set(member, one);
+      const reports = [...findings.values()].flatMap(({ tasks }) => tasks.get(id) ?? []);
       const diagnoses = diagnose({
         row,
         facts,
@@ -99,9 +103,10 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
         away,
         findings: new Map(
           [...findings]
-            .map(([member, all]) => [member, all.get(id) ?? []] as const)
+            .map(([member, all]) => [member, all.tasks.get(id)?.health ?? []] as const)
             .filter(([, { length }]) => length > 0),
         ),
+        isInputUnseen: reports.some(({ isInputUnseen }) => isInputUnseen),
         areOriginals,
         sharesHandlers,
         isEditedSinceLoad: owned.get(id)?.some(({ edited }) => edited) === true,
@@ -122,6 +127,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
         errors: worst?.errors ?? null,
         worstNode: worst?.worstNode ?? null,
         firing: firing && (firing.get(id) ?? []),
+        reportedReceivers: reports.find(({ receivers }) => receivers)?.receivers ?? null,
       };
     });
   }, [addresses, alerts, answering, areOriginals, capable, catalogs, figures, findings, loaded, rows, sharesHandlers]);

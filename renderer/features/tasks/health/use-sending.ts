@@ -15,7 +15,7 @@ import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { listEntries } from '../../../shared/services/entries.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { globalKinds } from '../form/receivers.ts';
-import { findSending, type Sending } from './task-receivers.ts';
+import { describeReported, findSending, type Sending } from './task-receivers.ts';
 import type { HealthRow } from './use-health.ts';
 
 interface TopicReading {
@@ -89,14 +89,18 @@ export function useWirings(): Wirings {
   return useValues(memberHandlers, areApart ? answering : answering.slice(0, 1));
 }
 
-export function useSending({ facts, holders, enabledOn }: HealthRow, wirings: Wirings): Sending {
+export function useSending({ facts, holders, enabledOn, reportedReceivers }: HealthRow, wirings: Wirings): Sending {
   const { bridge } = useLab();
   const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
   const member = [...enabledOn, ...holders, ...wirings.keys()].find((name) => wirings.has(name));
   const read = wirings.get(member ?? '');
 
   const { outline } = facts;
-  const sending = useMemo(() => findSending(outline, toWiring(read), inbox), [outline, read, inbox]);
+  const sending = useMemo(
+    () =>
+      reportedReceivers === null ? findSending(outline, toWiring(read), inbox) : describeReported(reportedReceivers),
+    [outline, read, inbox, reportedReceivers],
+  );
 
   const topics = useStable(sending.topics);
   useEffect(() => {
