@@ -25,7 +25,7 @@ interface TopicPaneProps {
 }
 
 export function TopicPane({ block, handlers, events, closeButton }: TopicPaneProps): ReactElement {
-  const { topic, sources, lines } = block;
+  const { topic, sources, hasHiddenSources, lines } = block;
   const canChange = useCanChange();
   const now = useNow(1000);
   const owners = useHost((host) => ownersInWords(topicScene(host, topic, now).owners));
@@ -53,7 +53,8 @@ export function TopicPane({ block, handlers, events, closeButton }: TopicPanePro
         {lines.map((line, index) => line.origin !== 'topic' && <HandlerBacklog key={index} line={line} />)}
         <Section title="Sources">
           {isInlineTopic(topic) && <p className="mb-1 text-ink-2">To change a handler in the script, open its task.</p>}
-          <SourceList sources={sources} />
+          {hasHiddenSources && <p className="mb-1 text-ink-2">This login can’t see which scripts name this topic.</p>}
+          {(!hasHiddenSources || sources?.length !== 0) && <SourceList sources={sources} />}
         </Section>
         {owners !== '' && !areOriginals && <Section title="Owners">{owners}</Section>}
         <Section title="Collected">

@@ -285,9 +285,9 @@ function Owners({ owners }: { readonly owners: readonly string[] }): ReactElemen
   );
 }
 
-function sourcesText({ topic, sources }: TopicBlock): string {
+function sourcesText({ topic, sources, hasHiddenSources }: TopicBlock): string {
   if (isInlineTopic(topic)) return 'in its script';
-  if (sources === null) return '';
+  if (sources === null || hasHiddenSources) return '';
 
   const byKind = grouped(sources, ({ kind }) => kind);
   return Array.from(byKind, ([kind, { length }]) => counted(length, kind)).join(', ') || 'no task yet';

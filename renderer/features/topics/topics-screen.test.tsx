@@ -1,5 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { hiddenText } from '../../../member/api/hidden.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
@@ -51,6 +52,18 @@ test('a handler in a script is listed under the name of its task', async () => {
 
   expect(rowText('door')).toContain('in its script');
   expect(rowText('post-0')).toContain('HTTP POST example.com/door');
+});
+
+test('hidden scripts are not counted, and hidden options are not printed', async () => {
+  const lab = await openTopics('topics');
+  const handler = { id: 'chat', kind: 'slack', match: '', options: { channel: hiddenText } };
+  lab.host.options.api['GET /tasks'] = () => ({ tasks: [{ ...aTask('door'), script: `// ${hiddenText}\n` }] });
+  lab.host.options.api['GET /alerts/topics/cpu-alerts/handlers'] = () => ({ handlers: [handler] });
+  readAgain();
+  await lab.pass(1_500);
+
+  expect(rowText('cpu-alerts')).not.toContain('task');
+  expect(rowText('chat')).toMatch(/^Slack +chat/);
 });
 
 test('when match is edited, then the dots follow at once, and only valid expressions change them', async () => {

@@ -17,7 +17,7 @@ import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
-import { factsOf } from '../../shared/tasks/task-facts.ts';
+import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { backlogRows, getBacklogs, type BacklogReport, type BacklogRow } from './backlogs.ts';
 import { isInlineTopic } from './who-gets-it.ts';
@@ -35,6 +35,8 @@ export interface TopicRow extends TopicOwners {
   readonly events: number | null;
   /** The topic's sources. Null while the tasks or handlers are still loading, unless a source is already known. */
   readonly sources: readonly Source[] | null;
+  /** True if the login can't see the scripts, so that `sources` has only the tasks with a recent alert. */
+  readonly hasHiddenSources: boolean;
   readonly state: TopicHandlers;
   /** The handlers in a script, if this is that script's own topic. */
   readonly inline: readonly HandlerSpec[];
@@ -86,6 +88,7 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
     const collected = countCollected(lists.values());
     const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
     const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
+    const hasHiddenSources = tasks?.some(hasHiddenScript) === true;
     const feeders = listFeeders(handlers);
     const byTopic = grouped(alerts, ({ topic }) => topic);
     const rows = withNames(named, [...feeders.keys(), ...inline.keys(), ...backlogs.map(({ topic }) => topic)]).map(
@@ -103,6 +106,7 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
           name: nameOf(taskOfTopic(topic.topic) ?? topic.topic).toLowerCase(),
           events: isUnchecked(topic, firing) ? null : (collected.get(topic.topic) ?? (isCounted ? 0 : null)),
           sources: isLoading && sources.length === 0 ? null : sources,
+          hasHiddenSources,
           state: states.get(topic.topic) ?? noHandlers,
           inline: inline.get(topic.topic) ?? [],
         };

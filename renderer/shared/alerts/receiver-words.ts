@@ -1,6 +1,7 @@
 /** Says where a handler sends, without its secrets. */
 
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { digests, hiddenText } from '../../../member/api/hidden.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { listOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
@@ -9,7 +10,7 @@ import { listed } from '../../state/selectors/words.ts';
 export interface ReceiverWords {
   /** Such as `Slack`. */
   readonly title: string;
-  /** Such as `#ops`. Empty if the handler leaves that to the configuration. */
+  /** Such as `#ops`. Empty if the handler leaves that to the configuration, or if the login may not see it. */
   readonly target: string;
 }
 
@@ -19,7 +20,10 @@ export function kindTitle(kind: string): string {
 
 export function receiverWords({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): ReceiverWords {
   const title = kind === 'publish' ? 'Publish' : kindTitle(kind);
-  return { title, target: describeTarget(kind, options ?? {}) };
+  const optionsText = JSON.stringify(options ?? {});
+  const isHidden = optionsText.includes(hiddenText) || optionsText.search(digests) >= 0;
+
+  return { title, target: isHidden ? '' : describeTarget(kind, options ?? {}) };
 }
 
 function describeTarget(kind: string, options: JsonObject): string {
