@@ -70,7 +70,10 @@ export function asFormerHandler(handler: HandlerSpec, task: string, taken: reado
 }
 
 export function renamedHandler(handler: HandlerSpec, from: string, to: string): HandlerSpec {
-  return { ...handler, id: handlerIdOf(to), match: handler.match.replaceAll(matchFor(from), matchFor(to)) };
+  const match = handler.match.replace(/taskName\(\)\s*==\s*'([^']*)'/g, (whole, task) =>
+    task === from ? matchFor(to) : whole,
+  );
+  return { ...handler, id: handlerIdOf(to), match };
 }
 
 export function freeName(wanted: string, taken: readonly string[]): string {

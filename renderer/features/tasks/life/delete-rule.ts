@@ -159,13 +159,16 @@ export async function removeRule(
   } = rule;
   const members = targets.members.filter((member) => rule.versions.has(member));
   const ended = alertsToEnd(rule.alerts, choice);
+  let givenUp: readonly RuleAlert[] = [];
 
   if (ended.length > 0) {
     const stopped = await switchTask(cluster, members, id, 'disabled');
     if (stopped.outcome !== 'done') return null;
 
     const state = `${id} is disabled. Once its handler is deleted, the receiver may show the alert as open for good.`;
-    if ((await endAlerts(cluster, ended, handlers, { state, skip: 'Delete anyway' })) === 'stopped') return null;
+    const outcome = await endAlerts(cluster, ended, handlers, { state, skip: 'Delete anyway' });
+    if (outcome === 'stopped') return null;
+    if (outcome === 'skipped') givenUp = ended;
   }
 
   const question = { title: `Could not delete ${id}`, state: 'The task stays there, and so does its handler.' };
@@ -179,10 +182,11 @@ export async function removeRule(
   });
   if (done.length < targets.members.length) return staying('a member still has the task');
 
-  // An alert may have opened while the user was being asked.
+  // An alert may have opened while the user was being asked. A member that hears late of a shared task's stop
+  // may also have raised an ended one again.
   const { alerts, unknown } = await fetchRuleAlerts(cluster, [model], true);
-  const endedKeys = new Set(ended.map(firingKey));
-  const isOpen = alerts.some((alert) => alert.canClear && !endedKeys.has(firingKey(alert)) && !isTakenOver(alert));
+  const givenUpKeys = new Set(givenUp.map(firingKey));
+  const isOpen = alerts.some((alert) => alert.canClear && !givenUpKeys.has(firingKey(alert)) && !isTakenOver(alert));
   if (choice === 'keep' || isOpen) return staying('an alert is still open');
   if (unknown !== null) return staying('it is unknown whether an alert is open');
 

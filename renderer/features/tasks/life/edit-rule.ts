@@ -10,7 +10,15 @@ import type { TaskRow } from '../task-rows.ts';
 import { endEffect, keepEffect } from './delete-rule.ts';
 import { judgeEdit, type LeftBehind, type TaskVersion } from './left-behind.ts';
 import { askAboutAlerts, type AlertsChoice, type AlertsQuestion } from './questions.tsx';
-import { alertsToEnd, clearWords, endAlerts, fetchRuleAlerts, sendOpenAlerts, type RuleAlert } from './rule-alerts.ts';
+import {
+  alertsToEnd,
+  clearWords,
+  endAlerts,
+  fetchRuleAlerts,
+  sendOpenAlerts,
+  type RuleAlert,
+  type RuleAlerts,
+} from './rule-alerts.ts';
 import { findTargets, switchTask, type RuleCluster } from './rule-cluster.ts';
 import {
   deleteHandlers,
@@ -117,24 +125,8 @@ function redirectionWords({ newHandler }: RuleEdit): Words {
 /** Runs before the task is defined, or the handler would miss an alert that fires at once. False if the user gives up. */
 export async function writeDestination(edit: AgreedEdit): Promise<boolean> {
   const { cluster, id, row, choice, redirected, oldHandler } = edit;
-  if (row === undefined || oldHandler === null || !redirected.some(({ canClear }) => canClear))
+  if (row === undefined || oldHandler === null || alertsToEnd(redirected, choice).length === 0)
     return replaceAndHandOver(edit);
-
-  if (choice === 'keep') {
-    const inTopic = await fetchHandlers(cluster, [oldHandler.topic]);
-    if (inTopic === null) return false;
-
-    const isCopy = (handler: HandlerSpec): boolean =>
-      isFormerHandler(handler, id) && isSameReceiver(handler, oldHandler);
-    const former =
-      inTopic.find(isCopy) ??
-      asFormerHandler(
-        oldHandler,
-        id,
-        inTopic.map((handler) => handler.id),
-      );
-    return (await saveHandlers(cluster, onAllMembers(cluster, former))) && replaceAndHandOver(edit);
-  }
 
   // The task pauses, or it would raise the alert again at the old destination.
   const running = row.enabledOn.filter((member) => cluster.answering().includes(member));
@@ -153,14 +145,40 @@ export async function writeDestination(edit: AgreedEdit): Promise<boolean> {
   }
 }
 
+/** Keeps the old destination for the OKs that it may still need. False if the user gives up. */
+async function keepOldDestination(edit: AgreedEdit, { alerts, unknown }: RuleAlerts): Promise<boolean> {
+  const { cluster, id, choice, redirected, oldHandler } = edit;
+  if (oldHandler === null || !isRedirected(edit)) return true;
+
+  // An alert may have opened while the user was being asked.
+  const endedKeys = new Set(alertsToEnd(redirected, choice).map(firingKey));
+  const isOpen = alerts.some(
+    (alert) => alert.canClear && alert.topic === oldHandler.topic && !endedKeys.has(firingKey(alert)),
+  );
+  if (!isOpen && unknown === null) return true;
+
+  const inTopic = await fetchHandlers(cluster, [oldHandler.topic]);
+  if (inTopic === null) return false;
+
+  const copy = inTopic.find((handler) => isFormerHandler(handler, id) && isSameReceiver(handler, oldHandler));
+  const takenIds = inTopic.map((handler) => handler.id);
+  const former = copy ?? asFormerHandler(oldHandler, id, takenIds);
+  const isSaved = await saveHandlers(cluster, onAllMembers(cluster, former));
+
+  if (isSaved && choice !== 'keep')
+    showNote({ title: `The old destination stays as ${former.id}, for the alerts that may still be open there.` });
+  return isSaved;
+}
+
 async function replaceAndHandOver(edit: AgreedEdit): Promise<boolean> {
   const { cluster, id, row, oldHandler, newHandler } = edit;
-  if (newHandler === null)
-    return oldHandler === null || !isRedirected(edit) || deleteHandlers(cluster, onAllMembers(cluster, oldHandler));
-  if (row === undefined) return saveHandlers(cluster, onAllMembers(cluster, newHandler));
+  if (newHandler === null && !isRedirected(edit)) return true;
+  if (row === undefined) return newHandler === null || saveHandlers(cluster, onAllMembers(cluster, newHandler));
 
-  // An alert that opens after this read reaches the new handler by itself.
-  const { alerts } = await fetchRuleAlerts(cluster, [row.model]);
+  const open = await fetchRuleAlerts(cluster, [row.model]);
+  if (!(await keepOldDestination(edit, open))) return false;
+  if (newHandler === null) return oldHandler === null || deleteHandlers(cluster, onAllMembers(cluster, oldHandler));
+
   const inTopic = await fetchHandlers(cluster, [newHandler.topic]);
   if (inTopic === null || !(await saveHandlers(cluster, onAllMembers(cluster, newHandler)))) return false;
 
@@ -173,9 +191,15 @@ async function replaceAndHandOver(edit: AgreedEdit): Promise<boolean> {
   const strandedKeys = new Set(edit.stranded.map(firingKey));
   await sendOpenAlerts(
     cluster,
-    alerts.filter((alert) => !strandedKeys.has(firingKey(alert))),
+    open.alerts.filter((alert) => !strandedKeys.has(firingKey(alert))),
     newHandler,
   );
+  if (open.unknown !== null)
+    showNote({
+      title: 'The new destination may lack alerts that are open.',
+      text: `${open.unknown} Alerts offers Send again.`,
+      tone: 'bad',
+    });
   return true;
 }
 

@@ -7,6 +7,7 @@ import type { SilenceRequest, SilenceView } from '../../../../member/api/silence
 import { ok } from '../../../../member/base/result.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { anyAlert, MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
+import { fedTopics } from '../../../../member/handlers/check/routes.ts';
 import { outlineOfTask } from '../../../../member/tasks/outline-task.ts';
 import { commandWords } from '../../../shared/alerts/silence-command.ts';
 import { contentOf, defineWords } from '../../../shared/tasks/task-changes.ts';
@@ -28,7 +29,7 @@ import {
 import { askAboutAlerts, type AlertsChoice } from './questions.tsx';
 import type { RuleAlert } from './rule-alerts.ts';
 import { onEachMember, type RuleCluster } from './rule-cluster.ts';
-import { deleteHandlers, saveHandlers, saveHandlerWords } from './rule-handlers.ts';
+import { deleteHandlers, fetchHandlers, saveHandlers, saveHandlerWords } from './rule-handlers.ts';
 
 export async function renameRule(cluster: RuleCluster, row: TaskRow, name: string): Promise<void> {
   const saved = await fetchRule(cluster, row, {});
@@ -42,13 +43,16 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, name: strin
   const isTakenOver = (alert: RuleAlert): boolean => strandedBy(alert, [before], [after]) === undefined;
   const rule = { ...saved, alerts: saved.alerts.filter((alert) => !isTakenOver(alert)) };
 
-  const choice = await askAboutRename(cluster, rule, name);
-  if (choice === null) return;
-
-  const { members } = rule.targets;
   const handlers = rule.handlers
     .filter(({ id }) => id === handlerIdOf(row.id))
     .map((handler) => ({ ...renamedHandler(handler, row.id, name), member: handler.member }));
+  const onTheWay = await fetchOnTheWay(cluster, [...handlers, ...rule.otherHandlers]);
+  if (onTheWay === null) return;
+
+  const choice = await askAboutRename(cluster, rule, name, onTheWay);
+  if (choice === null) return;
+
+  const { members } = rule.targets;
   const confirmed = await cluster.confirm(members, [
     ...handlers.map(saveHandlerWords),
     ...silences.map(commandWords),
@@ -59,7 +63,10 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, name: strin
 
   // Both must be there before the new task can fire.
   if (!(await saveHandlers(confirmed, handlers))) return;
-  if (!(await createSilences(confirmed, silences))) return;
+  if (!(await createSilences(confirmed, silences))) {
+    await deleteHandlers(confirmed, handlers);
+    return;
+  }
 
   const state = `${row.id} is unchanged. If you stop here, ${name} stays on the members that have taken it.`;
   const created = await defineVersions(confirmed, rule, members, name, { title: `Could not create ${name}`, state });
@@ -74,13 +81,37 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, name: strin
     showNote({ title: `${name} is saved, but ${row.id} is still there.`, text: 'Delete it to finish.', tone: 'bad' });
 }
 
-async function askAboutRename(cluster: RuleCluster, rule: SavedRule, name: string): Promise<AlertsChoice | null> {
+/** These handlers, and those of all topics to which they pass alerts on. Null if the user gives up. */
+async function fetchOnTheWay(
+  cluster: RuleCluster,
+  first: readonly HandlerSpec[],
+): Promise<readonly HandlerSpec[] | null> {
+  const handlers = [...first];
+  const topics = new Set(first.flatMap(fedTopics));
+
+  // The loop also visits the topics that it adds.
+  for (const topic of topics) {
+    const inTopic = await fetchHandlers(cluster, [topic]);
+    if (inTopic === null) return null;
+
+    handlers.push(...inTopic);
+    for (const next of inTopic.flatMap(fedTopics)) topics.add(next);
+  }
+  return handlers;
+}
+
+async function askAboutRename(
+  cluster: RuleCluster,
+  rule: SavedRule,
+  name: string,
+  onTheWay: readonly HandlerSpec[],
+): Promise<AlertsChoice | null> {
   const { row, alerts, unknown } = rule;
 
   // A match may name the task, or have a pattern that only one of the names fits.
   const selects = ({ match }: HandlerSpec, task: string): boolean =>
     anyAlert.levels.some((level) => new MatchOutcome(match).maySelect({ ...anyAlert, task }, level));
-  const lost = rule.otherHandlers.filter((handler) => selects(handler, row.id) && !selects(handler, name));
+  const lost = onTheWay.filter((handler) => selects(handler, row.id) && !selects(handler, name));
   if (alerts.length === 0 && unknown === null && lost.length === 0) return 'none';
 
   const sentences = [

@@ -1,10 +1,12 @@
 import { act, fireEvent, screen } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { err, ok } from '../../../../member/base/result.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { FakeApiError } from '../../../testing/fake-api.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import '../tasks-screen.tsx';
+import { writeDestination } from './edit-rule.ts';
 
 const topic = '/alerts/topics/cpu-alerts';
 const id = 'cpu_high:web-03';
@@ -50,7 +52,12 @@ async function firingRule(scene = 'topology', answers = {}) {
   };
   const changes = () => lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => input);
   const steps = () => [...new Set(changes().map(({ method, path }) => `${method} ${path.split('/').at(-2)}`))];
-  return { state, press, askToDelete, changes, steps };
+  const rename = (name: string): Promise<void> => {
+    fireEvent.click(screen.getByLabelText('Rename'));
+    fireEvent.change(screen.getByLabelText('New name'), { target: { value: name } });
+    return press('Rename');
+  };
+  return { state, pass: lab.pass, press, rename, askToDelete, changes, steps };
 }
 
 const question = () => document.querySelector('[role=alertdialog]').textContent;
@@ -128,13 +135,11 @@ test('a rename copies the silences that name the rule, before the new task can f
     reason: 'move',
     author: 'ops',
   });
-  const { state, press, changes } = await firingRule('topology', {
+  const { state, press, rename, changes } = await firingRule('topology', {
     'GET /alerts/silences': () => ({ silences: ['cpu_high', 'other'].map(silence), warnings: [] }),
     'POST /alerts/silences': () => ({}),
   });
-  fireEvent.click(screen.getByLabelText('Rename'));
-  fireEvent.change(screen.getByLabelText('New name'), { target: { value: 'busy' } });
-  await press('Rename');
+  await rename('busy');
   await press('Keep it open');
   await press('Rename');
 
@@ -149,4 +154,56 @@ test('a rename copies the silences that name the rule, before the new task can f
   ]);
   expect(state).toMatchObject({ alerts: [alert], handlers: [handler, { id: 'rule-busy' }] });
   expect(screen.getByText('cpu_high is now busy.')).toBeTruthy();
+});
+
+test('keeps the handler if an ended alert has been raised again', async () => {
+  const { state, press, pass, askToDelete } = await firingRule();
+  await askToDelete();
+  await press('Delete', 100);
+  expect(state.alerts).toEqual([]);
+
+  state.alerts = [alert];
+  await pass(400);
+  expect(screen.getByText('The handler rule-cpu_high stays, because an alert is still open.')).toBeTruthy();
+});
+
+test.each([
+  ["taskName()=='cpu_high'", 'pager'],
+  ['taskName() =~ /^cpu/', 'rule-busy and pager'],
+])('a rename names the handlers that it cuts off, also behind a publish, if its own has %s', async (match, lost) => {
+  const publish = { id: 'on', kind: 'publish', match: '', options: { topics: ['night'] } };
+  const { rename, press } = await firingRule('topology', {
+    [`GET ${topic}/handlers`]: () => ({ handlers: [{ ...handler, match }, publish] }),
+    'GET /alerts/topics/night/handlers': () => ({ handlers: [{ ...handler, id: 'pager' }] }),
+    'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
+  });
+  await rename('busy');
+  expect(question()).toContain(`The handler ${lost} matches only the old name`);
+  await press('Cancel');
+});
+
+test.each([
+  ['none is open', ok({ alerts: [] }), ['rule-cpu_high']],
+  ['one has opened since the question', ok({ alerts: [alert] }), ['rule-cpu_high.old', 'rule-cpu_high']],
+  ['they can’t be read', err({ code: 'unreachable', message: 'no' }), ['rule-cpu_high.old', 'rule-cpu_high']],
+])('a new destination keeps the old one only for alerts that may be open: %s', async (_name, firing, savedIds) => {
+  const change = vi.fn(() => Promise.resolve(ok(null)));
+  const read = (_member, { path }) => Promise.resolve(path.includes('firing') ? firing : ok({ handlers: [handler] }));
+  const model = { id: 'cpu_high', script: "stream|from()|alert().topic('cpu-alerts')" };
+  const oldHandler = { ...handler, topic: 'cpu-alerts' };
+
+  await writeDestination({
+    cluster: { api: { read, change }, answering: () => ['a'], address: () => undefined },
+    id: model.id,
+    row: { model },
+    versions: [{ before: model, after: model }],
+    oldHandler,
+    newHandler: { ...oldHandler, kind: 'teams' },
+    choice: 'none',
+    stranded: [],
+    redirected: [],
+  });
+
+  const saves = change.mock.calls.filter(([, { path }]) => path.includes('/handlers'));
+  expect(saves.map(([, { json }]) => json.id)).toEqual(savedIds);
 });
