@@ -57,7 +57,10 @@ function throughProxy(api: string, command: (url: string) => Promise<Ended>) {
 function failureTable(reads: readonly SeenRead[], ignored = backgroundPaths) {
   const paths = new Set(reads.map(({ path }) => path).filter((path) => !ignored.includes(path)));
   expect(paths.size).toBeGreaterThan(1);
-  return [...paths].flatMap((path) => faults.map((fault) => ({ path, fault })));
+  if (process.env['EVERY_FAULT'] === '1') return [...paths].flatMap((path) => faults.map((fault) => ({ path, fault })));
+
+  // Each case waits for the command's retries, so only the nightly run gives every path both faults.
+  return [...paths].toSorted().map((path, index) => ({ path, fault: faults[index % faults.length] }));
 }
 
 test('plan fails, or says what it could not check', async ({ deployment }) => {

@@ -119,6 +119,12 @@ export const nightly: readonly Suite[] = [
     run: oneFile(endToEnd('processes'), 'apply-property', { APPLY_RUNS: '9' }),
   },
   {
+    name: 'failed-reads',
+    about: 'every kind of failure for each read of a deployment',
+    ...withPrograms,
+    run: oneFile(endToEnd('processes'), 'failed-reads', { EVERY_FAULT: '1' }),
+  },
+  {
     name: 'backups',
     about: 'more backups that are cut at random',
     ...withPrograms,
