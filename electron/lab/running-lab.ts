@@ -256,7 +256,10 @@ export class RunningLab {
     const adder = anotherMember(this.context, member.name);
     if (!adder.ok) return adder;
     const added = await addToCluster(this.context, adder.value, member);
-    if (!added.ok) return failure('refused', `${member.name} runs but did not join: ${added.error}`);
+    if (!added.ok) {
+      const tasks = setup === null ? '' : ', so its tasks are disabled';
+      return failure('refused', `${member.name} runs but did not join${tasks}: ${added.error}`);
+    }
     if (setup !== null) refused.push(...(await enableCommonTasks(plan, member, setup)));
 
     // A shared sample would bring back one that was deleted, or replace an edited one, on all members.
