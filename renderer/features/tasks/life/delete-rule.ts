@@ -13,7 +13,15 @@ import { showNote } from '../../../ui/toasts.tsx';
 import { handlerIdOf, isFormerHandler } from '../form/destination.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { askAboutAlerts, type AlertsChoice, type RetryQuestion } from './questions.tsx';
-import { alertsToEnd, clearWords, endAlerts, fetchRuleAlerts, type RuleAlert, type RuleAlerts } from './rule-alerts.ts';
+import {
+  alertsToEnd,
+  clearWords,
+  endAlerts,
+  fetchRuleAlerts,
+  mayHaveBacklog,
+  type RuleAlert,
+  type RuleAlerts,
+} from './rule-alerts.ts';
 import { findTargets, onEachMember, switchTask, targetsText, type RuleCluster, type Targets } from './rule-cluster.ts';
 import {
   deleteHandlers,
@@ -189,6 +197,10 @@ export async function removeRule(
   const isOpen = alerts.some((alert) => alert.canClear && !givenUpKeys.has(firingKey(alert)) && !isTakenOver(alert));
   if (choice === 'keep' || isOpen) return staying('an alert is still open');
   if (unknown !== null) return staying('it is unknown whether an alert is open');
+
+  // `endAlerts` has asked about a backlog already.
+  const isSending = ended.length === 0 && (await mayHaveBacklog(cluster, handlers));
+  if (isSending) return staying('it may still have alerts to deliver');
 
   const isDeleted = await deleteHandlers(cluster, handlers);
   return isDeleted ? { members: done, remark: {} } : staying('it could not be deleted');

@@ -68,7 +68,9 @@ export async function agreeOnEdit(cluster: RuleCluster, edit: RuleEdit): Promise
         versions.map(({ before }) => before),
       )
     : { alerts: [], unknown: null };
-  const stranded = alerts.filter((alert) => judge(alert) !== undefined);
+  const stranded = alerts
+    .filter((alert) => judge(alert) !== undefined)
+    .map((alert) => (judge(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
   const redirected = isRedirected(edit) ? alerts.filter(({ topic }) => topic === oldHandler?.topic) : [];
   const affected = [...new Set([...stranded, ...redirected])];
 

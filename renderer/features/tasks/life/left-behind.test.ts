@@ -23,3 +23,11 @@ test.for([
   const judge = judgeEdit(before, { ...before, script: script.replace(from, to) });
   expect(judge?.(alert)?.isCertain).toBe(isCertain);
 });
+
+test('swapping a handler in the script leaves its alert behind, and adding one does not', () => {
+  const sending = (handlers) => ({ ...before, script: script.replace(".topic('web')", handlers) });
+  const inScript = { ...alert, topic: 'main:slow:alert2' };
+
+  expect(judgeEdit(sending('.slack()'), sending('.pagerDuty2()'))(inScript)).toMatchObject({ losesReceiver: true });
+  expect(judgeEdit(sending('.slack()'), sending('.slack().pagerDuty2()'))).toBeNull();
+});

@@ -24,6 +24,8 @@ export interface LeftBehind {
   readonly isCertain: boolean;
   /** Such as `the rule no longer watches /export`. */
   readonly why: string;
+  /** The script loses the handler that has sent the alert, so a clear after the save would miss that receiver. */
+  readonly losesReceiver?: true;
 }
 
 export type LeftBehindJudge = (alert: OpenAlert) => LeftBehind | null;
@@ -46,7 +48,9 @@ export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJu
 
   const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
   const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
-  if (added.length === 0 && old.data === next.data && old.outlets === next.outlets) return null;
+  const lostKind = old.handlerKinds.find((kind) => !next.handlerKinds.includes(kind));
+  const hasSameOutlets = old.outlets === next.outlets && lostKind === undefined;
+  if (added.length === 0 && old.data === next.data && hasSameOutlets) return null;
 
   return (alert) => {
     if (strandedBy(alert, [old], []) === undefined) return null;
@@ -58,6 +62,9 @@ export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJu
         why: hasTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`,
       };
     }
+
+    if (lostKind !== undefined && taskOfTopic(alert.topic) !== undefined)
+      return { isCertain: true, why: `the script no longer sends to ${lostKind}`, losesReceiver: true };
 
     const tags = namingTags(alert.id, alert.tags ?? {});
     const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
@@ -85,6 +92,7 @@ function readSelection(task: TaskVersion) {
     id: task.id,
     outline,
     nodes,
+    handlerKinds: alertsIn(outline).flatMap(({ handlers }) => handlers.map(({ kind }) => kind)),
     data: JSON.stringify([places, sources, queries, grouping]),
     outlets: JSON.stringify(outlets),
   };

@@ -174,6 +174,22 @@ async function awaitDelivery(
   }
 }
 
+/** Whether these handlers may have alerts that are not delivered yet. A deleted handler is not retried. */
+export async function mayHaveBacklog(cluster: RuleCluster, handlers: readonly HandlerSpec[]): Promise<boolean> {
+  const request = getClusterTopics(['backlogs']);
+  const reports = await Promise.all(cluster.answering().map((member) => cluster.api.read(member, request)));
+
+  return reports.some((report) => {
+    // An original has no such route, and never retries.
+    if (!report.ok) return report.error.code !== 'not-found';
+
+    const backlogs = report.value.backlogs.filter(({ waiting }) => waiting > 0);
+    return backlogs.some((backlog) =>
+      handlers.some(({ topic, id }) => topic === backlog.topic && id === backlog.handler),
+    );
+  });
+}
+
 /** `waiting` and `refused` have a sentence for each handler that still tries, or has given up. */
 async function fetchDelivery(
   api: MemberApi,

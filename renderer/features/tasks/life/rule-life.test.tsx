@@ -22,6 +22,19 @@ const alert = {
   delivery: 'delivered',
 };
 
+const backlog = {
+  topic: 'cpu-alerts',
+  handler: handler.id,
+  kind: 'slack',
+  waiting: 1,
+  failing: true,
+  'last-error': 'status 503',
+  'last-error-time': null,
+  'oldest-event': id,
+  'oldest-ms': 1,
+  'given-up': 0,
+};
+
 const failWith = (status: number) => () => {
   throw new FakeApiError(status, 'no');
 };
@@ -78,18 +91,7 @@ test('production preselects no answer, and asks for its name once for all steps'
 
 test('deletes nothing while the OK is undelivered, and Undo restores task and handler', async () => {
   const { state, press, askToDelete, changes, steps } = await firingRule();
-  const times = { 'oldest-event': id, 'oldest-ms': 1, 'last-error-time': null, 'given-up': 0 };
-  state.backlogs = [
-    {
-      ...times,
-      topic: 'cpu-alerts',
-      handler: handler.id,
-      kind: 'slack',
-      waiting: 1,
-      failing: true,
-      'last-error': 'status 503',
-    },
-  ];
+  state.backlogs = [backlog];
   await askToDelete();
   await press('Delete', 16_000);
   expect(question()).toContain('kapacitor-1 is still trying to send through rule-cpu_high: status 503.');
@@ -100,6 +102,14 @@ test('deletes nothing while the OK is undelivered, and Undo restores task and ha
   await press('Undo');
   expect(state.handlers).toEqual([handler]);
   expect(JSON.parse(changes().at(-1).body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+});
+
+test('keeps the handler of a rule that has recovered, while its OK is undelivered', async () => {
+  const { state, press, askToDelete, steps } = await firingRule();
+  Object.assign(state, { alerts: [], backlogs: [backlog] });
+  await askToDelete();
+  await press('Delete');
+  expect(steps()).toEqual(['DELETE tasks']);
 });
 
 test('only lists the alerts of an original, and never clears there', async () => {
