@@ -25,10 +25,11 @@ export function tickscript({ names, onProblems, hidesWarnings = false, ...kind }
     tickLanguage.data.of({ autocomplete: (context: CompletionContext) => complete(context, names) }),
     hoverTooltip((view, position) => {
       const word = view.state.wordAt(position);
-      if (word === null || isNearProblem(view.state, position)) return null;
+      if (word === null) return null;
       const found = wordAt(view.state.doc.toString(), word.from, word.to);
       const dom = found === null ? null : helpElement(found);
-      return dom === null ? null : { pos: word.from, end: word.to, above: true, create: () => ({ dom }) };
+      const above = !isNearProblem(view.state, position);
+      return dom === null ? null : { pos: word.from, end: word.to, above, create: () => ({ dom }) };
     }),
     problems((script) => {
       // The editor has one mark for all that doesn't stop a script.
