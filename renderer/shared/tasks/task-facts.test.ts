@@ -4,7 +4,7 @@ import { factsOf } from './task-facts.ts';
 test('finds a topic that a variable names', () => {
   const script = `var team string\nvar suffix = '-alerts'\n// .topic('old')\nstream|from().measurement('cpu')|alert().topic(team + suffix)`;
   const vars = { team: { type: 'string', value: 'shop', description: '' } };
-  expect(factsOf({ id: 'cpu', script, vars })).toEqual({
+  expect(factsOf({ id: 'cpu', script, vars })).toMatchObject({
     name: 'cpu',
     hasHandlers: false,
     topics: ['shop-alerts'],

@@ -8,7 +8,7 @@ test('shows the variables of a task as they would be typed, and keeps its databa
     { db: 'a', rp: 'x' },
     { db: 'b', rp: 'y' },
   ];
-  const task = { id: 'idle', script: '', templateId: 't', vars: { period }, dbrps };
+  const task = { id: 'idle', script: templates[0].script, templateId: 't', vars: { period }, dbrps };
 
   expect(enteredSavedTask(task, { template: '' }, templates).values).toEqual({ period: '90s' });
   expect(enteredSavedTask(task, { template: 't', values: { period: '1m' } }, templates).content).toMatchObject({
