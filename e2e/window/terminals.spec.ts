@@ -49,18 +49,18 @@ test('member list, typed into the terminal of kapacitor-2, prints the layout sho
   await lab.restoreDock();
 });
 
-test('the terminals leave room for a lesson, also in a small window with huge text', async ({ lab }) => {
+test('the terminals leave room for a lesson, and close for it in a small window with huge text', async ({ lab }) => {
   await lab.openDock('Terminals');
   await lab.terminals.expectPrompt('kapacitor-1');
   await lab.player.run('Failover');
   await lab.player.expectFulfilled('All members agree', 90_000);
-  const expectLessonInView = async () => {
-    await expect(lab.page.getByRole('tabpanel', { name: 'Terminals' })).toBeVisible();
+  const expectLessonInView = async (hasTerminals) => {
+    await expect(lab.page.getByRole('tabpanel', { name: 'Terminals' })).toBeVisible({ visible: hasTerminals });
     await expect(lab.player.card.getByRole('heading')).toBeInViewport();
     await expect(lab.player.next).toBeInViewport();
   };
-  await expectLessonInView();
-  await withHugeText(lab.page, expectLessonInView);
+  await expectLessonInView(true);
+  await withHugeText(lab.page, () => expectLessonInView(false));
   await lab.player.card.getByRole('button', { name: 'Leave scenario' }).click();
   await lab.page.getByRole('dialog').getByRole('button', { name: 'Leave', exact: true }).click();
   await expect(lab.sidebar).toBeVisible();
