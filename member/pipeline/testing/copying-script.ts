@@ -4,7 +4,6 @@ import { ownVersion } from '../../base/cluster-version.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';
-import type { MachineContext } from '../engine/machine.ts';
 import { tagsAt, timeAt } from '../engine/rows.ts';
 import type { AttachedRun, CopyableRun, LiveTask } from '../live-task.ts';
 import type { KeptState } from '../memory/kept-state.ts';
@@ -85,7 +84,7 @@ ${this.nodes}|log()|alert().crit(lambda: FALSE)
   private readonly noteRows: RunWatch['rows'] = (node, rows, selected, count) => {
     if (node.kind !== 'log') return;
 
-    const { warmUp } = node as MachineContext;
+    const { warmUp } = node;
     for (const row of selected.subarray(0, count)) {
       const time = timeAt(rows, row);
       const fields = rows.fields.map(({ name, column }) => `${name}=${String(column.values[row])}`).sort();

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { firingLevels } from '../alerts/level-counts.tsx';
+import { firingLevels } from '../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../shared/alerts/use-firing.ts';
 import { useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';

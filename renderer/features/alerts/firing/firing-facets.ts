@@ -6,7 +6,7 @@ import {
   type FiringLevel,
 } from '../../../../member/api/firing-account.ts';
 import { countLevels } from '../../../shared/alerts/firing.ts';
-import { firingLevels } from '../level-counts.tsx';
+import { firingLevels } from '../../../shared/alerts/level-counts.tsx';
 import type { Facet } from '../../../ui/filter.tsx';
 import type { Grouping } from './firing-rows.ts';
 

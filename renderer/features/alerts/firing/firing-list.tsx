@@ -4,7 +4,7 @@ import type { Firing } from '../../../../member/api/firing-account.ts';
 import { mentionsRule } from '../../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
-import { LevelCounts } from '../level-counts.tsx';
+import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';

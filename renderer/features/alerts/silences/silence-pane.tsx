@@ -4,7 +4,7 @@ import { useDeferredValue, useId, useMemo, useState, type KeyboardEvent, type Re
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { createSilence, endSilence } from '../../../../member/api/routes/alerts.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import { LevelCounts } from '../level-counts.tsx';
+import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { commandWords } from '../../../shared/alerts/silence-command.ts';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';

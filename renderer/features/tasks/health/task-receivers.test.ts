@@ -20,6 +20,6 @@ test.for([
   [".topic('others')", [], 'Nobody'],
   [".topic('unread').slack().channel('#ops')", ['ops'], 'Not read yet'],
 ])('names the receivers of %s', ([outlet, names, note]) => {
-  const outline = outlineOfTask({ id: 'a', script: `stream|from()|alert().crit(lambda: TRUE)${outlet}` });
+  const outline = outlineOfTask({ id: 'a', script: `stream|from()|alert().crit(lambda: TRUE)${String(outlet)}` });
   expect(findSending(outline, wiring, null)).toMatchObject({ note, receivers: names.map((name) => ({ name })) });
 });

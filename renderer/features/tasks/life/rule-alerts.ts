@@ -251,7 +251,7 @@ export async function sendOpenAlerts(
 
 async function postAll(
   { api, address, answering }: RuleCluster,
-  requests: readonly ChangeRequest<unknown>[],
+  requests: readonly ChangeRequest[],
 ): Promise<readonly string[]> {
   const [member] = answering();
   if (member === undefined) return ['No member is responding.'];

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { Firing } from '../../../member/api/firing-account.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { countLevels } from '../../shared/alerts/firing.ts';
+import { countLevels } from './firing.ts';
 
 export const firingLevels = ['CRITICAL', 'WARNING', 'INFO'] as const;
 
