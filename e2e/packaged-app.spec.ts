@@ -86,6 +86,9 @@ test('the packed app runs a lab with a failover, a terminal and the command line
     expect((await lab.terminals.type(second, 'kapacitor list tasks')).join('\n')).toContain('cpu_high');
     expect(await lab.terminals.type(second, 'echo $NODE_EXTRA_CA_CERTS')).toEqual(['/dev/null']);
 
+    // This only disconnects. Playwright would fail if the app ended while it is saving the trace.
+    await browser.close();
+
     const processes = [pid, ...descendants(pid)];
     const window = screen.xdotool('getactivewindow');
     screen.xdotool('key', 'alt+F4');
