@@ -80,7 +80,8 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
     [named],
   );
   const { states, isPaced } = useTopicHandlers(member, { named, names, shown });
-  const [nameOf, firing] = [useRuleNames(names.some(mentionsRule)), useFiring().lists];
+  const nameOf = useRuleNames(names.some(mentionsRule));
+  const firing = useFiring().lists;
   const inline = useMemo(() => listInlineHandlers(tasks ?? [], listed), [tasks, listed]);
 
   return useMemo(() => {

@@ -23,7 +23,9 @@ const titleOf = (kind: string): string => handlerKind(kind)?.form.title ?? kind;
 
 export function DestinationFields({ of, task }: { readonly of: RuleDestination; readonly task: string }): ReactElement {
   const { chosen, others, service, saved, topic } = of;
-  const [isLab, hasService, members] = [useIsLab(), useHasService(), useMemberNames()];
+  const isLab = useIsLab();
+  const hasService = useHasService();
+  const members = useMemberNames();
   const kinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
   const options = [...new Set(['', ...(isLab ? ['inbox'] : []), ...kinds, chosen.kind])].map((value) => ({
     value,
@@ -48,7 +50,8 @@ export function DestinationFields({ of, task }: { readonly of: RuleDestination; 
       <SelectField label="Send to" value={chosen.kind} options={options} onChange={setKind} />
       {destinationFields[chosen.kind]?.map((field) => {
         const { key, label, placeholder } = field;
-        const [value, id] = [chosen.options[key], `${chosen.kind} ${key}`];
+        const value = chosen.options[key];
+        const id = `${chosen.kind} ${key}`;
         const onChange = (next: JsonValue): void => setOption(key, next);
         if (field.isWebhook === true) return <WebhookFields key={id} field={field} of={of} task={task} />;
         if (field.of === 'service') return <ServiceField key={id} field={field} service={service} />;
@@ -163,7 +166,9 @@ function ServiceField({
 
   const [isShown, setShown] = useState(false);
   const refusal = useRefusal('configure');
-  const [option, held, draft] = [need && fieldsOf(need.change.section)[key], need?.held[key], drafts?.[key]];
+  const option = need && fieldsOf(need.change.section)[key];
+  const held = need?.held[key];
+  const draft = drafts?.[key];
   const isSecret = option?.secret ?? true;
   const saved = isSecret ? '' : textOf(masked(held));
   const change = (text: string): void => {
