@@ -15,16 +15,19 @@ export function serveWire(wire: WireServer): void {
   });
 }
 
+/** Closing the returned connection tells the page, which would otherwise go on showing its last state as live. */
 function connect(wire: WireServer, page: WebContents, connections: Map<number, WireConnection>): WireConnection {
   const { id } = page;
   const send = (text: string): void => {
     if (!page.isDestroyed()) page.send(channel, text);
   };
-  const connection = wire.connect(send, () => {
+  const hangUp = (): void => {
     end();
-    // Tell the page that the connection is lost. It then reconnects automatically.
+    // The page then reconnects automatically.
     if (!page.isDestroyed()) page.send('lab:lost');
-  });
+  };
+  const served = wire.connect(send, hangUp);
+  const connection = { receive: (text: string) => served.receive(text), close: hangUp };
   connections.set(id, connection);
   // End the connection when the page reloads or navigates away. A reloaded page opens a new one and subscribes again.
   const leave = (details: { isMainFrame: boolean; isSameDocument: boolean }): void => {
@@ -33,7 +36,9 @@ function connect(wire: WireServer, page: WebContents, connections: Map<number, W
   const end = (): void => {
     connections.delete(id);
     page.off('did-start-navigation', leave);
-    connection.close();
+    page.off('destroyed', end);
+    page.off('render-process-gone', end);
+    served.close();
   };
   page.on('did-start-navigation', leave);
   page.once('destroyed', end);

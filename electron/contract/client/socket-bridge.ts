@@ -75,6 +75,8 @@ export function socketBridge({ open, later }: SocketBridgeOptions): SocketBridge
     if (text !== null) return channel?.wire.receive(text);
     // The host process that serves this cluster has disconnected. Keep retrying until it is back.
     channel?.turn(false);
+    // A message that has crossed this news has opened another connection, which would refuse our subscriptions as repeats.
+    socket?.send(channelText(cluster, null));
     later(() => {
       if (socket !== null && channel?.isConnected === false) channel.turn(true);
     }, retryMs);

@@ -78,9 +78,11 @@ export async function attach(
   socket.on('close', hangUp);
   return {
     receive(text) {
-      const isFit = socket.writable && !text.includes('\n');
-      if (isFit) socket.write(`${text}\n`);
-      return isFit;
+      if (text.includes('\n')) return false;
+
+      // The page is not at fault if the supervisor has just gone. `hangUp` follows, and tells it.
+      if (socket.writable) socket.write(`${text}\n`);
+      return true;
     },
     close: () => socket.end(),
   };

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, readFileSync, writeFileSync
 import { createConnection } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { err, ok } from '../../../member/base/result.ts';
 import { until } from '../../../member/shell/testing/until.ts';
 import { attach, connectControl } from './control-client.ts';
@@ -86,7 +86,16 @@ describe('control socket', () => {
     await until(() => heard.length === 1);
     await server.close();
     await until(() => isHungUp);
-    expect(connection?.receive('{}')).toBe(false);
+  });
+
+  test('does not blame a window for a message that crosses the end of the lab', async () => {
+    const hangUp = vi.fn();
+    const connection = await attach(dir, () => undefined, hangUp);
+    await server.close();
+    await until(() => hangUp.mock.calls.length > 0);
+
+    expect(connection.receive('{"kind":"visible","visible":true}')).toBe(true);
+    expect(connection.receive('two\nlines')).toBe(false);
   });
 
   test('a file left by a killed supervisor means that nobody supervises the lab', async () => {
