@@ -1,8 +1,9 @@
 /** Reads and writes a rule's handlers. A cluster's members share them. Originals, and members that have not joined, don't. */
+import type { HostError } from '../../../../electron/contract/requests.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../../member/api/routes/topics.ts';
-import { ok } from '../../../../member/base/result.ts';
-import type { ApiChange } from '../../../shared/api/member-api.ts';
+import { ok, type Result } from '../../../../member/base/result.ts';
+import type { ApiChange, MemberApi } from '../../../shared/api/member-api.ts';
 import { readHandlers } from '../../../shared/api/topics.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { isSameReceiver } from '../form/destination.ts';
@@ -69,26 +70,50 @@ export function deleteHandlers(cluster: RuleCluster, handlers: readonly MemberHa
   });
 }
 
+/** The change that a member still needs, given the handler that it has. Null if it needs none. */
+type PlanChange = (handler: MemberHandler, had: HandlerSpec | undefined) => ApiChange | null;
+
 /** The members take turns, so that in a cluster the later ones find nothing to do. */
 async function changeHandlers(
   { name, api }: RuleCluster,
   handlers: readonly MemberHandler[],
   question: RetryQuestion,
-  plan: (handler: MemberHandler, had: HandlerSpec | undefined) => ApiChange | null,
+  plan: PlanChange,
 ): Promise<boolean> {
   const outcome = await withRetry(name, question, async () => {
     for (const handler of handlers) {
-      const read = await readHandlers(api, handler.member, handler.topic);
-      if (!read.ok) return [memberFailure(handler.member, read.error)];
-
-      const change = plan(
-        handler,
-        read.value.find(({ id }) => id === handler.id),
-      );
-      const answer = change && (await api.change(handler.member, change));
-      if (answer?.ok === false) return [memberFailure(handler.member, answer.error)];
+      const changed = await changeHandler(api, handler, plan);
+      if (!changed.ok) return [memberFailure(handler.member, changed.error)];
     }
     return [];
   });
   return outcome === 'done';
+}
+
+async function changeHandler(
+  api: MemberApi,
+  handler: MemberHandler,
+  plan: PlanChange,
+): Promise<Result<unknown, HostError>> {
+  const change = await fetchChange(api, handler, plan);
+  if (!change.ok || change.value === null) return change;
+
+  const answer = await api.change(handler.member, change.value);
+  if (answer.ok) return answer;
+
+  // A busy member may have heard of the same change from another one since it was read, and refuses the second.
+  const left = await fetchChange(api, handler, plan);
+  return left.ok && left.value === null ? left : answer;
+}
+
+async function fetchChange(
+  api: MemberApi,
+  handler: MemberHandler,
+  plan: PlanChange,
+): Promise<Result<ApiChange | null, HostError>> {
+  const read = await readHandlers(api, handler.member, handler.topic);
+  if (!read.ok) return read;
+
+  const had = read.value.find(({ id }) => id === handler.id);
+  return ok(plan(handler, had));
 }

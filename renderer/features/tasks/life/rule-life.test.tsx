@@ -166,6 +166,25 @@ test('a rename copies the silences that name the rule, before the new task can f
   expect(screen.getByText('cpu_high is now busy.')).toBeTruthy();
 });
 
+test.each([
+  ['has heard of it from another one meanwhile', true, 'cpu_high is now busy.'],
+  ['still lacks it', false, 'Could not save the rule’s handler'],
+])('if a member refuses the new handler, and %s, a rename says so', async (_name, hasArrived, text) => {
+  const { state, press, rename } = await firingRule('topology', {
+    'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
+    [`POST ${topic}/handlers`]: ({ json }) => {
+      if (hasArrived) state.handlers.push(json);
+      throw new FakeApiError(500, 'cannot register handler, handler with ID "rule-busy" already exists');
+    },
+  });
+  await rename('busy');
+  await press('Keep it open');
+  await press('Rename');
+  expect(screen.getByText(text)).toBeTruthy();
+
+  if (!hasArrived) await press('Stop here');
+});
+
 test('keeps the handler if an ended alert has been raised again', async () => {
   const { state, press, pass, askToDelete } = await firingRule();
   await askToDelete();
