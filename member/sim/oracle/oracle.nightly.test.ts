@@ -29,6 +29,7 @@ test.for(seeds.slice(0, 12))('with seed %i, so does a cluster whose InfluxDB has
   expect((await judgePlan(drawInfluxPlan(seed))).violations).toEqual([]);
 });
 
-test.for(seeds)('with seed %i, so does a cluster whose members restart in turn', async (seed) => {
+// In the last two, a rule recovers while it is cold on all members.
+test.for([...seeds, 1034, 1095])('with seed %i, so does a cluster whose members restart in turn', async (seed) => {
   expect((await runRolling(seed)).violations).toEqual([]);
 });

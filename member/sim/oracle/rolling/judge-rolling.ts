@@ -3,7 +3,7 @@ import { grouped } from '../../../base/grouped.ts';
 import type { TaskCluster } from '../../task-cluster.ts';
 import type { TaskRunReport } from '../../task-run.ts';
 import { playRolling } from './play-rolling.ts';
-import { drawRollingPlan } from './rolling-plan.ts';
+import { drawRollingPlan, lag, type RollingPlan } from './rolling-plan.ts';
 
 /** A change of an alert's level, with the second of its data. */
 interface Change {
@@ -22,7 +22,9 @@ export async function runRolling(seed: number): Promise<TaskRunReport> {
   for (const id of new Set([...expected.keys(), ...told.keys()])) {
     const actual = told.get(id) ?? [];
     const right = expected.get(id) ?? [];
-    const isRight = plan.startsCold ? isRightWhileCold(id, actual, right) : storyText(actual) === storyText(right);
+    const isRight = plan.startsCold
+      ? isRightWhileCold(id, actual, right)
+      : isSameStory(actual, right, allowedOkDelay(plan, id));
     if (!isRight) violations.push(`one-good-member: ${id} was told [${storyText(actual)}], not [${storyText(right)}]`);
   }
   return { violations, deliveries: cluster.deliveries.length };
@@ -39,6 +41,21 @@ function listChanges({ deliveries }: TaskCluster, firstSeconds: number): Readonl
     levels.set(id, level);
   }
   return grouped(changes, ({ id }) => id);
+}
+
+/** No member's `sigma()` is warm within a run, so its OK may come with the first point after a lagging member's copy. */
+function allowedOkDelay({ restarts }: RollingPlan, id: string): number {
+  const hasLag = restarts.some(({ trouble }) => trouble === 'giver-lags');
+  return hasLag && id.startsWith('sigma') ? lag : 0;
+}
+
+function isSameStory(actual: readonly Change[], right: readonly Change[], okDelay: number): boolean {
+  const isOnTime = ({ level, second }: Change, index: number): boolean => {
+    const due = right[index];
+    const allowed = level === 'OK' ? okDelay : 0;
+    return level === due?.level && due.second <= second && second <= due.second + allowed;
+  };
+  return actual.length === right.length && actual.every(isOnTime);
 }
 
 /** Without a warm member, an OK may be late, and half a window may raise an alert. No OK is early, and no page is lost. */

@@ -1,7 +1,16 @@
 /** Plays a rolling restart on a cluster, and gives the same data and edits to an undisturbed standalone member. */
 import { since } from '../../../base/cluster-version.ts';
 import { TaskCluster } from '../../task-cluster.ts';
-import { firstStop, hosts, members, rollingScripts, span, type Restart, type RollingPlan } from './rolling-plan.ts';
+import {
+  firstStop,
+  hosts,
+  lag,
+  members,
+  rollingScripts,
+  span,
+  type Restart,
+  type RollingPlan,
+} from './rolling-plan.ts';
 
 export interface RollingOutcome {
   readonly cluster: TaskCluster;
@@ -159,7 +168,7 @@ class RollingPlayer {
     if (!cluster.isReady(member) || member === this.#unfed) return void this.#missed[member]?.push(lines);
 
     queued.push(lines);
-    const due = queued.splice(0, queued.length - (this.#lagging === member ? 2 : 0));
+    const due = queued.splice(0, queued.length - (this.#lagging === member ? lag : 0));
     cluster.process(member).later(cluster.world.between(0, 100), () => {
       for (const write of due) cluster.write(write, [member]);
     });

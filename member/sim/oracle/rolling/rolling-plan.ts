@@ -8,6 +8,9 @@ export const span = 40;
 /** The first member goes down then. */
 export const firstStop = span + 15;
 
+/** How late the data of a member that lags is. */
+export const lag = 2;
+
 export interface Restart {
   readonly member: number;
   readonly how: 'stop' | 'crash' | 'replace';
@@ -15,7 +18,7 @@ export interface Restart {
   /**
    * - `late-data`: the member gets no data for `troubleFor`.
    * - `backlog`: its writer sends what it has missed, at once or after `troubleFor`.
-   * - `taker-lags`, `giver-lags`: its data, or that of the next member, is two seconds late for `troubleFor`.
+   * - `taker-lags`, `giver-lags`: its data, or that of the next member, is late by `lag` for `troubleFor`.
    * - `giver-dies`: the next member crashes as the copy is due, and comes back after `troubleFor`.
    * - `edit`: all rules are saved with another limit, right after the start.
    */
