@@ -235,7 +235,8 @@ async function printPages(from: ApiClient, to: Targets, output: Output): Promise
 async function prepareLab(order: Import, context: Context): Promise<Result<Targets, string>> {
   const dir = await findLabDir(order, context);
   const advice = 'start it with kapacitor-lab up, then import again';
-  if (dir === null) return err(`no lab is running; ${advice}`);
+  if (dir === null)
+    return err('no lab is chosen; start one with kapacitor-lab up, or name one with --lab, then import again');
 
   const client = await connectControl(dir);
   if (client === null) return err(`no lab is running in ${dir}; ${advice}`);

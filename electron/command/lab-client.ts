@@ -5,6 +5,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import { shellWord } from '../contract/shell-word.ts';
 import type { HostState } from '../contract/state.ts';
+import { listClusters } from '../host/cluster-list.ts';
 import { connectControl, type ControlClient } from '../host/control/control-client.ts';
 import { labFiles, lastLab } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
@@ -13,7 +14,7 @@ import type { inLab } from './common-options.ts';
 import type { OptionValues } from './options.ts';
 import { watchSlowStarts } from './slow-starts.ts';
 
-const noLab = 'there is no lab yet; start one with kapacitor-lab up, or name its folder with --dir';
+const noLab = 'no lab is chosen; start one with kapacitor-lab up, or name one with --lab or --dir';
 const notRunning = (dir: string): string =>
   `no lab is running in ${dir}; start it with kapacitor-lab up --dir ${shellWord(dir)}`;
 
@@ -61,12 +62,20 @@ export async function withLab(
   }
 }
 
-/** Finds the folder of the lab that a command is for. Null if none is named, and none has been used yet. */
+/** Finds the folder of the lab that a command is for. Null if none is named, and it is not clear which is meant. */
 export async function findLabDir({ dir }: { readonly dir: string | null }, context: Context): Promise<string | null> {
   if (dir !== null) return resolve(dir);
 
   // A lab sets this variable in its own terminals, so that commands typed there target that lab.
-  return context.variables['KAPACITOR_LAB_DIR'] ?? lastLab(context.home);
+  const usual = context.variables['KAPACITOR_LAB_DIR'] ?? (await lastLab(context.home));
+  return usual ?? findOnlyRunningLab(context.home);
+}
+
+/** The lab that was used last may have been deleted, while another one still runs. */
+async function findOnlyRunningLab(home: string): Promise<string | null> {
+  const labs = await listClusters(home, []);
+  const [first, second] = labs.filter(({ status }) => status === 'running');
+  return first !== undefined && second === undefined ? first.dir : null;
 }
 
 /** Whether the home folder has a lab of this name, running or not. */

@@ -3,8 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellWord } from '../contract/shell-word.ts';
-import { labFiles } from '../lab/storage/lab-files.ts';
+import { ControlServer } from '../host/control/control-server.ts';
+import { makePlan } from '../lab/provisioning/plan.ts';
+import { labFiles, savePlan } from '../lab/storage/lab-files.ts';
 import { parseLine } from './command-line.ts';
+import { findLabDir } from './lab-client.ts';
 
 /** Runs a command with a home folder that has a space in its name, and the stopped lab `demo.1`. */
 async function run(...words: string[]) {
@@ -39,4 +42,24 @@ test('down fails for a name that no lab has', async () => {
   const { code, errors } = await run('down', 'dmeo');
 
   expect([code, errors]).toEqual([1, ['there is no lab dmeo; kapacitor-lab list shows the labs']]);
+});
+
+test.for([
+  [[], null],
+  [['one'], 'one'],
+  [['one', 'two'], null],
+])('if the lab used last is gone, and %j are running, a command is for %s', async ([running, chosen]) => {
+  const home = mkdtempSync(join(tmpdir(), 'labs-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+
+  for (const name of ['one', 'two']) {
+    const dir = join(home, name);
+    await savePlan(makePlan({ name, dir }, null, new Map(), 'secret').value);
+    if (!running.includes(name)) continue;
+
+    const control = await ControlServer.open(dir, {}, {});
+    onTestFinished(() => control.value.close());
+  }
+
+  expect(await findLabDir({ dir: null }, { home, variables: {} })).toBe(chosen && join(home, chosen));
 });

@@ -14,7 +14,10 @@ export const listCommand = command({
     const labs = await listClusters(home, []);
     for (const { name, dir, status, members } of labs) output.event({ event: 'lab', name, dir, status, members });
 
-    const rows = labs.map(({ name, dir, status, members }) => [name, status, `${members} members`, dir]);
+    const rows = labs.map(({ name, dir, status, members }) => {
+      const size = members === 1 ? '1 member' : `${members} members`;
+      return [name, status, size, dir];
+    });
     output.text(rows.length === 0 ? 'There is no lab yet. Start one with kapacitor-lab up.' : table(rows));
     return 0;
   },
