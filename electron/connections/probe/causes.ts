@@ -36,6 +36,7 @@ export function explainFailure(
     case 'tls':
       return tlsCause(code, text, host);
     case 'login':
+      if (code === 'no-login') return 'The member asks for a login. Enter a user and a password, or a token.';
       return code === '403'
         ? 'The login is correct, but this user is not allowed to read tasks.'
         : 'The member refused the login. Check the user and the password or token.';

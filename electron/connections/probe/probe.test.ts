@@ -138,6 +138,12 @@ describe('a probe', () => {
     expect(JSON.stringify(report)).not.toContain(password === 'wrong' ? 'wrong' : 'right"');
   });
 
+  it('asks for a login, and blames none, if none was given', async () => {
+    const port = await listening(createServer(member));
+    const report = await probed(`http://localhost:${port}`, { settings: aConnection({ login: 'none' }), secrets: {} });
+    expect([failedStep(report), report.cause]).toEqual(['login', expect.stringContaining('asks for a login')]);
+  });
+
   it('recognises another program', async () => {
     const port = await listening(createServer((_request, response) => response.writeHead(404).end('nginx')));
     const report = await probed(`http://localhost:${port}`);

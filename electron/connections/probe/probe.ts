@@ -191,8 +191,14 @@ class ProbeSteps {
     const ping = await this.timed(() => sendGet(socket, options, pingPath));
     if (ping.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', ping.result, ping.ms);
 
+    const { login, user } = options.settings;
+    const refusalOf = (answer: { readonly status: number; readonly body: string }): ProbeFailure => {
+      const lacksLogin = login === 'none' && answer.status === 401;
+      return new ProbeFailure(lacksLogin ? 'no-login' : String(answer.status), answer.body);
+    };
+
     const { version, status, body } = ping.result;
-    if (status === 401) throw this.recordFailure('login', new ProbeFailure('401', body), ping.ms);
+    if (status === 401) throw this.recordFailure('login', refusalOf(ping.result), ping.ms);
     if (version === null) {
       const text = `${status} ${body}`.trim().slice(0, 200);
       throw this.recordFailure('kapacitor', new ProbeFailure('not-kapacitor', text), ping.ms);
@@ -201,9 +207,8 @@ class ProbeSteps {
     const list = await this.timed(() => sendGet(socket, options, listOneTask.path));
     if (list.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', list.result, list.ms);
     if (list.result.status === 401 || list.result.status === 403)
-      throw this.recordFailure('login', new ProbeFailure(String(list.result.status), list.result.body), list.ms);
+      throw this.recordFailure('login', refusalOf(list.result), list.ms);
 
-    const { login, user } = options.settings;
     if (login === 'none') this.skip('login', 'not needed');
     else this.done.set('login', { id: 'login', state: 'ok', detail: user ?? 'token', ms: list.ms });
     this.done.set('kapacitor', { id: 'kapacitor', state: 'ok', detail: version, ms: ping.ms });

@@ -67,7 +67,10 @@ export function warning(code: WarningCode, subjects: readonly string[], summary:
 export function quoting(code: WarningCode, subjects: readonly string[], lead: string, error: string): Warning {
   const head = error.replace(/(: |:\/\/|; | \().*/s, '');
   const idParts = [...subjects, head.replace(/(?<=^| )\d+(?= )/g, 'N')];
-  return { code, subjects, summary: lead + head, text: lead + error, idParts };
+
+  // Of an example URL, only the scheme is left.
+  const summary = lead + head.replace(/ such as https$/, '');
+  return { code, subjects, summary, text: lead + error, idParts };
 }
 
 /** A warning that `/health` doesn't list. */
