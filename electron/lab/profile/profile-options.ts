@@ -4,6 +4,7 @@
  */
 import toml from '@iarna/toml';
 import { z } from 'zod';
+import { grouped } from '../../../member/base/grouped.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { withTomlChange } from '../../../member/base/toml-text.ts';
 import {
@@ -78,7 +79,7 @@ export function changedOptions(
 /** Adds a profile's options to the text of a kapacitor.conf, and checks that a member would accept the result. */
 export function withOptions(file: string, options: Options): Result<string, string> {
   const texts = new Map<string, string>();
-  for (const [path, value] of Object.entries(options)) {
+  for (const [path, value] of Object.entries(withNamedWorkspaces(options))) {
     const field = portableField(path);
     if (field === null) return err(`a profile may not set ${path}; remove that line from the file`);
     texts.set(path, tomlValue(field, value));
@@ -87,6 +88,30 @@ export function withOptions(file: string, options: Options): Result<string, stri
   const changed = [...texts].reduce((text, [path, value]) => withTomlChange(text, { path, value }), file);
   const { problem } = explainConfig(changed, {});
   return problem === null ? ok(changed) : err(problem.message);
+}
+
+/**
+ * The API allows an unnamed workspace beside others, but a file doesn't. It gets a name, and stays the one for the
+ * handlers that name none.
+ */
+function withNamedWorkspaces(options: Options): Options {
+  const named = { ...options };
+  const namePaths = Object.keys(options).filter((path) => /^[a-z]+\.\d+\.workspace$/.test(path));
+
+  for (const paths of grouped(namePaths, (path) => optionAt(path)?.section).values()) {
+    const unnamedPath = paths.find((path) => options[path] === '');
+    if (unnamedPath === undefined || paths.length === 1) continue;
+
+    const takenNames = paths.map((path) => options[path]);
+    let name = 'default';
+    while (takenNames.includes(name)) name += '_';
+    named[unnamedPath] = name;
+
+    const defaultPathOf = (path: string): string => path.replace(/workspace$/, 'default');
+    const hasDefault = paths.some((path) => options[defaultPathOf(path)] === true);
+    if (!hasDefault) named[defaultPathOf(unnamedPath)] = true;
+  }
+  return named;
 }
 
 /**

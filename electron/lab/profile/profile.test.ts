@@ -115,6 +115,19 @@ test('saves changed options without secrets, and restores them', () => {
   expect(restored.ok ? changedIn(restored.value).options : restored).toEqual(options);
 });
 
+test.each([
+  ['slack', 'ops', { 'slack.0.default': true }, 'default'],
+  ['discord', 'default', {}, 'default_'],
+])('names the unnamed %s workspace beside %s, which only the API allows', (service, other, more, name) => {
+  const options = { [`${service}.0.workspace`]: '', [`${service}.1.workspace`]: other, ...more };
+
+  expect(changedIn(withOptions(smallest, options).value).options).toMatchObject({
+    [`${service}.0.workspace`]: name,
+    [`${service}.0.default`]: true,
+    [`${service}.1.workspace`]: other,
+  });
+});
+
 test.each(['discord.0', 'opsgenie2', 'pagerduty2', 'pushover', 'slack.0', 'talk', 'teams', 'telegram', 'victorops'])(
   'enables %s with placeholders for its secrets',
   (service) => {
