@@ -77,6 +77,7 @@ export class Terminals {
     const toAll = this.page.getByRole('button', { name: 'Type to all' });
     await toAll.click();
     await expect(toAll).toHaveAttribute('aria-pressed', 'true');
+    await expect(this.page.locator('.xterm-helper-textarea:focus')).toHaveCount(1);
     const mark = await this.send(members[0] ?? '', line);
     for (const member of members) await expect.poll(() => this.rows(member)).toEqual([mark, `${member}$`]);
     await toAll.click();

@@ -19,11 +19,26 @@ import { useTerminals, useTerminalState } from './terminal-store.ts';
 /** With more panes than this, each would be too small to read. */
 const mostPanes = 4;
 
+/** The member whose shell was used last, or else the first one. */
+function useFrontMember(): string | null {
+  const members = useMemberNames();
+  const active = useTerminalState((state) => state.active);
+  return members.find((member) => member === active) ?? members[0] ?? null;
+}
+
 export function TerminalsTools(): ReactElement {
   const terminals = useTerminals();
   const layout = useTerminalState((state) => state.layout);
   const isTypingToAll = useTerminalState((state) => state.isTypingToAll);
   const { isNarrow } = useFrame();
+  const front = useFrontMember();
+
+  const switchTyping = (): void => {
+    terminals.set({ isTypingToAll: !isTypingToAll });
+    // Otherwise the command's first space would press this button again.
+    if (!isTypingToAll && front !== null) terminals.store.getState().shells[front]?.[0]?.terminal.focus();
+  };
+
   return (
     <>
       <Segmented<'one' | 'all'>
@@ -61,7 +76,7 @@ export function TerminalsTools(): ReactElement {
         aria-label="Type to all"
         aria-pressed={isTypingToAll}
         className="h-[26px]"
-        onClick={() => terminals.set({ isTypingToAll: !isTypingToAll })}
+        onClick={switchTyping}
       >
         {isNarrow ? null : 'Type to all'}
       </Button>
@@ -73,10 +88,9 @@ export function TerminalsPane(): ReactElement {
   const terminals = useTerminals();
   const members = useMemberNames();
   const layout = useTerminalState((state) => state.layout);
-  const active = useTerminalState((state) => state.active);
   const wanted = useSession((state) => state.wantedTerminal);
   const isTabbed = layout === 'one' || members.length > mostPanes;
-  const front = members.find((member) => member === active) ?? members[0] ?? null;
+  const front = useFrontMember();
   const shown = isTabbed ? (front === null ? [] : [front]) : members;
 
   useEffect(() => terminals.dropShellsExcept(members), [terminals, members]);
