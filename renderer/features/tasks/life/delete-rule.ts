@@ -93,6 +93,13 @@ export function keepEffect(handlers: readonly HandlerSpec[]): string {
 
 export const endEffect = 'The receivers get OK now, even if the problem still exists.';
 
+/** A workspace is a member's setting, which other rules may use, and whose secret *Undo* could not restore. */
+function describeKeptAddresses(handlers: readonly HandlerSpec[]): string {
+  const workspaces = handlers.map(({ options }) => options?.['workspace']);
+  const names = new Set(workspaces.filter((name): name is string => typeof name === 'string' && name !== ''));
+  return names.size === 0 ? '' : ` The webhook address ${listed([...names])} stays saved, for other rules.`;
+}
+
 export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<void> {
   const rule = await fetchRule(cluster, row, { skip: 'Delete on the others' });
   if (rule === null) return;
@@ -104,7 +111,7 @@ export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<vo
     ? 'none'
     : await askAboutAlerts(cluster.name, {
         title: `Delete ${factsOf(row.model).name}?`,
-        text: `This deletes the task ${row.id}${withHandler}.`,
+        text: `This deletes the task ${row.id}${withHandler}.${describeKeptAddresses(handlers)}`,
         action: 'Delete',
         effects: { end: endEffect, keep: keepEffect(handlers) },
         usual: 'end',

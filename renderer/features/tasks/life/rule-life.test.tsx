@@ -112,6 +112,14 @@ test('keeps the handler of a rule that has recovered, while its OK is undelivere
   expect(steps()).toEqual(['DELETE tasks']);
 });
 
+test('says that a rule’s own webhook address outlasts it', async () => {
+  const { state, press, askToDelete } = await firingRule();
+  state.handlers = [{ ...handler, options: { workspace: 'cpu_high' } }];
+  await askToDelete();
+  expect(question()).toContain('The webhook address cpu_high stays saved, for other rules.');
+  await press('Cancel');
+});
+
 test('only lists the alerts of an original, and never clears there', async () => {
   const events = [{ id, state: { level: 'CRITICAL', time: alert.since, duration: '1s' } }];
   const { press, askToDelete, steps } = await firingRule('topology', {
