@@ -34,7 +34,7 @@ class Film {
     this.session = session;
     session.on('Page.screencastFrame', ({ data, sessionId, metadata }) => {
       this.take(Buffer.from(data, 'base64'), (metadata.timestamp ?? 0) * 1000);
-      void session.send('Page.screencastFrameAck', { sessionId });
+      if (!this.isOver) void session.send('Page.screencastFrameAck', { sessionId });
     });
   }
 
