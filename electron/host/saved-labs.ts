@@ -10,6 +10,7 @@ import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { readProjectRecord } from '../lab/project/project-record.ts';
 import { foreignFolder, labFiles, lastLab, readPlan, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { isLabName } from '../lab/storage/lab-folder.ts';
+import { listEntriesBelow } from '../system/entries-below.ts';
 import { rename } from '../system/rename.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { supervisorOf } from './control/control-client.ts';
@@ -37,7 +38,7 @@ async function projectIn(home: string, dir: string): Promise<string | null> {
     const followed = record?.ok === true ? record.value.dir : null;
     if (followed !== null && ((await real(followed)) + sep).startsWith(top)) return followed;
   }
-  const entries = await readdir(dir, { recursive: true, withFileTypes: true });
+  const entries = await listEntriesBelow(dir);
   return entries.find(({ name }) => name === settingsFile || name === '.git')?.parentPath ?? null;
 }
 

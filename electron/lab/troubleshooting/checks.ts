@@ -1,10 +1,11 @@
 /** Basic troubleshooting checks for a running lab: ports, leftover processes, disk space and folder access. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { readdir, stat, statfs } from 'node:fs/promises';
+import { stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { TroubleFacts } from '../../contract/requests.ts';
+import { listEntriesBelow } from '../../system/entries-below.ts';
 import type { Lab } from '../lab.ts';
 import { labFiles } from '../storage/lab-files.ts';
 
@@ -89,7 +90,7 @@ async function checkDisk({ plan }: Lab): Promise<Check[]> {
 }
 
 async function folderSize(dir: string): Promise<number> {
-  const entries = await readdir(dir, { recursive: true, withFileTypes: true });
+  const entries = await listEntriesBelow(dir);
   const sizes = entries
     .filter((entry) => entry.isFile())
     // A file may have been replaced since the folder was listed, so errors are ignored.
