@@ -4,9 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { createSilence } from '../../../member/api/routes/alerts.ts';
 import { publishedAt } from '../../contract/alert-times.ts';
 import { nameOf } from '../../contract/member-names.ts';
 import { findPrograms } from '../../system/programs.ts';
+import { retryingClient } from '../../watch/api-transport.ts';
+import { ownerUrl } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
 import { ScenarioDeeds } from './scenario-deeds.ts';
 import { namesOf } from './scenario-names.ts';
@@ -14,6 +17,19 @@ import { bundledScenarios } from './bundled-scenarios.ts';
 import { ScenarioPlayer } from './scenario-player.ts';
 
 const programs = findPrograms(import.meta.filename);
+
+/** A sender that crashes within milliseconds of its delivery sends it again (rule D25). No trainer is that quick. */
+async function untilSendIsStored({ store, plan }, sender, deliveredAt) {
+  const isHandled = ({ deliveries, steps }) =>
+    deliveries[0]?.at === deliveredAt && steps.some(({ member, did }) => member === sender && did === 'handled');
+  expect(await store.until(({ alerts }) => alerts.some(isHandled), 120_000)).toBe(true);
+
+  // A silence is stored before its answer, and writes are stored in order.
+  const { api: port } = plan.members.find(({ name }) => name === sender);
+  const api = retryingClient(ownerUrl(plan, port)).value;
+  const silence = { match: { id: 'no such alert' }, for: '1h', reason: 'test', author: 'test' };
+  expect(await api.send(createSilence(silence))).toMatchObject({ ok: true });
+}
 
 test.for([2_000, 10_000])(
   'each caption agrees with the inbox, with a delay of %i ms',
@@ -58,6 +74,7 @@ test.for([2_000, 10_000])(
       const inbox = inboxOf('web-03');
       expect(inbox.map(({ level, member }) => `${level} ${nameOf(members, member)}`)).toEqual(told.slice(0, count));
       if (step === 4) break;
+      if (step === 2) await untilSendIsStored(lab, second, inbox[2].at);
       const [trainer, askedAt] = [new ScenarioDeeds(lab), Date.now()];
       for (const deed of [drawn[step], { incident: { host: 'web-01', kind: 'hot' } }])
         expect((await trainer.perform(deed)).ok).toBe(true);
