@@ -1,10 +1,10 @@
 import { defaultExclude, defineConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
 import { LongestFirst } from './.tools/test/longest-first.ts';
+import { runnerFlags } from './.tools/test/programs.ts';
 import { backgroundWorkers } from './.tools/test/schedule.ts';
 import { pureTests, slowTests, systemTests } from './.tools/test/test-files.ts';
 import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
-import { shortRunFlags } from './member/cli/short-run.ts';
 
 const system = systemTests();
 const nightly = system.filter((file) => file.endsWith('.nightly.test.ts'));
@@ -34,7 +34,7 @@ const shared = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: 20_000 } },
   setupFiles,
-  execArgv: [...shortRunFlags, ...storageFlags],
+  execArgv: [...runnerFlags, ...storageFlags],
 };
 
 /** With the same plugins, the projects share the cache. */
