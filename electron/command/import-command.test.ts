@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { freePorts } from '../../member/shell/testing/free-ports.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { parseCommand } from '../testing/parse-command.ts';
@@ -45,7 +46,9 @@ beforeEach(async () => {
 });
 
 async function started(definitions: Parameters<typeof fakeKapacitor>[0]): Promise<FakeKapacitor> {
-  const fake = await fakeKapacitor(definitions);
+  // Some tests close the fake and then call it. Another file's server must not get its port.
+  const [port] = await freePorts(1);
+  const fake = await fakeKapacitor(definitions, port);
   onTestFinished(() => fake.close());
   return fake;
 }

@@ -55,9 +55,12 @@ function spread({ definitions, sharers }: FakeKapacitor, path: string): void {
     else other.definitions.set(path, saved);
 }
 
-export async function fakeKapacitor(definitions: Readonly<Record<string, Json>> = {}): Promise<FakeKapacitor> {
+export async function fakeKapacitor(
+  definitions: Readonly<Record<string, Json>> = {},
+  listenPort = 0,
+): Promise<FakeKapacitor> {
   const server = createServer((request, response) => void serve(fake, request, response));
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => server.listen(listenPort, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const fake: FakeKapacitor = {
     url: `http://127.0.0.1:${port}`,

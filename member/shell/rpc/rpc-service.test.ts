@@ -6,6 +6,7 @@ import { seededRandom } from '../../base/random.ts';
 import type { Result } from '../../base/result.ts';
 import type { Credentials } from '../../cluster/credentials.ts';
 import type { IncomingCall, KnownSecrets, RpcFailure } from '../../cluster/rpc-port.ts';
+import { freePorts } from '../testing/free-ports.ts';
 import { until } from '../testing/until.ts';
 import type { MemberRequest, MemberResponse } from './rpc-methods.ts';
 import { openRpc, type RpcService } from './rpc-service.ts';
@@ -103,9 +104,8 @@ describe('gRPC between members', () => {
 
   test('without a listener, the call fails as unreachable', async () => {
     const a = await open();
-    const b = await open();
-    const address = `127.0.0.1:${b.port}`;
-    await close(b);
+    const [port] = await freePorts(1);
+    const address = `127.0.0.1:${port}`;
     const reason = `connect ECONNREFUSED ${address}`;
     expect(await call(a, address)).toEqual({ ok: false, error: { kind: 'unreachable', reason } });
   });
