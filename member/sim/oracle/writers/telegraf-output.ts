@@ -1,0 +1,51 @@
+/** One output of a Telegraf agent, as it behaves since 1.15. Each output has a timer and a buffer of its own. */
+import type { Millis } from '../../../base/deadline.ts';
+import type { Dice } from '../../dice.ts';
+
+/** Telegraf's `metric_batch_size` and `metric_buffer_limit`. */
+const batchSize = 1_000;
+const bufferLimit = 10_000;
+
+export interface OutputOptions<Metric> {
+  readonly dice: Dice;
+  /** Telegraf's `flush_interval` and `flush_jitter`. */
+  readonly intervalMs: Millis;
+  readonly jitterMs: Millis;
+  /** When the agent's outputs first flush, if they have no jitter. */
+  readonly startsInMs: Millis;
+  readonly after: (ms: Millis, work: () => void) => void;
+  /** Returns false if the write has failed. */
+  readonly write: (batch: readonly Metric[]) => boolean;
+}
+
+export class TelegrafOutput<Metric> {
+  readonly #options: OutputOptions<Metric>;
+  readonly #buffer: Metric[] = [];
+
+  constructor(options: OutputOptions<Metric>) {
+    this.#options = options;
+
+    // The outputs of one agent start together. Jitter adds up, so after a while they have nothing in common.
+    const { dice, intervalMs, jitterMs, startsInMs, after } = options;
+    const firstFlushMs = jitterMs === 0 ? startsInMs : dice.between(1, intervalMs + jitterMs);
+    after(firstFlushMs, () => this.#flush());
+  }
+
+  add(metric: Metric): void {
+    this.#buffer.push(metric);
+    if (this.#buffer.length > bufferLimit) this.#buffer.shift();
+  }
+
+  /** The oldest metrics go first. After a failure, they wait for the next flush. */
+  #flush(): void {
+    const { dice, intervalMs, jitterMs, after, write } = this.#options;
+    after(intervalMs + dice.between(0, jitterMs), () => this.#flush());
+
+    while (this.#buffer.length > 0) {
+      const isWritten = write(this.#buffer.slice(0, batchSize));
+      if (!isWritten) return;
+
+      this.#buffer.splice(0, batchSize);
+    }
+  }
+}
