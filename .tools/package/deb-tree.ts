@@ -5,6 +5,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { versionsNeededBy, withVersions } from './library-versions.ts';
 
 const scripts = ['preinst', 'postinst', 'prerm', 'postrm'];
 const maintainer = `The Kapacitor Lab maintainers <${process.env['DEBEMAIL'] || 'nobody@example.com'}>`;
@@ -43,7 +44,8 @@ export class DebTree {
       0,
     );
     const fields = `Version: ${debianVersion}\nArchitecture: ${architecture}\nMaintainer: ${maintainer}\nInstalled-Size: ${kilobytes}\n`;
-    this.write('/DEBIAN/control', control.replace(/^(?=Section:)/m, fields));
+    const needs = files.map((path) => versionsNeededBy(fs.readFileSync(join(this.#folder, path))));
+    this.write('/DEBIAN/control', withVersions(control, needs).replace(/^(?=Section:)/m, fields));
     this.write('/DEBIAN/md5sums', files.map((path) => `${this.#md5(path)}  ${path}\n`).join(''));
     const conffiles = files.filter((path) => path.startsWith('etc/'));
     if (conffiles.length > 0) this.write('/DEBIAN/conffiles', conffiles.map((path) => `/${path}\n`).join(''));
@@ -53,7 +55,7 @@ export class DebTree {
 
     const file = join(output, `${name}_${version}_${architecture}.deb`);
     fs.mkdirSync(output, { recursive: true });
-    // Ubuntu's default is zstd, which Debian 11 can't unpack.
+    // Ubuntu's default is zstd. Debian 11 can't unpack that, so it could not even say which library is too old.
     const env = { DPKG_DEB_COMPRESSOR_TYPE: 'xz', ...process.env };
     execFileSync('dpkg-deb', ['--root-owner-group', '--build', this.#folder, file], {
       env,

@@ -9,6 +9,7 @@ import { ownOf } from '../base/own-members.ts';
 import { standardAnswer } from '../base/standard-answer.ts';
 import { versionLine } from '../base/version.ts';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
+import { storeLoadFailure } from '../shell/store/load-failure.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { Failure } from './client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from './client/flags.ts';
@@ -43,6 +44,7 @@ async function main(args: readonly string[]): Promise<void> {
       const flags = parse('run', rest);
       const code = startInLab(flags.text.get('config'), process.env);
       if (code !== null) return void (process.exitCode = code);
+      await loadStoreModule();
       const { runDaemon } = await import('../daemon/main.ts');
       // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
       if (typeof saveBytecode === 'function') saveBytecodeAndTune(saveBytecode);
@@ -80,6 +82,15 @@ async function main(args: readonly string[]): Promise<void> {
       throw new Failure(1, declined.downgrade);
     default:
       throw new Failure(1, `unknown command ${JSON.stringify(command)}\nRun 'kapacitord help' for usage`);
+  }
+}
+
+/** The daemon's imports would load it too, but could not explain a failure. */
+async function loadStoreModule(): Promise<void> {
+  try {
+    await import('lmdb');
+  } catch (error) {
+    throw new Failure(1, storeLoadFailure(error));
   }
 }
 
