@@ -99,6 +99,21 @@ test('the first start downloads Electron and shows the size; the second start us
   expect(mirror.downloads()).toBe(1);
 });
 
+test("opens the window if Electron's unzipper can't load, and still checks the checksum", async () => {
+  const unzippers = join(folder, 'node_modules/@electron-internal');
+  rmSync(unzippers);
+  cpSync(join(root, 'node_modules/@electron-internal'), unzippers, {
+    recursive: true,
+    filter: (path) => !path.endsWith('.node'),
+  });
+
+  mirror.setMood('lies about the checksum');
+  expect(await start().ended).toContain('did not match');
+
+  mirror.setMood('works');
+  expect(await start().ended).toContain(desktop());
+});
+
 test('the download uses the proxy and the mirror that .npmrc names', async () => {
   const tunnels = new Set<string>();
   const proxy = createServer().on('connect', ({ url = '' }, socket) => {

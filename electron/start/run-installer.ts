@@ -6,9 +6,10 @@
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, Module } from 'node:module';
 import { dirname } from 'node:path';
 import { ReadableStream } from 'node:stream/web';
+import { unzip } from './unzip.ts';
 
 /** The progress report sent after each chunk. `total` is null if the server does not report the size. */
 export interface Arrived {
@@ -95,6 +96,21 @@ function withCause(error: unknown): unknown {
   return error instanceof Error && error.cause instanceof Error ? error.cause : error;
 }
 
+/** The installer checks the archive's checksum before it calls an unzipper, whichever that is. */
+function ensureUnzipper(installerPath: string): void {
+  const requireAsInstaller = createRequire(installerPath);
+  const path = requireAsInstaller.resolve('@electron-internal/extract-zip');
+
+  try {
+    requireAsInstaller(path);
+  } catch {
+    const replacement = new Module(path);
+    replacement.exports = { extract: unzip };
+    replacement.loaded = true;
+    requireAsInstaller.cache[path] = replacement;
+  }
+}
+
 const [, here = '', installer = ''] = process.argv;
 globalThis.fetch = watchedFetch;
 // Ctrl+C reaches this process too. Ignore the signal, and wait until the parent has exited before cleaning up and
@@ -106,4 +122,5 @@ process.on('disconnect', () => {
 });
 // The IPC channel to the parent must not keep this process alive after the installer has finished.
 process.channel?.unref();
+ensureUnzipper(installer);
 createRequire(here)(installer);
