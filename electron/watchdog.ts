@@ -6,6 +6,7 @@
  * pid.
  */
 import { createInterface } from 'node:readline';
+import { hasNoTarget } from './lab/processes/platform.ts';
 import { processStart } from './lab/processes/process-start.ts';
 
 const children = new Map<number, string>();
@@ -15,8 +16,7 @@ function kill(pid: number): void {
     try {
       process.kill(target, 'SIGKILL');
     } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH'))
-        process.stderr.write(`watchdog: ${String(error)}\n`);
+      if (!hasNoTarget(error)) process.stderr.write(`watchdog: ${String(error)}\n`);
     }
   }
 }

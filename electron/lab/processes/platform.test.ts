@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { readUse, useFromPs } from './platform.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { kill, readUse, useFromPs } from './platform.ts';
 
 test('reads the CPU time and memory of running processes, and leaves out those that have ended', async () => {
   const noPid = 2 ** 22 + 1;
@@ -19,4 +19,16 @@ test('reads the output of ps, with minutes, hours or days', () => {
     [7, { cpuMs: 3_723_000, memoryBytes: 10_240 }],
     [8, { cpuMs: 86_401_000, memoryBytes: 1024 }],
   ]);
+});
+
+test.each(['ESRCH', 'EPERM'])('kills only the process itself if the system answers %s for its group', (code) => {
+  const killGroup = vi.spyOn(process, 'kill').mockImplementation(() => {
+    throw Object.assign(new Error(`kill ${code}`), { code });
+  });
+  onTestFinished(() => killGroup.mockRestore());
+  const child = { pid: 4711, kill: vi.fn() };
+
+  kill({ process: child, hasChannel: false });
+
+  expect(child.kill.mock.calls).toEqual([['SIGKILL']]);
 });

@@ -50,10 +50,18 @@ function killGroup(pid: number): boolean {
     process.kill(-pid, 'SIGKILL');
     return true;
   } catch (error) {
-    // ESRCH: the process has already exited, or has only just started and doesn't have its own process group yet.
-    if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return false;
+    if (hasNoTarget(error)) return false;
     throw error;
   }
+}
+
+/**
+ * Whether a signal to one of our own processes or groups has failed because nothing runs there. With ESRCH, the process
+ * has exited, or has only just started and has no group yet. macOS answers EPERM for a group whose processes have all
+ * exited, until their parent has collected them.
+ */
+export function hasNoTarget(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && (error.code === 'ESRCH' || error.code === 'EPERM');
 }
 
 export function send(target: Target, message: ToMember): void {
