@@ -1,5 +1,6 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
+import { quoteName } from '../../member/base/influx-schema.ts';
 import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access } from './http-call.ts';
@@ -132,25 +133,20 @@ export async function dropSubscription(influx: string, subscription: Subscriptio
 
 /** The InfluxQL statement that drops a subscription. */
 export function dropStatement({ database, retentionPolicy, name }: Subscription): string {
-  return `DROP SUBSCRIPTION ${quoteIdentifier(name)} ON ${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}`;
+  return `DROP SUBSCRIPTION ${quoteName(name)} ON ${quoteName(database)}.${quoteName(retentionPolicy)}`;
 }
 
 /** The InfluxQL statement that recreates a dropped subscription. */
 export function createStatement({ mode, destinations, ...subscription }: FullSubscription): string {
   const { database, retentionPolicy, name } = subscription;
   const list = destinations.map((destination) => `'${destination.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`);
-  const source = `${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}`;
-  return `CREATE SUBSCRIPTION ${quoteIdentifier(name)} ON ${source} DESTINATIONS ${mode} ${list.join(', ')}`;
+  const source = `${quoteName(database)}.${quoteName(retentionPolicy)}`;
+  return `CREATE SUBSCRIPTION ${quoteName(name)} ON ${source} DESTINATIONS ${mode} ${list.join(', ')}`;
 }
 
 /** The address without a user name and password, for messages and command lines. */
 export function withoutLogin(url: string): string {
   return url.replace(/\/\/[^/]*@/, '//').replace(/\/$/, '');
-}
-
-/** Quotes a name for use in an InfluxQL statement. */
-export function quoteIdentifier(name: string): string {
-  return `"${name.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n')}"`;
 }
 
 type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series']>;

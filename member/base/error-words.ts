@@ -22,6 +22,10 @@ const patterns = {
   'not-one-select': /^query (?:must be a single|is not a) select statement/,
   /** From InfluxDB 1, 2 or 3. */
   'no-database': /(?:database|retention policy) not found|could not find bucket/,
+  /** From InfluxDB 2, for a statement of InfluxDB 1. */
+  'statement-not-implemented': /not implemented/i,
+  /** From InfluxDB 3, for a statement of InfluxDB 1. */
+  'statement-unknown': /invalid SHOW statement|pars(?:ing|e) error/i,
   /** It has stopped a task, and comes from the program of a UDF. */
   'udf-gone':
     /UDF exited before|process exited unexpectedly|keepalive timedout|dial unix |write error: (?:write [|u]|broken pipe|(?:read|write) E[A-Z]+)/,

@@ -1,5 +1,9 @@
-import { expect, test } from 'vitest';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { expect, onTestFinished, test } from 'vitest';
 import { hasInfluxd, startInfluxd } from '../../../member/daemon/testing/influxd-process.ts';
+import { answerAsInfluxdb2 } from '../../../member/shell/testing/influxdb2.ts';
+import { answerAsInfluxdb3 } from '../../../member/shell/testing/influxdb3.ts';
 import { recentInInflux, storedInInflux } from './influx-recent.ts';
 import { askInflux } from '../../watch/subscriptions.ts';
 
@@ -27,7 +31,41 @@ test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently,
       ok: true,
       value: [{ db: 'telegraf', rp: 'autogen', lines: `${lines.join('\n')}\n` }],
     });
+
+    // InfluxDB 2 has the same query engine, and no subscriptions.
+    expect(await influxd.write('other', 'a,host=x v=1\na,rack=y w=1\nb,zone=z v=1')).toBe(204);
+    const askAsVersion2 = (statement) =>
+      /^SHOW (SUBSCRIPTIONS|TAG)/.test(statement) ? { ok: false, error: 'not implemented' } : ask(statement);
+    expect((await storedInInflux(askAsVersion2)).value.filter(({ db }) => db === 'other')).toMatchObject([
+      { name: 'a', tags: ['host', 'rack'] },
+      { name: 'b', tags: ['zone'] },
+      { name: 'm', tags: [] },
+    ]);
   } finally {
     await influxd.dispose();
   }
+});
+
+function seriesFor(statement) {
+  const cpu = (columns, row, tags) => [{ name: 'cpu', tags, columns, values: [row] }];
+  if (statement === 'SHOW DATABASES') return [{ columns: ['name'], values: [['d']] }];
+  if (statement.startsWith('SHOW RETENTION')) return [{ columns: ['name'], values: [['autogen']] }];
+  if (statement.startsWith('SHOW FIELD')) return cpu(['fieldKey', 'fieldType'], ['v', 'integer']);
+  if (statement.startsWith('SHOW TAG')) return cpu(['tagKey'], ['host']);
+  return cpu(['time', 'v'], ['1970-01-01T00:00:01Z', 7], { host: 'a' });
+}
+
+test.for([
+  [2, 'week', (...call) => answerAsInfluxdb2({ buckets: ['d/week', '_tasks/autogen'], seriesFor }, ...call)],
+  [3, 'autogen', (...call) => answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, ...call)],
+])('reads from InfluxDB %i, which has no subscriptions', async ([, rp, answer]) => {
+  const server = createServer((request, response) => answer(request, '', response)).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const ask = (statement) => askInflux(`http://127.0.0.1:${server.address().port}`, statement);
+
+  expect((await storedInInflux(ask)).value).toEqual([
+    { db: 'd', rp, name: 'cpu', tags: ['host'], fields: [{ name: 'v', type: 'int' }] },
+  ]);
+  expect((await recentInInflux(ask, 300)).value).toEqual([{ db: 'd', rp, lines: 'cpu,host=a v=7i 1000000000\n' }]);
 });

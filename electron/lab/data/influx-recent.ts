@@ -1,12 +1,21 @@
 /**
- * Reads the points that an InfluxDB 1.x server has recently sent to its subscribers, as line protocol. The number of
- * results is limited, because the user's own database may be very large.
+ * Reads the points that tasks have recently been able to get, from InfluxDB, as line protocol. The number of results is
+ * limited, because the user's own database may be very large.
  */
+import type { Place } from '../../../member/base/dbrp-statement.ts';
+import {
+  fieldKeysStatement,
+  quoteName,
+  tagKeysIn,
+  tagKeysStatements,
+  versionWithoutSubscriptions,
+  type InfluxVersion,
+} from '../../../member/base/influx-schema.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
-import { quoteIdentifier, querySubscriptions, type AskInflux, type Subscription } from '../../watch/subscriptions.ts';
+import { querySubscriptions, type AskInflux } from '../../watch/subscriptions.ts';
 
 /** Maximum number of series per measurement. */
 const seriesLimit = 200;
@@ -15,7 +24,14 @@ const pointLimit = 600;
 
 const fieldTypes = { float: 'float', integer: 'int', string: 'string', boolean: 'bool' } as const;
 
-type Place = Pick<Subscription, 'database' | 'retentionPolicy'>;
+/** What InfluxDB keeps about itself. */
+const ownDatabases: ReadonlySet<unknown> = new Set(['_internal', '_monitoring', '_tasks']);
+
+/** The retention policies that tasks can get points from. */
+interface Sources {
+  readonly version: InfluxVersion;
+  readonly places: readonly Place[];
+}
 
 /** Reads the named measurements, or all of them. */
 export async function recentInInflux(
@@ -23,61 +39,102 @@ export async function recentInInflux(
   seconds: number,
   measurements?: readonly string[],
 ): Promise<Result<RecentWrite[], string>> {
-  const places = await subscribedPlaces(ask);
-  if (!places.ok) return places;
+  const sources = await findSources(ask);
+  if (!sources.ok) return sources;
+
+  const { version, places } = sources.value;
+  const names = measurements?.map(quoteName) ?? ['/.*/'];
   const writes: RecentWrite[] = [];
-  for (const place of places.value) {
-    const lines = await recentLines(ask, place, seconds, measurements?.map(quoteIdentifier) ?? ['/.*/']);
+  for (const place of places) {
+    const integers = await integerFields(ask, fieldKeysStatement(version, place, names));
+    if (!integers.ok) return integers;
+
+    const lines = await recentLines(ask, { place, seconds, names, integers: integers.value });
     if (!lines.ok) return lines;
-    if (lines.value !== '') writes.push({ db: place.database, rp: place.retentionPolicy, lines: lines.value });
+    if (lines.value !== '') writes.push({ ...place, lines: lines.value });
   }
   return ok(writes);
 }
 
-/** Lists the measurements from InfluxDB's index, without reading a point. */
+/** Lists the measurements, with their fields and tags. */
 export async function storedInInflux(ask: AskInflux): Promise<Result<StoredMeasurement[], string>> {
-  const places = await subscribedPlaces(ask);
-  if (!places.ok) return places;
+  const sources = await findSources(ask);
+  if (!sources.ok) return sources;
+
+  const { version, places } = sources.value;
   const stored: StoredMeasurement[] = [];
-  for (const { database: db, retentionPolicy: rp } of places.value) {
-    const fields = await ask(`SHOW FIELD KEYS ON ${quoteIdentifier(db)} FROM ${quoteIdentifier(rp)}./.*/`);
+  for (const place of places) {
+    const fields = await ask(fieldKeysStatement(version, place, ['/.*/']));
     if (!fields.ok) return fields;
-    const tags = await ask(`SHOW TAG KEYS ON ${quoteIdentifier(db)}`);
-    if (!tags.ok) return tags;
-    const tagsOf = new Map(tags.value.map(({ name, values }) => [name, values.flat().map(String)]));
+
+    const tagSeries = [];
+    for (const statement of tagKeysStatements(version, place, ['/.*/'], fields.value)) {
+      const tags = await ask(statement);
+      if (!tags.ok) return tags;
+      tagSeries.push(...tags.value);
+    }
+
+    const tagsOf = tagKeysIn(version, tagSeries);
     for (const { name, values } of fields.value) {
       const typed = values.map(([field, type]) => ({
         name: String(field),
         type: ownOf(fieldTypes, String(type)) ?? 'int',
       }));
-      stored.push({ db, rp, name, fields: typed, tags: tagsOf.get(name) ?? [] });
+      stored.push({ ...place, name, fields: typed, tags: [...(tagsOf.get(name) ?? [])] });
     }
   }
   return ok(stored);
 }
 
-async function subscribedPlaces(ask: AskInflux): Promise<Result<readonly Place[], string>> {
+/** In InfluxDB 1, those with a subscription. Later versions have no subscriptions, so all count that the login may see. */
+async function findSources(ask: AskInflux): Promise<Result<Sources, string>> {
   const subscriptions = await querySubscriptions(ask);
-  if (!subscriptions.ok) return subscriptions;
+  if (!subscriptions.ok) {
+    const version = versionWithoutSubscriptions(subscriptions.error);
+    if (version === null) return subscriptions;
+
+    const places = await allPlaces(ask);
+    return places.ok ? ok({ version, places: places.value }) : places;
+  }
+
   const places = new Map(
     subscriptions.value
-      .filter(({ database }) => database !== '_internal')
-      .map((place) => [JSON.stringify([place.database, place.retentionPolicy]), place]),
+      .filter(({ database }) => !ownDatabases.has(database))
+      .map(({ database: db, retentionPolicy: rp }) => [JSON.stringify([db, rp]), { db, rp }]),
   );
-  return ok([...places.values()]);
+  return ok({ version: 1, places: [...places.values()] });
+}
+
+async function allPlaces(ask: AskInflux): Promise<Result<readonly Place[], string>> {
+  const databases = await ask('SHOW DATABASES');
+  if (!databases.ok) return databases;
+
+  const places: Place[] = [];
+  for (const [name] of databases.value.flatMap(({ values }) => values)) {
+    if (ownDatabases.has(name)) continue;
+
+    const db = String(name);
+    const policies = await ask(`SHOW RETENTION POLICIES ON ${quoteName(db)}`);
+    if (!policies.ok) return policies;
+
+    for (const [rp] of policies.value.flatMap(({ values }) => values)) places.push({ db, rp: String(rp) });
+  }
+  return ok(places);
+}
+
+interface RecentQuestion {
+  readonly place: Place;
+  readonly seconds: number;
+  readonly names: readonly string[];
+  /** See `integerFields`. */
+  readonly integers: ReadonlySet<string>;
 }
 
 async function recentLines(
   ask: AskInflux,
-  { database, retentionPolicy }: Place,
-  seconds: number,
-  names: readonly string[],
+  { place, seconds, names, integers }: RecentQuestion,
 ): Promise<Result<string, string>> {
-  const sources = names
-    .map((name) => `${quoteIdentifier(database)}.${quoteIdentifier(retentionPolicy)}.${name}`)
-    .join(', ');
-  const integers = await integerFields(ask, `ON ${quoteIdentifier(database)} FROM ${sources}`);
-  if (!integers.ok) return integers;
+  const sources = names.map((name) => `${quoteName(place.db)}.${quoteName(place.rp)}.${name}`).join(', ');
   const series = await ask(
     `SELECT * FROM ${sources} WHERE time > now() - ${seconds}s ` +
       `GROUP BY * ORDER BY time DESC LIMIT ${pointLimit} SLIMIT ${seriesLimit}`,
@@ -92,7 +149,7 @@ async function recentLines(
       const fields = columns.flatMap((column, index) => {
         const value = row[index];
         if (column === 'time' || value === null || value === undefined) return [];
-        return [`${escaped(column, /[, =]/g)}=${valueText(value, integers.value.has(`${name}\n${column}`))}`];
+        return [`${escaped(column, /[, =]/g)}=${valueText(value, integers.has(`${name}\n${column}`))}`];
       });
       points.push({ timeNs, line: `${key} ${fields.join(',')} ${timeNs}\n` });
     }
@@ -105,8 +162,8 @@ async function recentLines(
  * Finds the integer fields, each as `measurement\nfield`. InfluxDB's query results don't distinguish 1 from 1.0, but
  * scripts do.
  */
-async function integerFields(ask: AskInflux, clauses: string): Promise<Result<ReadonlySet<string>, string>> {
-  const keys = await ask(`SHOW FIELD KEYS ${clauses}`);
+async function integerFields(ask: AskInflux, statement: string): Promise<Result<ReadonlySet<string>, string>> {
+  const keys = await ask(statement);
   if (!keys.ok) return keys;
   const integers = keys.value.flatMap(({ name, values }) =>
     values.flatMap(([field, type]) => (type === 'integer' ? [`${name}\n${String(field)}`] : [])),

@@ -2,17 +2,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueryParameters, QueryReply, TimedLines } from '../../../member/api/lab-store.ts';
 import { syncSubscriptions } from '../../../member/api/routes/server.ts';
+import { quoteName } from '../../../member/base/influx-schema.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import { httpCall } from '../../watch/http-call.ts';
-import {
-  askInflux,
-  createStatement,
-  listSubscriptions,
-  quoteIdentifier,
-  fetchSentCounts,
-  sentKey,
-} from '../../watch/subscriptions.ts';
+import { askInflux, createStatement, listSubscriptions, fetchSentCounts, sentKey } from '../../watch/subscriptions.ts';
 import { apiOf, clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import type { Sent } from './write-queue.ts';
 
@@ -100,17 +94,14 @@ export async function createPlace(
   url: string,
   { db, rp }: Pick<TimedLines, 'db' | 'rp'>,
 ): Promise<Result<unknown, string>> {
-  const created = await askInflux(url, `CREATE DATABASE ${quoteIdentifier(db)}`);
+  const created = await askInflux(url, `CREATE DATABASE ${quoteName(db)}`);
   const policies = created.ok ? await policiesOf(url, db) : created;
   if (!policies.ok || policies.value.some(({ name }) => name === rp)) return policies;
-  return askInflux(
-    url,
-    `CREATE RETENTION POLICY ${quoteIdentifier(rp)} ON ${quoteIdentifier(db)} DURATION INF REPLICATION 1`,
-  );
+  return askInflux(url, `CREATE RETENTION POLICY ${quoteName(rp)} ON ${quoteName(db)} DURATION INF REPLICATION 1`);
 }
 
 async function policiesOf(url: string, db: string) {
-  const shown = await askInflux(url, `SHOW RETENTION POLICIES ON ${quoteIdentifier(db)}`);
+  const shown = await askInflux(url, `SHOW RETENTION POLICIES ON ${quoteName(db)}`);
   if (!shown.ok) return shown.error.includes('database not found') ? ok([]) : err(shown.error);
   return ok(
     shown.value.flatMap(({ columns, values }) =>

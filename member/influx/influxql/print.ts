@@ -1,4 +1,5 @@
 /** Converts a statement parsed by `parse.ts` back to text that has the same meaning to InfluxDB. */
+import { quoteName } from '../../base/influx-schema.ts';
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from './duration.ts';
 import { isKeyword, isLaterKeyword } from './keywords.ts';
@@ -81,12 +82,7 @@ function printName(name: string): string {
   return /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !isKeyword(name) && !isLaterKeyword(name) ? name : quoteName(name);
 }
 
-/** Puts an InfluxQL identifier in double quotes, and escapes any backslashes, quotes and newlines in it. */
-export function quoteName(name: string): string {
-  return `"${name.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
-}
-
-/** The same for a string, in single quotes. */
+/** Quotes a string for use in an InfluxQL statement. */
 export function quoteText(text: string): string {
   return `'${text.replaceAll(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;
 }

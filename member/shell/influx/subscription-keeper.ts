@@ -3,9 +3,9 @@
  * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
  * the failure and keeps running.
  */
+import { quoteName, versionWithoutSubscriptions } from '../../base/influx-schema.ts';
 import { DroppedWrites, subscriberStatistics } from '../../health/dropped-writes.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
-import { quoteName } from '../../influx/influxql/print.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Logger } from '../log/log.ts';
@@ -43,8 +43,7 @@ export interface KeeperOptions {
   readonly prepare?: (state: InfluxState) => Promise<void>;
 }
 
-/** InfluxDB 2 knows the statement and doesn't implement it. InfluxDB 3 can't parse it. */
-const lacksSubscriptions = /^SHOW SUBSCRIPTIONS: .*(not implemented|invalid SHOW statement|pars(ing|e) error)/is;
+const listStatement = 'SHOW SUBSCRIPTIONS';
 const noSubscriptions = warning(
   'no-subscriptions',
   [],
@@ -87,7 +86,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   };
   const settle = (result: Result<void, string>): void => {
     const wasUnsupported = isUnsupported;
-    isUnsupported = !result.ok && lacksSubscriptions.test(result.error);
+    isUnsupported = !result.ok && lacksSubscriptions(result.error);
     if (isUnsupported) {
       if (!wasUnsupported) logger.error(noSubscriptions.text);
       return schedule(options.syncIntervalMs);
@@ -188,7 +187,15 @@ export interface InfluxState {
   readonly databases: readonly { readonly db: string; readonly rp: string }[];
 }
 
+function lacksSubscriptions(error: string): boolean {
+  return error.startsWith(`${listStatement}: `) && versionWithoutSubscriptions(error) !== null;
+}
+
 async function readState(client: InfluxClient): Promise<Result<InfluxState, string>> {
+  // This comes first, because InfluxDB 3 refuses to list its databases to a token that may only read.
+  const subscriptions = await client.query(listStatement);
+  if (!subscriptions.ok) return err(`${listStatement}: ${subscriptions.error}`);
+
   const listed = await client.query('SHOW DATABASES');
   if (!listed.ok) return listed;
   const databases: { db: string; rp: string }[] = [];
@@ -201,8 +208,6 @@ async function readState(client: InfluxClient): Promise<Result<InfluxState, stri
     for (const [rp] of policies.value.flatMap((series) => series.values))
       if (typeof rp === 'string') databases.push({ db, rp });
   }
-  const subscriptions = await client.query('SHOW SUBSCRIPTIONS');
-  if (!subscriptions.ok) return err(`SHOW SUBSCRIPTIONS: ${subscriptions.error}`);
   const existing = subscriptions.value.flatMap((series) =>
     series.values.map((row): Subscription => {
       const column = (name: string): unknown => row[series.columns.indexOf(name)];

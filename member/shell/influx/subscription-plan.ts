@@ -2,7 +2,8 @@
  * Compares a member's existing InfluxDB subscriptions with the required ones, and returns the statements needed to
  * reconcile them.
  */
-import { quoteName, quoteText } from '../../influx/influxql/print.ts';
+import { quoteName } from '../../base/influx-schema.ts';
+import { quoteText } from '../../influx/influxql/print.ts';
 import { isUuid } from '../../base/ids.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 

@@ -10,6 +10,11 @@ export interface Influxdb3 {
   readonly database: string;
   /** In Enterprise, a token needs a permission of its own for `/ping`. */
   readonly refusesPing?: boolean;
+  /**
+   * A token that may read lacks the permission `describe`, which `SHOW DATABASES` needs (commit d7834110,
+   * `core/iox_v1_query_api/src/handler.rs`, line 298, and `influxdb3_authz/src/authorizer.rs`, line 253).
+   */
+  readonly hasReadToken?: boolean;
   /** By its documentation, a hosted InfluxDB names no version. */
   readonly isHosted?: boolean;
   seriesFor(statement: string): readonly object[];
@@ -23,6 +28,8 @@ export function answerAsInfluxdb3(server: Influxdb3, request: IncomingMessage, b
     return response.writeHead(200, { 'X-Influxdb-Version': server.version }).end(`{"version":"${server.version}"}`);
   const form = new URLSearchParams(`${search}&${body}`);
   const statements = (form.get('q') ?? '').split(';');
+  if (server.hasReadToken === true && statements.includes('SHOW DATABASES'))
+    return response.writeHead(401).end('{"error":"authorization failure: forbidden"}');
   const wantsPack = request.headers.accept === 'application/x-msgpack';
   const isOld = server.version === '3.6.0';
   if (isOld) {
@@ -58,6 +65,9 @@ function databaseIn(statement: string): string | undefined {
 }
 
 function errorIn(statement: string, { database }: Influxdb3): string | undefined {
+  if (/^SHOW (SUBSCRIPTIONS|STATS)/.test(statement))
+    return 'error in InfluxQL statement: parsing error: invalid SHOW statement';
+  if (statement === 'SHOW DATABASES') return undefined;
   if (/^SHOW.* FROM "\w+"\./.test(statement)) return 'not implemented: retention policy in from clause';
   return databaseIn(statement) === database ? undefined : 'database not found';
 }

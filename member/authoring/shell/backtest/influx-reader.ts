@@ -2,12 +2,20 @@
 import { Agent, request, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
 import { errorText } from '../../../base/error-text.ts';
+import { grouped } from '../../../base/grouped.ts';
+import {
+  fieldKeysStatement,
+  quoteName,
+  tagKeysIn,
+  tagKeysStatements,
+  type InfluxVersion,
+} from '../../../base/influx-schema.ts';
 import { isInfluxdb3, mayBeEmpty } from '../../../influx/answer-documents.ts';
 import type { FieldType } from '../../../influx/block.ts';
 import { seriesIn } from '../../../influx/select-answer.ts';
-import { listOf, parseObject, textOf } from '../../../influx/json-object.ts';
+import { listOf, parseObject, tagsOf, textOf } from '../../../influx/json-object.ts';
 import type { Dbrp } from '../../../pipeline/definition.ts';
-import { quoted, type StoredMeasurement } from '../../backtest/stream-query.ts';
+import type { StoredMeasurement } from '../../backtest/stream-query.ts';
 
 export interface RawAnswer {
   readonly isPacked: boolean;
@@ -47,7 +55,7 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
  * InfluxDB 3 has databases named `DB/RP` instead of retention policies, and no MessagePack that we can read. Up to 3.6,
  * it takes only one statement in a request. A hosted service names no version, and may be of either kind.
  */
-type Dialect = '1 or 2' | '3' | 'unnamed';
+type Dialect = InfluxVersion | 'unnamed';
 
 export class InfluxReader {
   private readonly url: URL;
@@ -96,7 +104,8 @@ export class InfluxReader {
   }
 
   async mayBeVersion3(): Promise<boolean> {
-    return (await this.dialect()) !== '1 or 2';
+    const dialect = await this.dialect();
+    return dialect === 3 || dialect === 'unnamed';
   }
 
   private dialect(): Promise<Dialect> {
@@ -107,53 +116,59 @@ export class InfluxReader {
     const ping = await this.send(this.pingUrl, null, false);
     const told = parseObject((await this.bodyOf(ping)).toString());
     const version = textOf(ping.headers['x-influxdb-version'] ?? told?.['version']);
-    if (isInfluxdb3(version)) return '3';
-    if (/^v?[12]\./.test(version)) return '1 or 2';
+    if (isInfluxdb3(version)) return 3;
+    if (/^v?[12]\./.test(version)) return oneOrTwo(version);
     if (ping.statusCode !== 401 && ping.statusCode !== 403) return 'unnamed';
     // Version 3 has a permission for `/ping`, which a token for one database lacks. Only 1 and 2 name themselves in
     // the answer to a query.
     const answer = await this.send(this.url, 'q=SHOW+DATABASES', false);
     await this.bodyOf(answer);
-    return answer.headers['x-influxdb-version'] === undefined ? '3' : '1 or 2';
+    const named = answer.headers['x-influxdb-version'];
+    return named === undefined ? 3 : oneOrTwo(textOf(named));
   }
 
   /** Describes the measurements with these names. An empty name stands for all of them. */
   async measurements(place: Dbrp, names: readonly string[]): Promise<readonly StoredMeasurement[]> {
     const dialect = await this.dialect();
-    return this.describe(place, names, dialect === '3').catch((error: unknown) => {
-      if (dialect !== 'unnamed' || error instanceof LoginRefused) throw error;
-      return this.describe(place, names, true);
+    if (dialect !== 'unnamed') return this.describe(dialect, place, names);
+
+    return this.describe(2, place, names).catch((error: unknown) => {
+      if (error instanceof LoginRefused) throw error;
+      return this.describe(3, place, names);
     });
   }
 
   private async describe(
-    { db, rp }: Dbrp,
+    version: InfluxVersion,
+    place: Dbrp,
     names: readonly string[],
-    isVersion3: boolean,
   ): Promise<readonly StoredMeasurement[]> {
-    const on = quoted(isVersion3 && rp !== 'autogen' && rp !== 'default' ? `${db}/${rp}` : db);
-    const from = (names.includes('') ? ['/./'] : [...new Set(names)].map(quoted))
-      .map((name) => (isVersion3 ? name : `${quoted(rp)}.${name}`))
-      .join(', ');
-    const keys = async (kind: string): Promise<ReadonlyMap<string, readonly (readonly string[])[]>> => {
-      const { body } = await this.query(`SHOW ${kind} KEYS ON ${on} FROM ${from}`, db, false);
-      const found = new Map<string, (readonly string[])[]>();
-      for (const series of seriesIn(body.toString())) {
-        const name = textOf(series['name']);
-        found.set(name, [
-          ...(found.get(name) ?? []),
-          ...listOf(series['values']).map((row) => listOf(row).map(textOf)),
-        ]);
-      }
-      return found;
-    };
-    const [fields, tags] = [await keys('FIELD'), await keys('TAG')];
-    return [...fields].map(([name, rows]) => ({
-      db,
-      rp,
-      name,
-      fields: new Map(rows.map(([field = '', type = '']) => [field, fieldTypes[type] ?? 'float'])),
-      tags: (tags.get(name) ?? []).map(([tag = '']) => tag),
+    const { db, rp } = place;
+    const sources = names.includes('') ? ['/./'] : [...new Set(names)].map(quoteName);
+    const fieldSeries = await this.series(fieldKeysStatement(version, place, sources), db);
+
+    const tagSeries = [];
+    for (const statement of tagKeysStatements(version, place, sources, fieldSeries))
+      tagSeries.push(...(await this.series(statement, db)));
+    const tags = tagKeysIn(version, tagSeries);
+
+    // A long answer comes in chunks, each of which repeats the name.
+    return Array.from(
+      grouped(fieldSeries, ({ name }) => name),
+      ([name, chunks]) => {
+        const rows = chunks.flatMap(({ values }) => values);
+        const fields = new Map(rows.map(([field, type]) => [textOf(field), fieldTypes[textOf(type)] ?? 'float']));
+        return { db, rp, name, fields, tags: tags.get(name) ?? [] };
+      },
+    );
+  }
+
+  private async series(statement: string, db: string) {
+    const { body } = await this.query(statement, db, false);
+    return Array.from(seriesIn(body.toString()), (series) => ({
+      name: textOf(series['name']),
+      tags: tagsOf(series['tags']),
+      values: listOf(series['values']).map(listOf),
     }));
   }
 
@@ -161,7 +176,7 @@ export class InfluxReader {
     this.queriesLeft -= statement.split(';').length;
     if (this.isOverLimit) throw new Error('it needs too many queries');
 
-    const isVersion3 = (await this.dialect()) === '3';
+    const isVersion3 = (await this.dialect()) === 3;
     // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
     const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });
     const response = await this.send(this.url, form.toString(), mayPack && !(await this.mayBeVersion3()));
@@ -222,4 +237,8 @@ export class InfluxReader {
     const cause = error instanceof AggregateError ? error.errors.map(errorText).join('; ') : error.message;
     return new Unreachable(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
   }
+}
+
+function oneOrTwo(version: string): 1 | 2 {
+  return /^v?1\./.test(version) ? 1 : 2;
 }

@@ -1,8 +1,9 @@
-/** Backtests on a stand-in for InfluxDB 3. */
+/** Backtests on stand-ins for InfluxDB 2 and 3. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { answerAsInfluxdb2 } from '../../../shell/testing/influxdb2.ts';
 import { answerAsInfluxdb3 } from '../../../shell/testing/influxdb3.ts';
 import { backtest, estimate } from './backtest.ts';
 import { InfluxReader } from './influx-reader.ts';
@@ -15,7 +16,9 @@ function seriesFor(statement: string) {
   if (statement.startsWith('SHOW FIELD'))
     return [{ name: 'cpu', columns: ['fieldKey', 'fieldType'], values: [['v', 'float']] }];
   if (statement.startsWith('SHOW TAG')) return [{ name: 'cpu', columns: ['tagKey'], values: [['host']] }];
-  const [from, to] = [...statement.matchAll(/time [<>]=? '([^']+)'/g)].map(([, time]) => Date.parse(time));
+  const [from = 0, to = Infinity] = [...statement.matchAll(/time [<>]=? '([^']+)'/g)].map(([, time]) =>
+    Date.parse(time),
+  );
   if (!(from <= Date.parse(pointAt) && Date.parse(pointAt) < to)) return [];
   if (statement.startsWith('SELECT count')) return [{ name: 'cpu', columns: ['time', 'count_v'], values: [[0, 2]] }];
   return ['a', 'b'].map((host) => ({ name: 'cpu', tags: { host }, columns: ['time', 'v'], values: [[pointAt, 99.5]] }));
@@ -68,6 +71,24 @@ describe.each([
 
   test('gives an estimate', async () => {
     expect((await estimate(jobOf(stream, rp), await reader())).points).toBeGreaterThan(0);
+  });
+});
+
+describe.each([
+  ['no default bucket', undefined],
+  ['a default bucket with other tags', [{ name: 'cpu', columns: ['tagKey'], values: [['rack']] }]],
+])('InfluxDB 2 with %s', (_, defaultTagKeys) => {
+  const server = { buckets: ['d/week'], defaultTagKeys, seriesFor };
+  const reader = () => readerAt((...call) => answerAsInfluxdb2(server, ...call));
+
+  test.each([stream, batch('week')])('gives both pages of %s', async (script) => {
+    expect(await pagesOf(jobOf(script, 'week'), await reader())).toEqual(['a CRITICAL', 'b CRITICAL']);
+  });
+
+  test('finds the tags of the bucket that is read', async () => {
+    const influx = await reader();
+
+    expect(await influx.measurements({ db: 'd', rp: 'week' }, ['cpu'])).toMatchObject([{ tags: ['host'] }]);
   });
 });
 
