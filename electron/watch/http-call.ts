@@ -1,9 +1,13 @@
-/** The host's HTTP client. It sends one request with a timeout. Failures are returned, not thrown. */
+/**
+ * The host's HTTP client. It sends one request with a timeout. Failures are returned, not thrown. The request's login is
+ * masked in the body of a refusal.
+ */
 import { type Agent, type ClientRequest, type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import type { Socket } from 'node:net';
 import { gunzip } from 'node:zlib';
 import { errorText } from '../../member/base/error-text.ts';
+import { hideSent, type SentRequest } from '../../member/base/hide-sent.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { systemAuthorities } from './authorities.ts';
 
@@ -53,7 +57,7 @@ export function httpExchange(url: string, call: HttpCall): Promise<Result<HttpAn
       response.on('data', (chunk: Buffer) => chunks.push(chunk));
       response.on('end', () => {
         clearTimeout(timer);
-        resolve(decodeAnswer(response, Buffer.concat(chunks)));
+        resolve(decodeAnswer(response, Buffer.concat(chunks), { url, headers: Object.entries(outgoing.getHeaders()) }));
       });
       response.on('error', (error) => resolve(err(error)));
     });
@@ -91,8 +95,16 @@ export function openRequest(url: string, call: HttpCall, answer: (response: Inco
   return send(url, options, answer);
 }
 
-function decodeAnswer({ statusCode = 0, headers }: IncomingMessage, sent: Buffer): Promise<Result<HttpAnswer, Error>> {
-  const answer = (body: Buffer) => ok({ status: statusCode, body: body.toString(), headers, sentBytes: sent.length });
+function decodeAnswer(
+  { statusCode = 0, headers }: IncomingMessage,
+  sent: Buffer,
+  asked: SentRequest,
+): Promise<Result<HttpAnswer, Error>> {
+  const answer = (bytes: Buffer) => {
+    const body = statusCode < 300 ? bytes.toString() : hideSent(bytes.toString(), asked);
+    return ok({ status: statusCode, body, headers, sentBytes: sent.length });
+  };
+
   if (headers['content-encoding'] !== 'gzip' || sent.length === 0) return Promise.resolve(answer(sent));
   return new Promise((resolve) =>
     gunzip(sent, { maxOutputLength: largestBodyBytes }, (error, body) => {

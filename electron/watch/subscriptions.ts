@@ -1,5 +1,6 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
+import { hideSent } from '../../member/base/hide-sent.ts';
 import { quoteName } from '../../member/base/influx-schema.ts';
 import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -167,8 +168,10 @@ export async function askInflux(
 
   const { status, body } = answer.value;
   const read = status === 200 ? parseAnswer(body) : undefined;
-  if (read === undefined)
-    return err(`InfluxDB responded to ${statement} with status ${status}: ${body.trim().slice(0, 500)}`);
+  if (read === undefined) {
+    const quote = hideSent(body, { url, headers: Object.entries(access.headers ?? {}) });
+    return err(`InfluxDB responded to ${statement} with status ${status}: ${quote.trim().slice(0, 500)}`);
+  }
 
   const [result] = read.results;
   if (result?.error !== undefined) return err(`InfluxDB refused ${statement}: ${result.error}`);

@@ -23,5 +23,9 @@ export function hideSecrets(text: string, secrets: readonly string[], mask: stri
 export function possibleKeysIn(url: string): readonly string[] {
   const [, path = '', query = ''] = /^\w+:\/\/[^/?#]*([^?#]*)\??([^#]*)/.exec(url) ?? [];
   const parts = [...path.split('/'), ...query.split('&').map((pair) => pair.replace(/^[^=]*=/, ''))];
-  return parts.filter((part) => part.length >= shortSecret && !/^[a-z][a-z._-]{0,11}$/.test(part));
+  return parts.filter((part) => part.length >= shortSecret && !isPlainWord(part));
+}
+
+export function isPlainWord(text: string): boolean {
+  return /^[a-z][a-z._-]{0,11}$/.test(text);
 }

@@ -22,8 +22,3 @@ const stems = new RegExp(list.map(({ stem }) => stem).join('|'), 'i');
 export function isSecretName(name: string): boolean {
   return stems.test(name);
 }
-
-/** The values of secret headers, each without a scheme such as `Bearer`. */
-export function secretsInHeaders(headers: Iterable<readonly [string, string]>): readonly string[] {
-  return Array.from(headers).flatMap(([name, value]) => (isSecretName(name) ? value.replace(/^\w+ +/, '') : []));
-}

@@ -1,4 +1,5 @@
 /** How InfluxDB's versions arrange the JSON documents of a chunked answer to `/query`. */
+import { hideSent, type SentRequest } from '../base/hide-sent.ts';
 
 /** This can't be part of a string, because its quotes would be escaped there. */
 const seam = /\}(?=\{"(?:results|error)":)/g;
@@ -18,6 +19,15 @@ export function withDocumentLines(text: string): string {
 export function mayBeEmpty(headers: Readonly<Record<string, unknown>>): boolean {
   const version = headers['x-influxdb-version'];
   return typeof version === 'string' ? isInfluxdb3(version) : String(headers['content-type']).includes('json');
+}
+
+/** A proxy may answer with status 200 and a page of its own, which errors then quote. Results stay as they are. */
+export function hideSentUnlessResults(answer: string, request: SentRequest): string {
+  return startsWithResults(answer) ? answer : hideSent(answer, request);
+}
+
+export function startsWithResults(answer: string): boolean {
+  return /^\s*\{\s*"results"/.test(answer);
 }
 
 export function isInfluxdb3(version: string): boolean {

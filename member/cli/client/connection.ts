@@ -7,6 +7,7 @@ import { request as httpsRequest } from 'node:https';
 import { basePath, pingPath } from '../../api/paths.ts';
 import { commandHeader, isRelay, originalHeader, relayedUrl } from '../../api/relay.ts';
 import { errorText } from '../../base/error-text.ts';
+import { hideSent } from '../../base/hide-sent.ts';
 import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
 import { exit, failed, Failure, Unreachable } from './failure.ts';
 import { objectOf, objectsOf, type JsonObject } from './shape.ts';
@@ -100,14 +101,24 @@ export class Connection {
   }
 
   async call(call: Call): Promise<Reply> {
-    const response = await this.open(call);
+    return this.replyOf(await this.open(call));
+  }
+
+  /** Reads the whole response. The login is masked in a refusal. */
+  async replyOf(response: IncomingMessage): Promise<Reply> {
     const chunks: Buffer[] = [];
     try {
       for await (const chunk of response) chunks.push(Buffer.from(chunk));
     } catch (error) {
       throw failed(`the answer from ${this.#url.host} was interrupted: ${errorText(error)}`);
     }
-    return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) };
+
+    const status = response.statusCode ?? 0;
+    const body = Buffer.concat(chunks);
+    if (status < 300) return { status, headers: response.headers, body };
+
+    const refusal = hideSent(body.toString(), { url: this.#url.href, headers: [] });
+    return { status, headers: response.headers, body: Buffer.from(refusal) };
   }
 
   /** Sends a request and resolves once the response headers have arrived. The caller reads the body. */

@@ -19,12 +19,11 @@ async function follow(context: CommandContext, filters: readonly string[], task:
     { method: 'GET', path: `${previewPath}/logs`, query },
     context.interrupted,
   );
+  if (response.statusCode !== 200) throw failed((await context.connection.replyOf(response)).body.toString().trim());
+
   try {
     // The stream decodes the text, because a character may be split between two chunks.
-    for await (const text of response.setEncoding('utf8')) {
-      if (response.statusCode !== 200) throw failed(text.trim());
-      context.out(text);
-    }
+    for await (const text of response.setEncoding('utf8')) context.out(text);
   } catch (error) {
     if (!context.interrupted.aborted) throw error;
   }

@@ -1,6 +1,7 @@
 /**
  * The member's outgoing HTTP requests: posts from handlers and `httpPost` nodes, and InfluxDB writes and queries.
- * Connections are kept alive and reused. Every request gets exactly one result.
+ * Connections are kept alive and reused. Every request gets exactly one result. The request's login is masked in a
+ * refusal's body and in a failure's reason.
  */
 import { Agent as HttpAgent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest, type RequestOptions } from 'node:https';
@@ -12,6 +13,7 @@ import { BlacklistError, type Blacklist } from './blacklist.ts';
 import { followingRedirects } from './redirects.ts';
 import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
+import { hideSent } from '../../base/hide-sent.ts';
 
 export interface OutgoingRequest {
   readonly method: string;
@@ -262,7 +264,7 @@ function settle(
     isOver = true;
     clearTimeout(timer);
     request.signal?.removeEventListener('abort', onAbort);
-    done(outcome);
+    done(withoutLogin(outcome, request, outgoing));
   };
   const giveUp = (why: string, mayHaveArrived = false): void => {
     const reason = `${shownRequest(request)}: ${why}`;
@@ -291,6 +293,15 @@ function settle(
     finish(error instanceof BlacklistError ? { kind: 'failed', reason, cause: 'invalid' } : { kind: 'failed', reason });
   });
   outgoing.on('response', (response) => collect(response, request, finish));
+}
+
+/** `outgoing` also has the login for a proxy. */
+function withoutLogin(outcome: OutgoingOutcome, request: OutgoingRequest, outgoing: ClientRequest): OutgoingOutcome {
+  if (outcome.kind === 'answer' && outcome.status < 300) return outcome;
+
+  const sent = { url: request.url, headers: [request.headers, outgoing.getHeaders()].flatMap(Object.entries) };
+  if (outcome.kind === 'failed') return { ...outcome, reason: hideSent(outcome.reason, sent) };
+  return { ...outcome, body: hideSent(outcome.body, sent) };
 }
 
 function collect(

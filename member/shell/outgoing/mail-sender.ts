@@ -36,13 +36,15 @@ export function createMailSender(http: HandlerPorts['http']): PooledSender<MailR
     const answer = await connections.use(session, { limitMs, idleMs }, (transport) => sendMail(transport, request));
     // Servers have no common reply for a session that has ended early. The next login shows whether the token still works.
     if (answer.isAboutLogin) connections.retire(session);
-    return { ...answer, refusal: answer.refusal && hideSecrets(answer.refusal, [accessToken], '***') };
+    return withoutLogin(answer, session);
   }
 
   async function send(request: MailRequest, limitMs: number): Promise<DeliveryAnswer> {
     const { idleMs, tokenRequest, ...server } = request.server;
-    if (tokenRequest === undefined)
-      return connections.use(server, { limitMs, idleMs }, (transport) => sendMail(transport, request));
+    if (tokenRequest === undefined) {
+      const answer = await connections.use(server, { limitMs, idleMs }, (transport) => sendMail(transport, request));
+      return withoutLogin(answer, server);
+    }
 
     const endMs = performance.now() + limitMs;
     const leftMs = (): number => Math.max(1, Math.ceil(endMs - performance.now()));
@@ -89,6 +91,15 @@ async function sendMail(transport: Transport, { message, without = [] }: MailReq
     const answer = { refusal, isTemporary: code < 500, isTooLarge: code === tooLargeCode };
     return concernsLogin(code, error.command) ? { ...answer, isAboutLogin: true } : answer;
   }
+}
+
+/** A server may quote the command that it refuses. The mechanisms LOGIN, PLAIN and XOAUTH2 send the login in Base64. */
+function withoutLogin(answer: MailAnswer, { username, password, accessToken = '' }: Server): MailAnswer {
+  if (typeof answer.refusal !== 'string') return answer;
+
+  const logins = [password, `\0${username}\0${password}`, `user=${username}\x01auth=Bearer ${accessToken}\x01\x01`];
+  const encoded = logins.map((login) => Buffer.from(login).toString('base64'));
+  return { ...answer, refusal: hideSecrets(answer.refusal, [accessToken, ...encoded], '***') };
 }
 
 function concernsLogin(code: number, command = ''): boolean {

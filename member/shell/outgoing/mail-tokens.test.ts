@@ -15,7 +15,14 @@ async function office(lifetimeSeconds = 3_599) {
   });
   onTestFinished(() => sender.close());
 
-  const server = { host: '127.0.0.1', port, username: 'k@x', idleMs: 600_000, tokenRequest: { url: '', body: '' } };
+  const server = {
+    host: '127.0.0.1',
+    port,
+    username: 'k@x',
+    password: '',
+    idleMs: 600_000,
+    tokenRequest: { url: '', body: '' },
+  };
   const message = { from: 'k@x', to: ['a@x'], subject: 'alert', html: '' };
   const isAccepted = async () => (await sender.send({ server, message }, 30_000)).refusal === null;
   return { replies, issuer, connections, isAccepted };
@@ -46,4 +53,21 @@ test("simultaneous mails share a new token, and the expired token's connection i
 
   expect(issuer.issued).toBe(3);
   await expect.poll(() => connections).toEqual({ total: 3, open: 1 });
+});
+
+test('masks the password in a reply that quotes it in Base64', async () => {
+  const { port } = await mailServer({
+    EHLO: ['250-hello\r\n250 AUTH PLAIN'],
+    AUTH: [`500 5.3.3 Unrecognized command ${btoa('\0k@x\0only-for-this-test')}`],
+  });
+  const sender = createMailSender(expect.unreachable);
+  onTestFinished(() => sender.close());
+  const server = { host: '127.0.0.1', port, username: 'k@x', password: 'only-for-this-test', idleMs: 0 };
+
+  const { refusal } = await sender.send(
+    { server, message: { from: 'k@x', to: ['a@x'], subject: '', html: '' } },
+    30_000,
+  );
+
+  expect(refusal).toContain('Unrecognized command ***');
 });

@@ -3,6 +3,7 @@ import { Agent, request, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
 import { errorText } from '../../../base/error-text.ts';
 import { grouped } from '../../../base/grouped.ts';
+import { hideSent } from '../../../base/hide-sent.ts';
 import {
   fieldKeysStatement,
   quoteName,
@@ -10,7 +11,7 @@ import {
   tagKeysStatements,
   type InfluxVersion,
 } from '../../../base/influx-schema.ts';
-import { isInfluxdb3, mayBeEmpty } from '../../../influx/answer-documents.ts';
+import { isInfluxdb3, mayBeEmpty, startsWithResults } from '../../../influx/answer-documents.ts';
 import type { FieldType } from '../../../influx/block.ts';
 import { seriesIn } from '../../../influx/select-answer.ts';
 import { listOf, parseObject, tagsOf, textOf } from '../../../influx/json-object.ts';
@@ -182,14 +183,17 @@ export class InfluxReader {
     const response = await this.send(this.url, form.toString(), mayPack && !(await this.mayBeVersion3()));
     const body = await this.bodyOf(response);
     const isPacked = response.headers['content-type']?.startsWith(packed) === true;
+    const sent = { url: this.url.href, headers: Object.entries(this.login) };
     if (response.statusCode === 200) {
-      if (body.length > 0 || isVersion3 || mayBeEmpty(response.headers)) return { isPacked, body };
+      // A proxy may answer with a page of its own, which an error then quotes. Data is not copied.
+      const isData = isPacked || startsWithResults(body.toString('utf8', 0, 100));
+      if (body.length > 0 || isVersion3 || mayBeEmpty(response.headers))
+        return { isPacked, body: isData ? body : Buffer.from(hideSent(body.toString(), sent)) };
       throw new Error(`InfluxDB at ${this.url.host} gave an empty answer`);
     }
-    const stated = body
-      .toString()
+    const stated = hideSent(body.toString(), sent)
       .replace(/[^ -~]+/g, ' ')
-      .replace(/^\W*error\W*|["}\s]+$/g, '')
+      .replace(/^\W*error\W*|(?<!["}\s])["}\s]+$/g, '')
       .slice(0, 300);
     const refusal = `InfluxDB at ${this.url.host} answered with status ${response.statusCode}: ${stated}`;
     if (response.statusCode === 400) throw new QueryRejected(refusal);
