@@ -16,7 +16,7 @@ import { compileMatch } from '../../handlers/match.ts';
 import type { Logger } from '../log/log.ts';
 import { createHandlerPorts } from '../outgoing/handler-ports.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
-import { endpointOf, inboxOf, texts } from '../outgoing/outgoing-ports.ts';
+import { inboxOf, readEndpoint, texts } from '../outgoing/outgoing-ports.ts';
 import { systemClock } from '../time/system-clock.ts';
 import { placeFinder } from './places.ts';
 
@@ -167,14 +167,13 @@ function environmentOf(options: AlertHandlersOptions): HandlerEnvironment {
     disabledKinds: options.disabledKinds,
     endpoints: config.httppost.map((element) => {
       const { username, password } = element['basic-auth'];
-      const endpoint = endpointOf(config, element.endpoint);
       return {
         endpoint: element.endpoint,
         url: element.url,
         headers: texts(element.headers),
         username: typeof username === 'string' ? username : '',
         password: typeof password === 'string' ? password : '',
-        alertTemplate: endpoint?.alertTemplate ?? '',
+        alertTemplate: readEndpoint(element).alertTemplate,
       };
     }),
     memberId: memberId === '' ? null : memberId,

@@ -6,7 +6,7 @@ import type { Result } from '../../../base/result.ts';
 import { isSameJson } from '../../../base/sorted-json.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../../../base/store.ts';
 import type { Stamp } from '../../../cluster/hybrid-clock.ts';
-import { servicesPrefix } from '../../../cluster/table-entry.ts';
+import { servicesPrefix, type TableEntry } from '../../../cluster/table-entry.ts';
 import {
   overrideKey,
   overrideTable,
@@ -15,26 +15,12 @@ import {
   type OverridePlan,
   type UpdateError,
 } from '../../../config/overrides/config-overrides.ts';
-import {
-  isSharedSection,
-  lacksElement,
-  parseSharedOverride,
-  perMemberOptions,
-  sharedOptions,
-  type SharedOverride,
-} from '../../../config/overrides/shared-overrides.ts';
+import { perMemberOptions, type SharedOverride } from '../../../config/overrides/shared-overrides.ts';
 import type { MemberConfig, SectionName } from '../../../config/schema.ts';
 import { setAsideName } from '../../../tasks/set-aside-name.ts';
 import type { Timer } from '../ports.ts';
-import {
-  isChangedSince,
-  isTakenService,
-  planServiceTaking,
-  takenServiceWrite,
-  type ServiceEntry,
-  type ServiceTaking,
-  type TakenService,
-} from './plan-service-taking.ts';
+import { isTakenService, takenServiceWrite, type ServiceTaking, type TakenService } from './plan-service-taking.ts';
+import { ServiceReviews } from './service-reviews.ts';
 import type { ServiceFinding } from './service-warnings.ts';
 import type { TaskTable } from './task-table.ts';
 
@@ -69,6 +55,7 @@ export class ServiceFollower {
   readonly #config: ConfigPort;
   readonly #taken = new Map<string, TakenService>();
   readonly #removals = new Map<string, ServiceRemoval>();
+  readonly #reviews = new ServiceReviews();
   #findings: ReadonlyMap<string, ServiceFinding> = new Map();
   /** The last run of `follow` that a change of the table has queued, until it ends. */
   #following: Promise<void> | undefined;
@@ -160,9 +147,9 @@ export class ServiceFollower {
   async follow(): Promise<void> {
     if (this.#isStopped) return;
 
-    const findings = new Map<string, ServiceFinding>();
-    const services = this.#readEntries(findings);
-    const takings = this.#planTakings(services, findings);
+    const entries = this.#table.entriesUnder(servicesPrefix);
+    const { takings, findings } = this.#review(entries);
+    const refusals = new Map<string, ServiceFinding>();
 
     for (const [section, ofSection] of grouped(takings, ({ shared }) => shared.section)) {
       // Entries may be valid only together, as when another broker becomes the default.
@@ -171,18 +158,18 @@ export class ServiceFollower {
 
       for (const taking of ofSection) {
         const finding = await this.#take(section, [taking]);
-        if (finding !== undefined) findings.set(taking.key, finding);
+        if (finding !== undefined) refusals.set(taking.key, finding);
       }
     }
 
-    this.#findUnshared(services, findings);
-    this.#findings = findings;
+    const remaining = takings.length === 0 ? findings : this.#review(entries).findings;
+    this.#findings = new Map([...remaining, ...refusals]);
     this.#scheduleRetry();
   }
 
-  #lastTaken(key: string): TakenService | undefined {
+  #lastTaken(key: string, membership = this.#table.membership()): TakenService | undefined {
     const taken = this.#taken.get(key);
-    return taken?.membership === this.#table.membership() ? taken : undefined;
+    return taken?.membership === membership ? taken : undefined;
   }
 
   #scheduleRetry(): void {
@@ -192,49 +179,26 @@ export class ServiceFollower {
     if (mayPass && !this.#isStopped) this.#retry = this.#table.clock.startTimer(retryMs, () => this.noteChanged());
   }
 
-  #readEntries(findings: Map<string, ServiceFinding>): readonly ServiceEntry[] {
-    const { base } = this.#config.state();
-    const membership = this.#table.membership();
-    const services: ServiceEntry[] = [];
-
-    for (const [key, entry] of this.#table.entriesUnder(servicesPrefix)) {
-      const shared = parseSharedOverride(key, entry.save?.row ?? '');
-      if (shared === undefined) findings.set(key, 'unreadable');
-      else if (isSharedSection(base, shared.section)) services.push({ membership, key, entry, shared });
-    }
-
-    return services;
-  }
-
-  #planTakings(services: readonly ServiceEntry[], findings: Map<string, ServiceFinding>): readonly ServiceTaking[] {
+  /** Compares the elements that have an entry or an override. */
+  #review(entries: ReadonlyMap<string, TableEntry>) {
     const state = this.#config.state();
+    const membership = this.#table.membership();
     const takings: ServiceTaking[] = [];
+    const findings = new Map<string, ServiceFinding>();
 
-    for (const service of services) {
-      const { key, entry, shared } = service;
-      const held = state.overrides.get(key);
-      const last = this.#lastTaken(key);
-      const taking = planServiceTaking(state, service, last);
-      const differs = !isSameJson(taking.next, held);
+    const review = (key: string, entry: TableEntry | undefined): void => {
+      const last = this.#lastTaken(key, membership);
+      const { taking, finding } = this.#reviews.of(state, { membership, key, entry, last });
+      if (taking !== undefined) takings.push(taking);
+      if (finding !== undefined) findings.set(key, finding);
+    };
 
-      if (lacksElement(state.base, held, shared)) findings.set(key, 'not-in-file');
-      else if (differs && isChangedSince(entry, last)) findings.set(key, 'changed-here');
-      else if (differs || !isSameJson(taking.taken, last)) takings.push(taking);
+    for (const [key, entry] of entries) review(key, entry);
+    for (const key of state.overrides.keys()) {
+      if (!entries.has(key)) review(key, undefined);
     }
 
-    return takings;
-  }
-
-  #findUnshared(services: readonly ServiceEntry[], findings: Map<string, ServiceFinding>): void {
-    const { base, overrides } = this.#config.state();
-
-    for (const [key, override] of overrides) {
-      if (findings.has(key) || !isSharedSection(base, override.section)) continue;
-
-      const inTable = services.find((service) => service.key === key)?.shared.options ?? {};
-      const names = Object.keys(sharedOptions(base, override));
-      if (names.some((name) => !Object.hasOwn(inTable, name))) findings.set(key, 'unshared');
-    }
+    return { takings, findings };
   }
 
   /** Applies entries of one section together. Resolves to the reason if the member keeps what it has. */
