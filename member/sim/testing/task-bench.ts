@@ -7,6 +7,8 @@ export const byHost = `.id('{{ index .Tags "h" }}').stateChangesOnly().topic('al
 
 export class TaskBench {
   readonly cluster: TaskCluster;
+  /** Whether the writes have Telegraf's User-Agent. */
+  isTelegraf = false;
   private readonly startSeconds: number;
 
   private constructor(cluster: TaskCluster) {
@@ -35,7 +37,10 @@ export class TaskBench {
   }
 
   async lines(second: number, lines: readonly string[], to?: number[], waitMs = 200): Promise<void> {
-    this.cluster.write(lines.map((line) => `${line} ${this.startSeconds + second}`).join('\n'), to);
+    const body = lines.map((line) => `${line} ${this.startSeconds + second}`).join('\n');
+    if (this.isTelegraf) this.cluster.writeAsTelegraf(body, to);
+    else this.cluster.write(body, to);
+
     await this.wait(waitMs);
   }
 
