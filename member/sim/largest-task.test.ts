@@ -8,7 +8,12 @@ const silent = "var silent = stream|from().measurement('silent')";
 const window = '|window().period(10s).every(10s)';
 const weekly = `${requests}|window().period(7d).every(1d)`;
 
-async function runBesideHealthyRule(script: string) {
+const withText = (index) => `requests,dc=a,id=${index} v=1,line="${String(index).padEnd(500)}" ${index + 1}`;
+const withTag = (index) => `requests,dc=a,id=${String(index).padEnd(500, 'x')} v=1,line="" ${index + 1}`;
+const numbers = Array.from({ length: 60 }, (_, field) => `f${field}=1`).join();
+const withNumbers = (index) => `requests,dc=a ${numbers} ${index + 1}`;
+
+async function runBesideHealthyRule(script: string, request = withText) {
   const cluster = await TaskCluster.open(1);
   const write = (count: number, line: (index: number) => string) =>
     cluster.write(Array.from({ length: count }, (_, index) => line(index)).join('\n'));
@@ -19,7 +24,7 @@ async function runBesideHealthyRule(script: string) {
   cluster.define('greedy', script);
 
   write(5_000, (index) => `cpu,h=${index % 50} v=1 1`);
-  write(2_000, (index) => `requests,dc=a,id=${index} v=1,line="${String(index).padEnd(500)}" ${index + 1}`);
+  write(2_000, request);
   return cluster.tasks(0).runner;
 }
 
@@ -35,11 +40,26 @@ test.each([
   ['flatten', `${requests}|flatten().on('dc').tolerance(1d)`],
   ['an aggregate of a stream', `${requests}.truncate(1d)|last('line')`],
 ])('stops the task that fills the memory with %s', async (_where, script) => {
-  const runner = await runBesideHealthyRule(script);
+  for (const request of [withText, withTag]) {
+    const runner = await runBesideHealthyRule(script, request);
 
-  runner.endLargest(() => 'memory is short');
+    runner.endLargest(() => 'memory is short');
+
+    expect([request.name, runner.executingIds()]).toEqual([request.name, ['healthy']]);
+  }
+});
+
+test('counts the numbers in a window, although they lie outside the heap', async () => {
+  const runner = await runBesideHealthyRule(weekly, withNumbers);
+  let estimate;
+
+  runner.endLargest(({ bytes }) => {
+    estimate = bytes;
+    return 'memory is short';
+  });
 
   expect(runner.executingIds()).toEqual(['healthy']);
+  expect(estimate).toBeGreaterThan(2_000 * 60 * 8);
 });
 
 test.each([

@@ -1,7 +1,4 @@
-/**
- * Tests a member with a 64 MB heap. The member runs a task that groups points by a tag whose values never repeat, so
- * memory use keeps growing.
- */
+/** Tests a member with a 64 MB heap, and a task whose memory use keeps growing. */
 import { expect, test } from 'vitest';
 import type { MemberApi } from '../testing/member-api.ts';
 import { useMembers } from '../testing/use-members.ts';
@@ -55,3 +52,21 @@ test(
     expect(await api.get('/tasks/modest')).toMatchObject({ executing: true, error: '' });
   },
 );
+
+test('a window of numbers is stopped too, although they lie outside the heap', { timeout: 180_000 }, async () => {
+  const folder = await members.folder();
+  const { api } = folder;
+  await members.start(folder, [], littleMemory);
+  await api.define({ id: 'greedy', script: "stream|from()|window().period(7d).every(1d)|mean('f0')|httpOut('out')" });
+
+  // Each write adds 1.6 MB to the window.
+  const numbers = Array.from({ length: 100 }, (_, field) => `f${field}=1`).join();
+  const lines = Array.from({ length: 2_000 }, (_, host) => `m,host=h${host} ${numbers}`).join('\n');
+  let error = '';
+  for (let count = 0; count < 200 && error === ''; count++) {
+    await api.write(lines);
+    ({ error } = await api.get('/tasks/greedy'));
+  }
+
+  expect(error).toMatch(/stopped, because the memory of this member is nearly full/);
+});

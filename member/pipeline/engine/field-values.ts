@@ -1,7 +1,7 @@
 import { grown } from '../../base/grown.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptPoint } from './kept-points.ts';
-import { rowsBytes } from './retained-bytes.ts';
+import { rowsBytes, type TagTables } from './retained-bytes.ts';
 import type { Rows } from './rows.ts';
 
 /**
@@ -66,10 +66,10 @@ export class FieldValues {
   }
 
   /** Estimates the values' share of the blocks that they keep alive. */
-  bufferedBytes(): number {
+  bufferedBytes(tables: TagTables): number {
     const [rows] = this.blocks;
     if (rows === undefined || this.count === 0) return 0;
-    return (rowsBytes(rows) * this.count) / rows.length;
+    return (rowsBytes(rows, tables) * this.count) / rows.length;
   }
 
   /** Clears the record of skipped points. Call this once they have been counted. */

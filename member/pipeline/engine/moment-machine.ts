@@ -7,7 +7,7 @@ import { rehouse, RehousingTurn } from './kept-points.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { Machine } from './machine.ts';
 import type { Barrier } from './machine.ts';
-import { pointBytes } from './retained-bytes.ts';
+import { pointBytes, type TagTables } from './retained-bytes.ts';
 import { RowOutput } from './row-output.ts';
 import type { Rows } from './rows.ts';
 import { TimeGrid } from './times.ts';
@@ -51,10 +51,10 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
     return this.moments.numbers();
   }
 
-  override bufferedBytes(): number {
+  override bufferedBytes(tables: TagTables): number {
     let bytes = 0;
     for (const { points } of this.moments.values()) {
-      for (const point of points) bytes += pointBytes(point);
+      for (const point of points) bytes += pointBytes(point, tables);
     }
     return bytes;
   }

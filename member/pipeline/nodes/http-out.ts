@@ -9,7 +9,7 @@ import type { Group } from '../engine/groups.ts';
 import { LatestPoints } from '../engine/latest-points.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { batchRow, pointRow } from '../engine/result-rows.ts';
-import { batchBytes } from '../engine/retained-bytes.ts';
+import { batchBytes, type TagTables } from '../engine/retained-bytes.ts';
 import { isUngrouped } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
@@ -87,9 +87,9 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
     super.onBarrier(barrier);
   }
 
-  override bufferedBytes(): number {
+  override bufferedBytes(tables: TagTables): number {
     let bytes = 0;
-    for (const batch of this.batches.values()) bytes += batchBytes(batch);
+    for (const batch of this.batches.values()) bytes += batchBytes(batch, tables);
     return bytes;
   }
 

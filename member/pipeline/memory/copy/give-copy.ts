@@ -29,8 +29,9 @@ export function* giveCopy(run: CopiedRun, wanted: ReadonlySet<string>): Generato
 }
 
 function startRecord({ nodes }: CopiedRun, share: number): StartRecord {
+  // A copy has only the tags of its own points, so whole tables don't count.
   const bytes = nodes.reduce(
-    (sum, { machine }) => sum + machine.cardinality() * groupBytes + machine.bufferedBytes(),
+    (sum, { machine }) => sum + machine.cardinality() * groupBytes + machine.bufferedBytes(new Set()),
     0,
   );
   const shared = nodes.map(({ past }) => past.shared?.give().map(encodeCell) ?? []);

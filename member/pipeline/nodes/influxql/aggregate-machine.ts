@@ -8,6 +8,7 @@ import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import { rehouse, RehousingTurn } from '../../engine/kept-points.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
+import type { TagTables } from '../../engine/retained-bytes.ts';
 import { allRows, fieldOf, isPresent, tagsAt, wholeOf } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';
@@ -101,9 +102,9 @@ export class AggregateMachine extends InfluxqlMachine {
     this.emitRows(builder.finish(), allRows(builder.length), builder.length);
   }
 
-  override bufferedBytes(): number {
-    let bytes = super.bufferedBytes();
-    for (const { values } of this.collecting.values()) bytes += values.bufferedBytes();
+  override bufferedBytes(tables: TagTables): number {
+    let bytes = super.bufferedBytes(tables);
+    for (const { values } of this.collecting.values()) bytes += values.bufferedBytes(tables);
     return bytes;
   }
 

@@ -1,4 +1,5 @@
 import type { KeptPoint } from '../../engine/kept-points.ts';
+import type { TagTables } from '../../engine/retained-bytes.ts';
 import { isEarlier } from '../../engine/times.ts';
 import type { Time } from '../../engine/times.ts';
 import { areEqual, joinableBytes } from './join-group.ts';
@@ -84,11 +85,11 @@ export class JoinOn {
     }
   }
 
-  bufferedBytes(): number {
+  bufferedBytes(tables: TagTables): number {
     let bytes = 0;
     for (const { specific, general } of this.waiting.values()) {
-      for (const { value } of specific) bytes += joinableBytes(value);
-      for (const { value } of general) bytes += joinableBytes(value);
+      for (const { value } of specific) bytes += joinableBytes(value, tables);
+      for (const { value } of general) bytes += joinableBytes(value, tables);
     }
     return bytes;
   }
