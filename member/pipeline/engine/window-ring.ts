@@ -62,26 +62,42 @@ export class WindowRings {
 
   /**
    * Removes points before the given time. Points at exactly that time are kept only if `isInclusive` is true. Stops at
-   * the same ring position as Kapacitor 1.5.4's purge loop.
+   * the same ring position as Kapacitor 1.5.4's purge loop, except that no point within the window is ever removed.
    */
   purge(group: number, seconds: number, nanos: number, isInclusive: boolean): void {
     const length = this.lengths[group] ?? 0;
     if (length === 0) return;
+
     const stop = this.stops[group] ?? 0;
     let start = this.starts[group] ?? 0;
-    let end = stop;
+
     if (start >= stop) {
-      if (isWithin(this.lastSeconds[group] ?? 0, this.lastNanos[group] ?? 0, seconds, nanos, isInclusive)) end = length;
-      else {
-        for (; start < length; start++) this.store.shift(group);
-        start = 0;
-      }
+      start = this.dropExpired(group, start, length, seconds, nanos, isInclusive);
+      this.starts[group] = start;
+
+      // If the last slot's point has expired, 1.5.4 drops all before it too, even newer ones from hosts that flush earlier.
+      const keepsLast = isWithin(this.lastSeconds[group] ?? 0, this.lastNanos[group] ?? 0, seconds, nanos, isInclusive);
+      if (keepsLast || start < length) return;
+      start = 0;
     }
-    while (start < end && !this.store.keepsOldest(group, seconds, nanos, isInclusive)) {
+    this.starts[group] = this.dropExpired(group, start, stop, seconds, nanos, isInclusive);
+  }
+
+  /** Removes the oldest points, which lie at the positions from `start`, until one is kept. Returns that one's position. */
+  private dropExpired(
+    group: number,
+    start: number,
+    end: number,
+    seconds: number,
+    nanos: number,
+    isInclusive: boolean,
+  ): number {
+    let position = start;
+    while (position < end && !this.store.keepsOldest(group, seconds, nanos, isInclusive)) {
       this.store.shift(group);
-      start++;
+      position++;
     }
-    this.starts[group] = start;
+    return position;
   }
 
   /** All numbers that are kept for each group. */

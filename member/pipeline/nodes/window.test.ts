@@ -152,3 +152,21 @@ test('windows with a number of points', () => {
     { numRuns: 150 },
   );
 });
+
+test('a window loses no point to one that comes late', () => {
+  const window = { period: 60_000, every: 10_000, isAligned: true, isFilled: false };
+  const lateRounds = fc.array(fc.integer({ min: 0, max: 1 }), { minLength: 100, maxLength: 100 });
+
+  fc.assert(
+    fc.property(lateRounds, (lateBy) => {
+      // As from five hosts whose flushes have jitter.
+      const points = lateBy.map((late, v) => ({ host: 'a', time: 10_000 * (Math.floor(v / 5) + 1 - late), v }));
+      const unexpired = played(points, '.period(1m).every(10s).align()').map((got) => ({
+        ...got,
+        points: got.points.filter(([time]) => time >= got.end - window.period),
+      }));
+      expect(unexpired).toEqual(timeWindows(points, window));
+    }),
+    { numRuns: 100 },
+  );
+});
