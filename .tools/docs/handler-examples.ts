@@ -49,6 +49,14 @@ const examples: Readonly<Record<string, Example>> = {
   },
 };
 
+const alertScript = `stream
+    |from()
+        .measurement('cpu')
+        .where(lambda: "cpu" == 'cpu-total')
+        .groupBy('host')
+    |alert()
+        .crit(lambda: "usage_idle" < 10.0)`;
+
 export interface ExampleFiles {
   /** The lines for kapacitor.conf. Null if the handler works without any. */
   readonly config: string | null;
@@ -66,9 +74,6 @@ export function exampleFiles({ kind, service, script }: HandlerKind): ExampleFil
   return {
     config: needsConfig ? TOML.stringify({ [service.name]: service.section.repeats ? [values] : values }) : null,
     handler: stringify({ topic: 'cpu-alerts', id: kind, kind, options }),
-    script:
-      call === undefined
-        ? null
-        : `stream\n    |from()\n        .measurement('cpu')\n    |alert()\n        .crit(lambda: "usage_idle" < 10.0)\n${call}`,
+    script: call === undefined ? null : `${alertScript}\n${call}`,
   };
 }

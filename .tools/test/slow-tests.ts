@@ -3,6 +3,7 @@
  * suite `slow` of `npm run test:system`, but must still pass on Windows and macOS. `.cache/test/unit.json` has the times.
  */
 export const slowPaths = [
+  '.tools/docs/telegraf-data.test.ts',
   'member/sim/',
   'e2e/window-judge/',
   'electron/command/rules-command.test.ts',

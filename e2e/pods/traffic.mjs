@@ -18,7 +18,7 @@ let heard = [];
 
 async function send(address, points, now) {
   const body = [{ name: 'calm', level: 'OK' }, ...points]
-    .map(({ name, level }) => `cpu,host=${name} usage_idle=${level === 'OK' ? 90 : 1} ${now}`)
+    .map(({ name, level }) => `cpu,cpu=cpu-total,host=${name} usage_idle=${level === 'OK' ? 90 : 1} ${now}`)
     .join('\n');
   const answer = await fetch(`${address}/write?db=telegraf&rp=autogen&precision=ms`, { method: 'POST', body });
   if (!answer.ok) throw new Error(`${address} answered ${answer.status}`);

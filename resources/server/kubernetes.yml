@@ -27,6 +27,7 @@ data:
     stream
         |from()
             .measurement('cpu')
+            .where(lambda: "cpu" == 'cpu-total')
             .groupBy('host')
         |alert()
             .crit(lambda: "usage_idle" < 10.0)

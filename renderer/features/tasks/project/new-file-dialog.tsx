@@ -7,24 +7,15 @@ import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/fields.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
-
-const script = (declaration: string): string => `dbrp "telegraf"."autogen"
-
-${declaration}
-
-stream
-    |from()
-        .measurement('cpu')
-        .groupBy('host')
-    |alert()
-        .crit(lambda: "usage_idle" < crit)
-        .stateChangesOnly()
-        .topic('cpu-alerts')
-`;
+import { starterScript } from './starter-script.ts';
 
 const kinds = {
-  task: { folder: 'tasks/', ending: '.tick', text: () => script('var crit = 10.0') },
-  template: { folder: 'templates/', ending: '.tick', text: () => script('// Each task sets this\nvar crit float') },
+  task: { folder: 'tasks/', ending: '.tick', text: () => starterScript('var crit = 10.0') },
+  template: {
+    folder: 'templates/',
+    ending: '.tick',
+    text: () => starterScript('// Each task sets this\nvar crit float'),
+  },
   handler: {
     folder: 'handlers/',
     ending: '.yaml',
