@@ -15,6 +15,11 @@ export function indexTwin({ twins, pending, completed }: OwnershipState, key: st
   else twins.set(twin, keys);
 }
 
+/** Whether the event follows a point from the future. Only then can its plain twin be overruled. */
+export function isPlacedFarAhead({ placeNs, timeNs }: Placed & { readonly timeNs: bigint }): boolean {
+  return placeNs > timeNs + farNs;
+}
+
 /**
  * Whether a wrong clock has placed a lower level far after the event's own time. A member that was cut off has not seen
  * that clock. Its twin lies before the head, so it does not show that the receiver still has the event's level.

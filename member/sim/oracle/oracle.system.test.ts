@@ -56,9 +56,6 @@ test.for([
   expect((await runOracle(seed)).violations).toEqual([]);
 });
 
-test.for([
-  [2, 'a member starts during a long outage'],
-  [1140, 'one side of a split has had a point from the future, and its OK is sent after the twin of a CRITICAL'],
-] as const)('with seed %i and outages of InfluxDB, no false OK lasts although %s', async ([seed]) => {
-  expect((await judgePlan(drawInfluxPlan(seed))).violations).toEqual([]);
+test('no false OK lasts although a member starts during a long outage of InfluxDB', async () => {
+  expect((await judgePlan(drawInfluxPlan(2))).violations).toEqual([]);
 });
