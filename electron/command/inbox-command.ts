@@ -1,6 +1,7 @@
 /** `kapacitor-lab inbox`: switches the inbox, lists its deliveries, or waits for one. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { fitsPieces } from '../../member/base/text-search.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
 import { longWork, type Context } from './command.ts';
@@ -72,20 +73,14 @@ function parseSearch([word, ...conditions]: readonly string[], timeout = '30s'):
     if (key === 'level' && !/^(OK|INFO|WARNING|CRITICAL)$/.test(value))
       return err(`level must be OK, INFO, WARNING or CRITICAL, not ${JSON.stringify(value)}`);
 
-    const fits = compilePattern(value);
+    // Only `*` is special, and it also matches a slash.
+    const pieces = value.split('*');
     const field = key === 'id' ? 'event' : key;
-    tests.push((delivery) => fits(delivery[field] ?? ''));
+    tests.push((delivery) => fitsPieces(delivery[field] ?? '', pieces));
   }
 
   const waitMs = word === 'wait' ? timeoutMs.value : null;
   return ok({ isWanted: (delivery) => tests.every((test) => test(delivery)), waitMs });
-}
-
-/** Compiles a wildcard pattern. Only `*` is special, and it also matches a slash. */
-function compilePattern(value: string): (text: string) => boolean {
-  const parts = value.split('*').map((part) => part.replace(/[\\^$.+?()[\]{}|]/g, '\\$&'));
-  const expression = new RegExp(`^${parts.join('.*')}$`, 's');
-  return (text) => expression.test(text);
 }
 
 const pollIntervalMs = 100;

@@ -3,7 +3,7 @@
 /** Escapes Markdown's special characters, and puts the text on one line. */
 export function escapeMarkdown(text: string): string {
   const special = /[\\`*[\]<>&|~#$@]|(?<![a-z\d])_|_(?![a-z\d])/gi;
-  return text.replace(special, String.raw`\$&`).replace(/\s*[\r\n]\s*/g, ' ');
+  return text.replace(special, String.raw`\$&`).replace(/(?<!\s)\s*[\r\n]\s*/g, ' ');
 }
 
 /** Puts a text into a code block, whose fence is longer than any run of backticks in the text. */

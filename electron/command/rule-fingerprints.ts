@@ -10,7 +10,7 @@ export interface ReleasedRule {
   readonly defaults: Readonly<Record<string, string | undefined>>;
 }
 
-const varLine = /^var\s+(\w+)\s*=[ \t]*(.*?)[ \t]*$/gm;
+const varLine = /^var\s+(\w+)\s*=(.*)/gm;
 
 /** A short hash that ignores differences in white space. */
 function digest(text: string): string {
@@ -20,7 +20,7 @@ function digest(text: string): string {
 
 /** A script's vars by name. The values are as they are written, with any comment behind them. */
 export function varsOf(script: string): Readonly<Record<string, string>> {
-  return Object.fromEntries(Array.from(script.matchAll(varLine), ([, name = '', value = '']) => [name, value]));
+  return Object.fromEntries(Array.from(script.matchAll(varLine), ([, name = '', value = '']) => [name, value.trim()]));
 }
 
 /** Replaces the values of these vars in a script. */

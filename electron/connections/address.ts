@@ -26,13 +26,13 @@ export function readAddress(text: string): Result<Address, string> {
   if (!/^https?:$/.test(url.protocol)) return err('The address must begin with http:// or https://.');
 
   // The URL class drops the default ports of http and https. If the user typed one of them explicitly, keep it.
-  const authority = whole.replace(/^[^/]*\/\//, '').replace(/[/?#].*$/, '');
+  const authority = whole.replace(/^[^/]*\/\//, '').replace(/[/?#].*/s, '');
   const hasPort = url.port !== '' || /:\d+$/.test(authority);
   if (!hasPort) url.port = defaultPort;
 
   const user = decoded(url.username) || url.searchParams.get('u');
   const password = decoded(url.password) || url.searchParams.get('p');
-  const path = url.pathname.replace(/\/+$/, '').replace(/\/kapacitor\/v1.*$/, '');
+  const path = url.pathname.replace(/(?<!\/)\/+$/, '').replace(/\/kapacitor\/v1.*/, '');
   return ok({ url: `${url.protocol}//${url.host}${path}`, user: user || null, password: password || null });
 }
 

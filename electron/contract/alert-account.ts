@@ -273,7 +273,7 @@ function errorOf(results: readonly HandlerResult[]): string {
     results.find(({ state }) => state === 'retrying') ?? results.find(({ state }) => state === 'given-up');
   if (troubled === undefined) return '';
   const { error, reason } = troubled;
-  return error === '' && reason !== null ? dropReasonText[reason] : error.replace(/[.\s]+$/, '');
+  return error === '' && reason !== null ? dropReasonText[reason] : error.replace(/(?<![.\s])[.\s]+$/, '');
 }
 
 function waitOf(host: HostState, alert: AlertRecord, results: readonly HandlerResult[]): Wait {

@@ -8,7 +8,7 @@ import type { AlertStep } from './state.ts';
 export const handlerNote = (handler: string, kind: string, detail: string): string => `${handler}: ${kind}, ${detail}`;
 
 export function readHandlerNote({ note }: AlertStep): { readonly handler: string; readonly detail: string } {
-  const [, handler = note, detail = ''] = /^(.*?): [^,]*, (.*)$/s.exec(note) ?? [];
+  const [, handler = note, detail = ''] = /^((?:(?!: ).)*): [^,]*, (.*)$/s.exec(note) ?? [];
   return { handler, detail };
 }
 
@@ -48,7 +48,7 @@ export function readDroppedNote({ note }: AlertStep): {
   readonly cause: DropCause;
   readonly text: string;
 } {
-  const [, from = '', text = ''] = /^from (.*?)(?:: (.*))?$/.exec(note) ?? [];
+  const [, from = '', text = ''] = /^from (.*?)(?:: (.*))?$/s.exec(note) ?? [];
   const cause = (['same-event', 'no-change', 'late'] as const).find((one) => dropTexts[one] === text);
   return { from, cause: cause ?? 'already-complete', text };
 }

@@ -3,6 +3,7 @@ import type { AlertEvidence, SkippedTrial, TaskTrial, TrialResult } from '../../
 import { ignoredRules } from '../../member/base/check-ignore.ts';
 import { evidenceVersion } from '../../member/base/format-version.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
+import { hasInOrder } from '../../member/base/text-search.ts';
 import type { RolloutCheck } from './connections.ts';
 
 export interface TrialPolicy {
@@ -67,7 +68,8 @@ function taskChecks({ draft, template }: TaskTrial, result: TrialResult, policy:
 
   if ('cause' in result) {
     const check = skippedCheck(isOfTemplate ? `The task ${draft.task}` : 'It', result);
-    const isExcused = /\/\/\s*check-ignore:.*\buntried\b/.test(draft.script) || (isOfTemplate && !isLatest);
+    const isIgnored = draft.script.split('\n').some((line) => hasInOrder(line, /\/\/\s*check-ignore:/, /\buntried\b/));
+    const isExcused = isIgnored || (isOfTemplate && !isLatest);
     if (policy.isRequired !== true || isExcused) return [check];
 
     const text = `${check.text} ${settingsFile} requires a trial, unless the script has // check-ignore: untried.`;

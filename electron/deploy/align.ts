@@ -151,7 +151,7 @@ function renderItems({ definitions, values }: MemberContent): ReadonlyMap<string
 function joinLines(...lines: readonly string[]): string {
   return lines
     .join('\n')
-    .replace(/[ \t]+$/gm, '')
+    .replace(/(?<![ \t])[ \t]+$/gm, '')
     .trimEnd();
 }
 

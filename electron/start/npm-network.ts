@@ -48,9 +48,9 @@ function fromEnvironment(name: string, environment: Environment): string | undef
 }
 
 function fromFile(name: string, text: string, environment: Environment): string | undefined {
-  const lines = [...text.matchAll(/^([^=\n]+)=(.*)$/gm)];
+  const lines = [...text.matchAll(/^(.+?)=(.*)/gm)];
   const value = lines.findLast(([, key = '']) => plainName(key) === name)?.[2]?.trim();
   // Outside quotes, ; and # begin a comment.
-  const bare = /^(["'])(.*)\1$/.exec(value ?? '')?.[2] ?? value?.replace(/\s*[;#].*/, '');
+  const bare = /^(["'])(.*)\1$/.exec(value ?? '')?.[2] ?? value?.replace(/(?<!\s)\s*[;#].*/, '');
   return bare?.replaceAll(/\$\{(\w+)\??\}/g, (_all, variable: string) => environment[variable] ?? '');
 }

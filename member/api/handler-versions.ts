@@ -61,7 +61,7 @@ function* needsOf({ kind, options, match = '' }: Definition): Iterable<Need> {
     if (earlyDurations.includes(`${kind}.${name}`) && typeof value === 'string' && parseGoDuration(value) === undefined)
       yield { version: longUnitsVersion, what: `the unit in "${name}: ${value}"` };
   }
-  for (const [call] of match.replace(/'[^']*'|"[^"]*"/g, '').matchAll(/\w+(?=\s*\()/g))
+  for (const [call] of match.replace(/'[^']*'|"[^"]*"/g, '').matchAll(/\b\w+(?=\s*\()/g))
     yield need(`${call}()`, `${call}() in a match`);
 }
 

@@ -7,7 +7,7 @@ export interface Place {
 
 /** Reads `telegraf.autogen`. A name with a dot needs double quotes. */
 export function parsePlace(text: string): Place | undefined {
-  const parts = /^(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(text);
+  const parts = /^(?=.*$)(?:"(.+)"|([^.]+))\.(?:"(.+)"|(.+))$/.exec(text);
   return parts === null ? undefined : { db: parts[1] ?? parts[2] ?? '', rp: parts[3] ?? parts[4] ?? '' };
 }
 

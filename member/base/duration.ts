@@ -17,7 +17,7 @@ const goUnitNs: Units = {
 const longUnitNs: Units = { ...goUnitNs, d: 86_400_000_000_000n, w: 604_800_000_000_000n };
 
 const duration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)[a-zµ\u03bc]+)+$/;
-const durationPart = /(\d*)(?:\.(\d*))?([a-zµ\u03bc]+)/g;
+const durationPart = /(?<![\d.])(\d*)(?:\.(\d*))?([a-zµ\u03bc]+)/g;
 const int64Max = 2n ** 63n - 1n;
 
 /** Parses a Go duration into nanoseconds. Undefined if the text is invalid or the duration overflows 64 bits. */
@@ -63,7 +63,7 @@ export function formatGoDuration(ns: bigint): string {
 /** Formats `value / 10^digits` without trailing zeros. */
 function decimal(value: bigint, digits: number): string {
   const text = value.toString().padStart(digits + 1, '0');
-  const fraction = text.slice(-digits).replace(/0+$/, '');
+  const fraction = text.slice(-digits).replace(/(?<!0)0+$/, '');
   const whole = text.slice(0, -digits);
   return fraction === '' ? whole : `${whole}.${fraction}`;
 }

@@ -26,7 +26,7 @@ const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w
 const jsonValue = new RegExp(String.raw`((?:${secretNames})(?:"\s*:\s*"|""\s*:\s*""))((?:\\.|[^"{\\])+)(?=")`, 'gi');
 /** Matches secrets in a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
 const scriptValue = new RegExp(
-  String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,
+  String.raw`((?:(?<![\w-])[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,
   'gi',
 );
 /** URLs, which may contain credentials or secret paths. */
@@ -36,7 +36,7 @@ const passwordParameter = /((?:[?&]|\\u0026)p=)([^\s'"&\\]+)/g;
 
 export function scriptWithoutSecrets(script: string, replace = withPlaceholder): string {
   const cleaned = script.replace(scriptValue, (_, before: string, text: string) => {
-    return before + replace({ text, name: /[\w-]+(?=\W*$)/.exec(before)?.[0] ?? 'a secret', by: 'name' });
+    return before + replace({ text, name: before.match(/[\w-]+/g)?.at(-1) ?? 'a secret', by: 'name' });
   });
   return textWithoutSecrets(cleaned, replace, 'a URL or argument in the script');
 }
@@ -68,7 +68,7 @@ export function textWithoutSecrets(whole: string, replace = withPlaceholder, nam
   return (
     whole
       .replace(url, (found) => {
-        const [, scheme = '', authority = '', path = ''] = /^(\w+:\/\/)([^/]*)(.*)$/is.exec(found) ?? [];
+        const [, scheme = '', authority = '', path = ''] = /^(\w+:\/\/)([^/]*)(.*)/is.exec(found) ?? [];
         const host = authority.replace(/^.*@/, (text) => replace({ text, name, by: 'login' }));
         return (
           scheme +

@@ -12,7 +12,13 @@ export function matchesAny(patterns: readonly string[], texts: readonly string[]
 export function belongsAt(patterns: readonly string[], api: string): boolean {
   if (patterns.length === 0) return true;
   const host = api.replace(/:\d+$/, '');
-  return matchesAny(patterns, [api, host, host.replace(/\.(?![\d.]+$).*/, ''), `http://${api}`, `https://${api}`]);
+  return matchesAny(patterns, [
+    api,
+    host,
+    host.replace(/^([^.]*)\.(?![\d.]+$).*/, '$1'),
+    `http://${api}`,
+    `https://${api}`,
+  ]);
 }
 
 export function isPattern(value: unknown): value is string {

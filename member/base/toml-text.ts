@@ -28,7 +28,7 @@ export interface TomlChange {
 
 const name = String.raw`(?:[A-Za-z0-9_-]+|"(?:[^"\\\n]|\\.)*"|'[^'\n]*')`;
 const names = String.raw`${name}(?:[ \t]*\.[ \t]*${name})*`;
-const blank = /(?:\s|#[^\n]*)*/y;
+const blank = /(?:\s|#[^\n]*(?:\n|$))*/y;
 const header = new RegExp(String.raw`(\[\[?)[ \t]*(${names})[ \t]*\]\]?`, 'y');
 const key = new RegExp(String.raw`(${names})[ \t]*=[ \t]*`, 'y');
 const restOfLine = /[^\n]*/y;
@@ -160,7 +160,9 @@ function valueEnd(text: string, start: number): number {
 }
 
 function wordsOf(dotted: string): readonly string[] {
-  return (dotted.match(new RegExp(name, 'g')) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/s, '$2'));
+  return (dotted.match(new RegExp(String.raw`(?<!\\)${name}`, 'g')) ?? []).map((word) =>
+    word.replace(/^(["'])(.*)\1$/s, '$2'),
+  );
 }
 
 function joined(path: string, word: string): string {

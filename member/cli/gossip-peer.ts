@@ -132,7 +132,7 @@ class GossipPeer {
   }
 
   handleLine(line: string): void {
-    const match = /^(\S+)\s*(.*)$/s.exec(line.trim());
+    const match = /^(\S+)\s*(.*)/s.exec(line.trim());
     if (match === null) return;
     const [, command = '', argument = ''] = match;
     const run = ownOf(this.#commands, command);

@@ -106,7 +106,7 @@ function lineOf(message: string, file: string, entries: readonly TomlEntry[]): n
   const [, line] = /^line (\d+), column/.exec(message) ?? [];
   if (line !== undefined) return Number(line);
   const [, strange, inPlace = ''] =
-    /^unknown key "([^"]+)"(?: in (\[.*?\]+(?: number \d+)?))? is ignored/.exec(message) ?? [];
+    /^unknown key "([^"]+)"(?: in (\[.*?\](?: number \d+)?))? is ignored/.exec(message) ?? [];
   const place = strange === undefined ? message : `${inPlace} ${strange}`.trim();
   const [whole = '', section = '', number, element] =
     /^\[\[?([\w.-]+)\]?\](?: number (\d+)| ("(?:[^"\\]|\\.)*"))? ?/.exec(place) ?? [];

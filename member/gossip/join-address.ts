@@ -15,7 +15,7 @@ export function parseJoinAddress(text: string, defaultPort: number): Result<Join
   const place = text.slice(slash + 1);
   const bracketed = /^\[([^[\]]+)\](?::(\d+))?$/.exec(place);
   const simple = /^([^:[\]]+)(?::(\d+))?$/.exec(place);
-  const bareIpv6 = /^[0-9a-fA-F:.]*:[0-9a-fA-F:.]*:[0-9a-fA-F:.]*$/.test(place) ? [place, place] : null;
+  const bareIpv6 = /^[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F:.]*$/.test(place) ? [place, place] : null;
   const match = bracketed ?? simple ?? bareIpv6;
   const host = match?.[1];
   if (host === undefined) return err(`join address "${text}": not host, host:port, [v6]:port or name/host:port`);

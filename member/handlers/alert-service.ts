@@ -189,7 +189,7 @@ function secretsOf(fields: Fields, element: Element): readonly string[] {
  * response might quote just one of them.
  */
 function keysOfUrl(value: string): readonly string[] {
-  const [, path = '', query = ''] = /^\w+:\/\/[^/?]*\/([^?]*)\??(.*)$/.exec(value) ?? [];
+  const [, path = '', query = ''] = /^\w+:\/\/[^/?]*\/([^?]*)\??(.*)/.exec(value) ?? [];
   return [path, path.slice(path.lastIndexOf('/') + 1), ...query.split('&').map((pair) => pair.replace(/^[^=]*=/, ''))];
 }
 

@@ -100,7 +100,7 @@ function partsOf(request: OutgoingRequest, isMasked: typeof isSecretName): Descr
 }
 
 function httpParts({ method, url, headers, body }: HttpRequest, isMasked: typeof isSecretName): Described {
-  const shown = hidePasswords(url).replace(/([?&][^=&]*=)[^&]+/g, (whole, name: string) =>
+  const shown = hidePasswords(url).replace(/([?&][^=&?]*=)[^&]+/g, (whole, name: string) =>
     // InfluxDB and Kapacitor take a password as `p`.
     isMasked(name.slice(1) === 'p=' ? 'password' : name) ? name + mask : whole,
   );

@@ -37,9 +37,9 @@ export function withLogin(
 
 /** Appends these elements to the URL's path, and replaces the query if a new one is given. */
 export function withPath(url: string, elements: readonly string[], query?: string): string {
-  const [, base = url, held = ''] = /^([^?#]*)(.*)$/.exec(url) ?? [];
+  const [, base = url, held = ''] = /^([^?#]*)(.*)/s.exec(url) ?? [];
   const path = elements.filter((element) => element !== '').map((element) => `/${encodeURIComponent(element)}`);
-  return `${base.replace(/\/+$/, '')}${path.join('')}${query === undefined ? held : `?${query}`}`;
+  return `${base.replace(/(?<!\/)\/+$/, '')}${path.join('')}${query === undefined ? held : `?${query}`}`;
 }
 
 /** Reads the TLS options from a configuration section. */

@@ -83,7 +83,7 @@ export function formatFloat(value: number, verb: 'e' | 'E' | 'f' | 'F' | 'g' | '
 }
 
 function stripZeros({ digits, exponent }: Decimal): Decimal {
-  return { digits: digits.replace(/0+$/, '') || '0', exponent };
+  return { digits: digits.replace(/(?<!0)0+$/, '') || '0', exponent };
 }
 
 function exponential({ digits, exponent }: Decimal, letter: string): string {

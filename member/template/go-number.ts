@@ -11,7 +11,7 @@ export function parseNumber(text: string): { readonly int: bigint | null; readon
     const value = sign * int;
     return { int: BigInt.asIntN(64, value) === value ? value : null, float: Number(value) };
   }
-  if (!/^(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/.test(digits)) return undefined;
+  if (!/^(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/.test(digits)) return undefined;
   const float = Number(clean);
   // As in Go, a float with no fractional part can be used as an integer.
   return { int: Number.isSafeInteger(float) ? BigInt(float) : null, float };

@@ -92,7 +92,7 @@ function formatFraction(nanosecond: number, chunk: string): string {
   const digits = pad(nanosecond, 9).slice(0, chunk.length - 1);
   const separator = chunk[0] ?? '.';
   if (chunk[1] === '0') return separator + digits.padEnd(chunk.length - 1, '0');
-  const short = digits.replace(/0+$/, '');
+  const short = digits.replace(/(?<!0)0+$/, '');
   return short === '' ? '' : separator + short;
 }
 

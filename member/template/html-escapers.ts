@@ -65,7 +65,7 @@ function srcset(value: TemplateValue): string {
   return textOf(value)
     .split(',')
     .map((part) => {
-      const [, before = '', url = '', rest = ''] = /^([ \t\n\f\r]*)([^ \t\n\f\r]*)(.*)$/s.exec(part) ?? [];
+      const [, before = '', url = '', rest = ''] = /^([ \t\n\f\r]*)([^ \t\n\f\r]*)(.*)/s.exec(part) ?? [];
       return isSafeUrl(url) && /^[ \t\n\f\rA-Za-z0-9]*$/.test(rest) ? before + urlText(url, true) + rest : `#${unsafe}`;
     })
     .join(',');

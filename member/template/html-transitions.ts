@@ -360,9 +360,9 @@ const regexpWords =
 
 /** Whether a slash after this script text would begin a regular expression or be a division sign. */
 function slashAfter(text: string, before: Context['jsSlash']): Context['jsSlash'] {
-  const trimmed = text.replace(/[\t\n\f\r \u2028\u2029]+$/, '');
+  const trimmed = text.replace(/(?<![\t\n\f\r \u2028\u2029])[\t\n\f\r \u2028\u2029]+$/, '');
   if (trimmed === '') return before;
-  const signs = /(\++|-+)$/.exec(trimmed);
+  const signs = /((?<!\+)\++|(?<!-)-+)$/.exec(trimmed);
   if (signs !== null) return (signs[0].length & 1) === 1 ? 'regexp' : 'division';
   if (trimmed.endsWith('.')) return /\d\.$/.test(trimmed) ? 'division' : 'regexp';
   if (/[,<>=*%&|^?!~([:;{}]$/.test(trimmed)) return 'regexp';

@@ -45,10 +45,10 @@ const space = /[ \t\r\n]/;
 /** Hexadecimal, octal, binary and decimal numbers, each with an optional sign, fraction and imaginary suffix (`2i`). */
 const numberPattern = new RegExp(
   [
-    /[+-]?0[xX][\da-fA-F_]*\.?[\da-fA-F_]*(?:[pP][+-]?[\d_]*)?i?/.source,
-    /[+-]?0[oO][0-7_]*\.?[0-7_]*i?/.source,
-    /[+-]?0[bB][01_]*\.?[01_]*i?/.source,
-    /[+-]?[\d_]*\.?[\d_]*(?:[eE][+-]?[\d_]*)?i?/.source,
+    /[+-]?0[xX][\da-fA-F_]*(?:\.[\da-fA-F_]*)?(?:[pP][+-]?[\d_]*)?i?/.source,
+    /[+-]?0[oO][0-7_]*(?:\.[0-7_]*)?i?/.source,
+    /[+-]?0[bB][01_]*(?:\.[01_]*)?i?/.source,
+    /[+-]?[\d_]*(?:\.[\d_]*)?(?:[eE][+-]?[\d_]*)?i?/.source,
   ].join('|'),
   'y',
 );

@@ -69,7 +69,7 @@ const addressCodes: ReadonlySet<string> = new Set([
   'subscription-failing',
   'subscription-other',
 ]);
-const addressInText = /(the member at |\bat )?((?:\[[\da-f:]+\]|[\w.-]+):\d+)\b/g;
+const addressInText = /(the member at |\bat )?((?:\[[\da-f:]+\]|(?<![\w.-])[\w.-]+):\d+)\b/g;
 
 /** A warning's summary, with the members' names in place of their addresses. Members know each other only by those. */
 function withMemberNames({ code, summary }: ReportedWarning, { namesByAddress = {} }: Witness): string {

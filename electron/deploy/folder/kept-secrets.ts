@@ -13,6 +13,7 @@ import {
   type Replace,
 } from '../../../member/base/find-secrets.ts';
 import { isObject } from '../../../member/base/shape.ts';
+import { fitsPieces } from '../../../member/base/text-search.ts';
 import { asSent, groupDefinitions, isHandler, isTask, mapTexts, textsIn, type Definition } from '../definition.ts';
 import { withoutSecrets } from '../secrets.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
@@ -183,7 +184,5 @@ function fillUnsetText(text: string, deployed: unknown, isBlind: boolean): strin
   if (literals.length === 1) return literals[0];
   if (typeof deployed !== 'string') return isBlind ? text : undefined;
 
-  const escaped = literals.map((part) => part.replace(/[^\w\s]/g, String.raw`\$&`));
-  const pattern = new RegExp(`^${escaped.join('.+')}$`, 's');
-  return isBlind || pattern.test(deployed) ? deployed : undefined;
+  return isBlind || fitsPieces(deployed, literals, 1) ? deployed : undefined;
 }

@@ -10,7 +10,7 @@ import { asSent, textsIn, type Definition } from '../definition.ts';
  * such as in a sentence or a comparison, it is just an ordinary word.
  */
 const placeholders = new RegExp(
-  String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
+  String.raw`^${placeholder}$|'(?<![=!]=\s*')${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://(?:(?!https?://)[^\s'"])*)\b${placeholder}\b`,
   'gi',
 );
 const urls = /\w:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;

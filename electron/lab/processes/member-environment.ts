@@ -20,7 +20,7 @@ export function readEnvironment(plan: Plan, member: PlannedMember): EnvironmentF
   const variables: Record<string, string> = {};
   const warnings: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {
-    const [, name, value = ''] = /^[ \t]*(KAPACITOR_[A-Z0-9_]+)=(.*?)[ \t\r]*$/s.exec(line) ?? [];
+    const [, name, value = ''] = /^[ \t]*(KAPACITOR_[A-Z0-9_]+)=(.*)/s.exec(line.trimEnd()) ?? [];
     const ignored = `kapacitor.env, line ${index + 1} is ignored`;
     if (name === undefined) {
       if (!/^\s*(?:#|$)/.test(line)) warnings.push(`${ignored}: write KAPACITOR_SECTION_KEY=value`);

@@ -123,5 +123,5 @@ function placeholdersBeside(path: string): (readonly [string, string])[] {
   if (!isAlertService(section)) return [];
   return Object.entries<Field<unknown>>(sections[section].fields)
     .filter(([, { secret, kind, isHiddenUntilSet }]) => secret && kind === 'string' && !isHiddenUntilSet)
-    .map(([key]) => [path.replace(/[^.]+$/, key), JSON.stringify(placeholderFor(section, key))]);
+    .map(([key]) => [path.replace(/(?<![^.])[^.]+$/, key), JSON.stringify(placeholderFor(section, key))]);
 }

@@ -65,7 +65,7 @@ async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
     );
   });
   const pids = list.split('\n').flatMap((line) => {
-    const [, pid, parent, command = ''] = /^\s*(\d+)\s+(\d+)\s+(.*)$/.exec(line) ?? [];
+    const [, pid, parent, command = ''] = /^\s*(\d+)\s+(\d+)\s+(.*)/.exec(line) ?? [];
     return parent === '1' && isLabMember(command, programs.kapacitord) ? [pid] : [];
   });
   const text = pids.length === 0 ? 'none from earlier labs' : `still running: pid ${pids.join(', ')}`;
@@ -74,7 +74,7 @@ async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
 
 /** A service, or a member that the user has started, runs the same program with a file outside any lab's folder. */
 export function isLabMember(command: string, kapacitord: string): boolean {
-  const [, config] = / -config (.+)$/.exec(command) ?? [];
+  const [, config] = / -config (.+)/.exec(command) ?? [];
   if (config === undefined || !command.includes(kapacitord)) return false;
 
   return existsSync(labFiles.plan(join(config, '../..')));

@@ -70,7 +70,7 @@ export function reportText(state: HostState, facts: TroubleFacts, now: Date): st
 }
 
 const secretValue = new RegExp(String.raw`(${secretNames})"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"`, 'gi');
-const login = /\/\/([^/\s"@]*):([^/\s"@]+)@/g;
+const login = /\/\/([^/\s"@:]*):([^/\s"@]+)@/g;
 const shortest = 4;
 
 /** Returns a function that removes these secrets from any text, along with anything else that looks like a secret. */

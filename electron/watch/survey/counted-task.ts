@@ -24,7 +24,7 @@ interface Reading {
 /** After these, a batch has at most the points that its query has returned. */
 const keepingPoints: ReadonlySet<string> = new Set(['eval', 'default']);
 /** A node's name is its kind and a number. */
-const kindOf = (name: string): string => name.replace(/\d+$/, '');
+const kindOf = (name: string): string => name.replace(/(?<!\d)\d+$/, '');
 export const isQuery = (name: string): boolean => /^query_?(flux)?$/i.test(kindOf(name));
 /** Groups keep growing if they have risen in this many readings, by this much, and have not fallen. */
 const growing = { rises: 3, groups: 50, share: 0.1 };

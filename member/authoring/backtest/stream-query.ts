@@ -1,5 +1,6 @@
 /** Works out which series and fields a stream script needs, so that a backtest reads no others. */
 import { isObject } from '../../base/shape.ts';
+import { hasInOrder } from '../../base/text-search.ts';
 import type { FieldType } from '../../influx/block.ts';
 import { printExpression } from '../../influx/influxql/print.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
@@ -91,10 +92,15 @@ export function namesField(nodes: readonly PipelineNode[], field: string): boole
     const own = Object.entries(node).flatMap(([key, value]): unknown[] => (key === 'kind' ? [] : [value].flat()));
     const texts = own.map((value) => (isObject(value) ? undefined : value));
     return [...texts, ...parts.map((part) => (part.kind === 'reference' ? part.name : undefined))].some(
-      (value) =>
-        typeof value === 'string' && (name.test(value) || /(range|json|printf?)[^}]*\.Fields\s*-?\}\}/.test(value)),
+      (value) => typeof value === 'string' && (name.test(value) || usesAllFields(value)),
     );
   });
+}
+
+/** Whether a template prints all fields, or goes through them. */
+function usesAllFields(template: string): boolean {
+  const actions = template.split('}}').slice(0, -1);
+  return actions.some((action) => hasInOrder(action, /range|json|print/, /\.Fields\s*-?$/));
 }
 
 /** A condition on tags that every series meets whose points this source lets through. Null if there is none. */

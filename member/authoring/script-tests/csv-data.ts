@@ -101,7 +101,7 @@ function* rowsOf(whole: string): Generator<Row> {
   const escaped = separator.replace(/\W/, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
   let row: string[] = [];
   for (const [, inQuotes, plain = '', end] of text.matchAll(
-    new RegExp(`(?:"((?:[^"]|"")*)"|([^${escaped}\\r\\n]*))(${escaped}|\\r\\n?|\\n|$)`, 'g'),
+    new RegExp(`(?:"((?:[^"]|"")*)"|([^${escaped}\\r\\n]*))(${escaped}|\\r\\n?|\\n|$)`, 'gy'),
   )) {
     row.push(inQuotes?.replaceAll('""', '"') ?? plain.trim());
     if (end === separator) continue;
@@ -145,8 +145,8 @@ function cellsOf(layout: Layout, header: Row, row: Row, types: Row, isText: read
 
 /** Reads a title such as `cpu.usage_idle`, or `cpu.usage_idle {host: web-01}`. */
 function titled(title: string): { readonly name: string; readonly field: string; readonly tags: Tags } {
-  const [, name = '', field = title, tags = ''] = /^(?:([^.{]+)\.)?([^{]+?)\s*(?:\{(.*)\})?$/.exec(title) ?? [];
-  return { name, field, tags: pairsIn(tags, tags.includes('=') ? '=' : ':') };
+  const [, name = '', field = title, tags = ''] = /^(?:([^.{]+)\.)?([^{]+)(?:\{(.*)\})?$/.exec(title) ?? [];
+  return { name, field: field.trimEnd(), tags: pairsIn(tags, tags.includes('=') ? '=' : ':') };
 }
 
 function pairsIn(text: string, sign: string): Tags {

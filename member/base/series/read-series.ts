@@ -15,7 +15,7 @@ const usualStart = 1_767_225_600;
 /** In 2200. Line protocol has no times after 2262. */
 const latestStart = 7_258_118_400;
 
-const settingLine = /^(every|start)(?:\s+([^=]*))?$/;
+const settingLine = /^(every|start)(?:\s+(?!\s)([^=]*))?$/;
 const fieldStart = /^((?:\\.|[^\\\s,=])+):(?:\s+|$)/;
 const keyStart = /^(?:\\.|[^\\\s])+/;
 
@@ -61,7 +61,7 @@ export function seriesWarnings(text: string): readonly SeriesWarning[] {
 }
 
 /** Whether the text says when its data begins. */
-export const namesStart = (text: string): boolean => /^\s*start\s+\d/m.test(text);
+export const namesStart = (text: string): boolean => /^[ \t]*start\s+\d/m.test(text);
 
 type Place = Omit<SeriesProblem, 'message'>;
 

@@ -41,10 +41,13 @@ export function readSteps(
   text: string,
   every: number,
 ): Read<Omit<SeriesField, 'name'> & { readonly warnings: readonly StepsWarning[] }> {
-  const all = Array.from(text.matchAll(/"(?:[^"\\]|\\.)*"?|#.*|\d[\d.]*(?:,\d+)+|[(),]|[^\s(),"#]+/g), (found) => ({
-    text: found[0],
-    at: found.index,
-  }));
+  const all = Array.from(
+    text.matchAll(/"(?:[^"\\]|\\.)*"?|#.*|(?<![\d.])\d[\d.]*(?:,\d+)+|[(),]|[^\s(),"#]+/g),
+    (found) => ({
+      text: found[0],
+      at: found.index,
+    }),
+  );
   const tokens = all.filter((token) => !token.text.startsWith('#'));
   const repeats = tokens.at(-1)?.text === 'repeat' && tokens.at(-2)?.text === ',';
   const reader = new StepReader(repeats ? tokens.slice(0, -2) : tokens, every);

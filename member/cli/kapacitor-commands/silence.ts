@@ -126,7 +126,7 @@ function weeklyOf({ text }: ParsedFlags): JsonObject | undefined {
       '-zone applies only to -weekly; -start and -end have their own offset, as in 2027-01-31T22:00:00+01:00',
     );
   if (given === undefined) return undefined;
-  const [, days, from, to] = /^(\S+) +(\S+)-(\S+)$/.exec(given.trim().toLowerCase()) ?? [];
+  const [, days, from, to] = /^(\S+) +(\S+)-([^\s-]+)$/.exec(given.trim().toLowerCase()) ?? [];
   if (days === undefined)
     throw badArguments(`invalid -weekly ${JSON.stringify(given)}: it must be like 'sat,sun 01:00-03:00'`);
   const zone = text.get('zone') ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;

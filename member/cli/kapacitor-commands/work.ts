@@ -68,7 +68,7 @@ export function influxDurationMs(text: string, flag: string): number {
     throw failed(`invalid -${flag} ${JSON.stringify(text)}: it must be a duration such as 90s, 15m or 1h30m`);
   }
   let total = 0;
-  for (const [, count = '', unit = ''] of text.matchAll(/(\d+)(ms|[uµsmhdw])/g))
+  for (const [, count = '', unit = ''] of text.matchAll(/(?<!\d)(\d+)(ms|[uµsmhdw])/g))
     total += Number(count) * (unitMs[unit] ?? 0);
   return total;
 }

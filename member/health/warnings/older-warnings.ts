@@ -31,7 +31,7 @@ const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['points-unread', /no task reads/],
   ['clocks-differ', /the clock of this member/],
   ['rpc-unreachable', /the RPC service at/],
-  ['address-misleads', /the address .* belongs to/],
+  ['address-misleads', /the address \S+ belongs to/],
   ['peer-too-old', /is too old/],
   ['certificate-expires', /certificate expires soon/],
   ['join-secret-empty', /join-secret is/],

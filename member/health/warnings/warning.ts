@@ -82,7 +82,7 @@ export function finding(code: WarningCode, subjects: readonly string[], summary:
 export function namedSummary({ code, subjects, names, summary }: Warning): string {
   if (warningKinds[code].listsSubjects !== true) return summary;
 
-  const shownNames = names ?? subjects.map((subject) => subject.replace(/.*[/\\]/, ''));
+  const shownNames = names ?? subjects.map((subject) => subject.replace(/^.*[/\\]/, ''));
   return `${summary}: ${fewNames(shownNames)}`;
 }
 

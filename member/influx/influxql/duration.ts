@@ -10,7 +10,7 @@ const unitNs: Readonly<Record<string, bigint>> = {
   w: 604_800_000_000_000n,
 };
 const whole = /^-?(?:\d+(?:ns|ms|[uµsmhdw]))+$/;
-const part = /(\d+)(ns|ms|[uµsmhdw])/g;
+const part = /(?<!\d)(\d+)(ns|ms|[uµsmhdw])/g;
 
 /**
  * Converts an InfluxQL duration (`1h30m`, `-5m`) to nanoseconds. Undefined if the text is invalid or the value exceeds

@@ -1,6 +1,7 @@
 /** Traps in alert nodes: IDs, handlers and templates. */
 import { perMemberKinds, sharingOption } from '../../base/script-topic.ts';
 import { isErrorOf } from '../../base/error-words.ts';
+import { hasInOrder, templateAction } from '../../base/text-search.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';
 import { anyMap, goStruct } from '../../template/value.ts';
@@ -41,11 +42,7 @@ function* sharedId(node: AlertNode, { inputOf, text, spanOf, options }: Checked)
   const { groups, pinned } = inputOf(node);
   const id = node.messageId;
   // A template's ID may come from a variable that has no value yet.
-  if (
-    (id === '' && options.isTemplate === true) ||
-    /\.Group\b|(range|printf?)[^}]*\.Tags|\{\{-?\s*\.Tags\s*-?\}\}/.test(id)
-  )
-    return;
+  if ((id === '' && options.isTemplate === true) || usesAllTags(id)) return;
   const isNamed = (tag: string): boolean => (tag === '*' ? id.includes('.Tags') : mentions(id, 'Tags').includes(tag));
   const missing = groups.filter((tag) => !pinned.includes(tag) && !isNamed(tag));
   if (missing.length === 0) return;
@@ -53,7 +50,7 @@ function* sharedId(node: AlertNode, { inputOf, text, spanOf, options }: Checked)
   const added = missing.map((tag) => (tag === '*' ? ':{{ .Group }}' : `:{{ index .Tags ${JSON.stringify(tag)} }}`));
   const written = call === undefined ? '' : text.script.slice(call.args.from, call.args.to).trimEnd();
   const end = (call?.args.from ?? 0) + written.length;
-  const quotes = /'+$/.exec(written)?.[0].length ?? 0;
+  const quotes = /(?<!')'+$/.exec(written)?.[0].length ?? 0;
   const suffix = added.join('').replaceAll("'", "\\'");
   const edit = quotes === 1 || quotes === 3 ? insertion(end - quotes, suffix) : insertion(end, ` + '${suffix}'`);
   const what = missing.includes('*') ? 'series' : missing.join(' and ');
@@ -101,9 +98,15 @@ interface Trouble {
   readonly isFatal?: true;
 }
 
+function usesAllTags(template: string): boolean {
+  if (/\.Group\b|\{\{-?\s*\.Tags\s*-?\}\}/.test(template)) return true;
+  return template.split('}').some((action) => hasInOrder(action, /range|print/, /\.Tags/));
+}
+
 /** Renders each action that reads fields with values of their types. Actions in a branch are tried too. */
 function templateTrouble(template: string, { fields, isClosed }: Shape, isDeadman: boolean): Trouble | undefined {
-  for (const [action, inner = ''] of template.matchAll(/\{\{-?\s*([^]*?)\s*-?\}\}/g)) {
+  for (const [action, inside = ''] of template.matchAll(templateAction)) {
+    const inner = inside.replace(/^-|-$/g, '').trim();
     const names = mentions(inner, 'Fields');
     const missing = isClosed ? names.find((name) => !fields.has(name)) : undefined;
     if (missing !== undefined)

@@ -29,14 +29,15 @@ const lastSharedVersion = 3;
 const durationOptions: Readonly<Record<string, string>> = { aggregate: 'interval', alerta: 'timeout', post: 'timeout' };
 
 /** In 1.8, OpsGenie's own `details()` hides that of the alert. */
-const detailsAfterOpsGenie = /\.opsGenie2\(\)(\s*\.(teams|recipients|recoveryAction)\([^)]*\))*\s*\.details\(\s*[^\s)]/;
+const detailsAfterOpsGenie =
+  /\.opsGenie2\(\)(\s*\.(teams|recipients|recoveryAction)\([^()]*\))*\s*\.details\(\s*[^\s)]/;
 
 /** For an alert node. `laterCallsIn` finds the handlers and properties that 1.5.4 doesn't know by name. */
 export function* alertDifferences(node: AlertNode, { text, spanOf }: Checked, original: Original): Generator<Finding> {
   const span = spanOf(node);
   if (original === '1.8' && detailsAfterOpsGenie.test(text.script.slice(span.from, text.endOf(span))))
     yield refused(original, span, 'details() with a text after opsGenie2(). Set the details before the handler');
-  if (original === '1.5' && /\{\{[^}]*\bjsonCompact\b/.test(node.details))
+  if (original === '1.5' && /\bjsonCompact\b/.test(actionsIn(node.details)))
     yield refused(original, span, 'jsonCompact, which came with a later release. Use json');
   for (const { kind, options } of node.handlers) {
     if (original === '1.8' && kind === 'post' && options['url'] === undefined && options['endpoint'] === undefined)
@@ -88,16 +89,21 @@ function* sendingDifferences(kind: string, options: JsonObject, original: Origin
       yield 'Pushover ignores this userKey, and sends to the configured user';
     if (
       ['alerta', 'pagerduty2', 'sensu', 'snmptrap'].includes(kind) &&
-      /\{\{[^}]*\.Details\b/.test(JSON.stringify(options))
+      /\.Details\b/.test(actionsIn(JSON.stringify(options)))
     )
       yield "a handler's template fails if it uses .Details";
     return;
   }
-  const [, field] = /\{\{[^}]*?(?<![\w)])\.(Tags|Fields|Name|TaskName|Group)\b/.exec(url) ?? [];
+  const [, field] = /(?<![\w)])\.(Tags|Fields|Name|TaskName|Group)\b/.exec(actionsIn(url)) ?? [];
   if (field !== undefined && !url.includes('.Series'))
     yield `the template of a URL fails if it uses .${field}. Use .Data.Series there`;
   if (kind === 'opsgenie2' && options['details'] === true)
     yield 'details() has no effect. Set details in [opsgenie2] there';
   if (kind === 'teams')
     yield 'Teams gets a MessageCard, which workflow webhooks do not accept. Here it gets an Adaptive Card';
+}
+
+/** A template without its plain text. */
+function actionsIn(template: string): string {
+  return template.match(/\{\{[^}]*/g)?.join('') ?? '';
 }

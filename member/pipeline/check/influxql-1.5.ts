@@ -10,7 +10,7 @@ export function refusalIn15(query: string, statement: SelectStatement): string |
 
 function laterSyntax(query: string, { timeZone, fields, condition }: SelectStatement): string | undefined {
   if (timeZone !== undefined) return 'tz()';
-  const withoutTexts = query.replace(/'(\\.|[^'\\])*'|"(\\.|[^"\\])*"|[~.]\s*\/(?!\*)(\\.|[^/\\])*\//g, '');
+  const withoutTexts = query.replace(/(?<!\\)(?:'(\\.|[^'\\])*'|"(\\.|[^"\\])*")|[~.]\s*\/(?!\*)(\\.|[^/\\])*\//g, '');
   if (/--(?!\.?\d)|\/\*/.test(withoutTexts)) return 'comments';
   return laterOperator([...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])]);
 }

@@ -38,22 +38,22 @@ const rewordings: readonly (readonly [RegExp, (...parts: string[]) => string])[]
     () => 'Use single quotes here. Double quotes name a field, inside a lambda.',
   ],
   [
-    RegExp(`${call}reflect: (?:Call using|cannot use) (.+) as type (.+?)(?: in Call)?$`),
+    RegExp(`${call}reflect: (?:Call using|cannot use) (.{1,100}) as type (.{1,100}?)(?: in Call)?$`),
     (name, found, wanted) => `${name}() ${mismatch(found, wanted)}`,
   ],
   [
-    RegExp(`${call}reflect.Set: value of type (.+) is not assignable to type (.+)$`),
+    RegExp(`${call}reflect.Set: value of type (.{1,100}) is not assignable to type (.{1,100})$`),
     (name, found, wanted) => `${name}() ${mismatch(found, wanted)}`,
   ],
   [
     RegExp(`${call}reflect: Call with too (few|many) input arguments`),
     (name, amount) => `${name}() has too ${amount} arguments.`,
   ],
-  [RegExp(`${call}reflect.*zero Value.*`), (name) => `${name}() got something that has no value.`],
+  [RegExp(`${call}reflect.{0,100}zero Value.*`), (name) => `${name}() got something that has no value.`],
   [RegExp(`${call}reflect.*`), (name) => `${name}() can't be called like this.`],
   [RegExp(`${call}(.*)`), (name, cause) => `${name}(): ${cause}`],
   [/no method or property "(\w+)" on (\S+)/, (name, owner) => `${owner} has no property or node named ${name}.`],
-  [/batch query is not allowed to request data from (?:""\.".*"|".*"\."")$/, () => unnamedDatabase],
+  [/batch query is not allowed to request data from (?:""\.".{0,500}"|".{0,500}"\."")$/, () => unnamedDatabase],
   [/^invalid task type: invalid$/, () => 'A script must start from either stream or batch.'],
 ];
 

@@ -117,8 +117,9 @@ function queryShape(node: QueryNode): Shape {
   const fields = new Map(columns.filter((column) => column !== undefined));
   // InfluxDB numbers the columns that have the same name.
   const isClosed = select.ok && fields.size === columns.length;
-  const condition = /\bWHERE\b(?![^]*\bOR\b)([^]*)/i.exec(node.query)?.[1] ?? '';
-  const pinned = [...condition.matchAll(/"?([\w.-]+)"?\s*=\s*'/g)].map(([, tag = '']) => tag);
+  const afterLastOr = node.query.split(/\bOR\b/i).at(-1) ?? '';
+  const condition = /\bWHERE\b([^]*)/i.exec(afterLastOr)?.[1] ?? '';
+  const pinned = [...condition.matchAll(/(?<![\w.-])([\w.-]+)"?\s*=\s*'/g)].map(([, tag = '']) => tag);
   return { fields, isClosed, groups: tagsOf(node.dimensions), pinned };
 }
 

@@ -1,5 +1,6 @@
 /** Traps in an alert's ID, message and details: names that a template can never find. */
 import { levels } from '../../alerts/model/publication.ts';
+import { templateAction } from '../../base/text-search.ts';
 import type { AlertNode } from '../nodes/alert/alert.ts';
 import { warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { hasKnownGroups } from './shapes.ts';
@@ -64,7 +65,8 @@ export function* textTraps(node: AlertNode, checked: Checked): Generator<Finding
 /** The actions in which the dot stands for the alert. Inside `range` and `with`, it stands for something else. */
 function alertActions(template: string): readonly string[] {
   const blocks: string[] = [];
-  return [...template.matchAll(/\{\{-?\s*(\w*)[^]*?\}\}/g)].flatMap(([action, word = '']) => {
+  return [...template.matchAll(templateAction)].flatMap(([action, inside = '']) => {
+    const [, word = ''] = /^-?\s*(\w*)/.exec(inside) ?? [];
     const isOwn = blocks.every((block) => block === 'if') && !/^\{\{-?\s*\/\*/.test(action);
     if (/^(if|range|with|define|block)$/.test(word)) blocks.push(word);
     if (word === 'end') blocks.pop();
@@ -72,7 +74,7 @@ function alertActions(template: string): readonly string[] {
   });
 }
 
-const quoted = /"(?:[^"\\]|\\.)*"|`[^`]*`/g;
+const quoted = /(?<!\\)"(?:[^"\\]|\\.)*"|`[^`]*`/g;
 
 function namesIn(action: string): readonly string[] {
   return [...action.replace(quoted, '""').matchAll(/(?<![\w)$])\.([A-Za-z_]\w*)/g)].map(([, name = '']) => name);

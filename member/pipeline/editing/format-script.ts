@@ -27,7 +27,9 @@ export function formatScript(script: string): Result<string, string> {
   if (lost !== undefined) return err(`formatting would drop the comment "${lost}"; move it above its statement`);
   // Keep the line endings of a file from Windows. Strings that span lines have kept theirs already.
   return ok(
-    script.includes('\r\n') ? text.replace(/'''[^]*?'''|'(?:\\.|[^'\\])*'|(?:\/\/[^\r\n]*)?\r?\n/g, withCrlf) : text,
+    script.includes('\r\n')
+      ? text.replace(/'''[^]*?'''|(?<!\\)'(?:\\.|[^'\\])*'|\/\/[^\r\n]*(?:\r?\n)?|\r?\n/g, withCrlf)
+      : text,
   );
 }
 
@@ -44,6 +46,6 @@ function meaningOf({ statements }: Program): string {
 
 function commentsIn(script: string): readonly string[] {
   return [
-    ...script.matchAll(/'''[^]*?'''|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|~\s*\/(?:\\.|[^/\\])*\/|\/\/(.*)/g),
+    ...script.matchAll(/'''[^]*?'''|(?<!\\)(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*")|~\s*\/(?:\\.|[^/\\])*\/|\/\/(.*)/g),
   ].flatMap(([, comment]) => (comment === undefined || comment.trim() === '' ? [] : [comment.trim()]));
 }

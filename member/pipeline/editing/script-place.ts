@@ -28,7 +28,7 @@ const token = new RegExp(
     String.raw`"(?:\\[\s\S]|[^"\\])*(?:"|$)`,
     String.raw`[=!]~\s*\/(?:\\.|[^/\\\n])*(?:\/|$)`,
     String.raw`lambda\s*:`,
-    String.raw`([|.@]?)\s*([\p{L}_][\p{L}\p{N}_]*)\s*\(`,
+    String.raw`(?:([|.@])\s*)?(?<![\p{L}\p{N}_])([\p{L}_][\p{L}\p{N}_]*)\s*\(`,
     '[()]',
   ].join('|'),
   'gu',

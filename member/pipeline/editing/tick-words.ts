@@ -31,7 +31,7 @@ export interface Words {
 }
 
 const signed = /(?<!\d)([|.])\s*([\p{L}_][\p{L}\p{N}_]*)?$/u;
-const plainWord = /[\p{L}_][\p{L}\p{N}_]*$/u;
+const plainWord = /(?<![\p{L}\p{N}_])\p{N}*([\p{L}_][\p{L}\p{N}_]*)$/u;
 
 /** `text` is everything before the cursor. */
 export function wordsAtEnd(text: string, names: DataNames): Words | null {
@@ -46,9 +46,9 @@ export function wordsAtEnd(text: string, names: DataNames): Words | null {
       .map(wordOf);
     return { from: text.length - typed.length, words };
   }
-  const [word = ''] = plainWord.exec(text) ?? [];
+  const [, word = ''] = plainWord.exec(text) ?? [];
   const from = text.length - word.length;
-  const variables = [...text.matchAll(/^\s*var\s+([\p{L}_][\p{L}\p{N}_]*)/gmu)].map(([, name = '']) =>
+  const variables = [...text.matchAll(/^[ \t]*var\s+([\p{L}_][\p{L}\p{N}_]*)/gmu)].map(([, name = '']) =>
     plain(name, 'variable'),
   );
   const words = [...variables, ...(place.isInLambda ? lambdaWords : statementWords)];
@@ -99,7 +99,7 @@ const statementWords = ['var', 'stream', 'batch', 'dbrp', 'lambda', 'TRUE', 'FAL
 
 /** Fields, tags, and the names that the script defines with `.as()`. */
 function columnWords(text: string, names: DataNames): readonly Word[] {
-  const own = [...text.matchAll(/\.as\(([^)]*)\)/g)].flatMap(([, list = '']) =>
+  const own = [...text.matchAll(/\.as\(([^()]*)\)/g)].flatMap(([, list = '']) =>
     [...list.matchAll(/'([^']+)'/g)].map(([, name = '']) => plain(name, 'from .as()')),
   );
   return distinct([...own, ...fieldWords(text, names), ...tagWords(text, names)]);

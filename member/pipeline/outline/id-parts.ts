@@ -1,4 +1,5 @@
 /** Works out how an alert node makes its IDs, so that a plan can tell which open alerts a script can no longer end. */
+import { templateAction } from '../../base/text-search.ts';
 import type { IdPart } from '../../health/routes/outline.ts';
 import { hasKnownGroups } from '../check/shapes.ts';
 import type { PipelineNode } from '../graph/node.ts';
@@ -10,7 +11,7 @@ const plain = (text: string): IdPart => ({ kind: 'text', text });
 
 /** `groupTags` are the tags by which the node's input is grouped. */
 export function idParts(task: string, node: AlertNode, groupTags: readonly string[]): readonly IdPart[] {
-  return node.messageId.split(/\{\{(.*?)\}\}/s).flatMap((text, at): readonly IdPart[] => {
+  return node.messageId.split(templateAction).flatMap((text, at): readonly IdPart[] => {
     if (at % 2 === 0) return text === '' ? [] : [plain(text)];
     const action = text.trim().replace(/\s+/g, ' ');
     const [, quoted, tag = quoted] = /^(?:index \.Tags "([^"]*)"|\.Tags\.(\w+))$/.exec(action) ?? [];
@@ -33,6 +34,7 @@ function nameOf(node: PipelineNode): IdPart {
   if (node instanceof FromNode && node.measurement !== '') return plain(node.measurement);
   const [parent, ...others] = node.parents;
   if (parent !== undefined && others.length === 0 && !(node instanceof QueryNode)) return nameOf(parent);
-  const source = node instanceof QueryNode ? /\bFROM\s+\S*?([^\s."]+)"?(?:\s|$)/i.exec(node.query)?.[1] : '';
-  return { kind: 'other', text: `.Name of ${source ?? ''}` };
+  const [, source = ''] = (node instanceof QueryNode && /\bFROM\s+(\S+)/i.exec(node.query)) || [];
+  const measurement = source.replace(/"$/, '').split(/[."]/).at(-1);
+  return { kind: 'other', text: `.Name of ${measurement ?? ''}` };
 }

@@ -9,11 +9,11 @@ export type AuditedChange = Omit<MemberChange, 'time'>;
 const kinds: readonly (readonly [kind: string, path: RegExp])[] = [
   ['task', /^(?:\/cluster)?\/tasks(?:\/(?<name>.+))?$/],
   ['template', /^\/templates(?:\/(?<name>.+))?$/],
-  ['handler', /^\/alerts\/topics\/(?<topic>.+)\/handlers(?:\/(?<name>.*))?$/],
+  ['handler', /^\/alerts\/topics\/(?<topic>.+)\/handlers(?:\/(?<name>.*))?$/s],
   ['topic', /^\/alerts\/topics\/(?<name>.+)$/],
   ['silence', /^\/alerts\/silences(?:\/(?<name>.+))?$/],
   ['configuration', /^\/config\/(?<name>.+?)\/?$/],
-  ['user', /^\/users(?:\/(?<name>[^/]+).*)?$/],
+  ['user', /^\/users(?:\/(?<name>[^/]+)(?:\/.*)?)?$/],
 ];
 /** Tests change nothing. The history has what people do with single alerts, and the events have the members. */
 const toldElsewhere =

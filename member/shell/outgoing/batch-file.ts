@@ -50,5 +50,5 @@ export function batchCall(file: string, args: readonly string[]): Result<BatchCa
 /** Backslashes before a quote are doubled, because batch files usually pass their arguments on to another program. */
 function quoted(word: string): string {
   if (/^[\w.:/\\@+-]+$/.test(word)) return word;
-  return `"${word.replaceAll(/(\\+)(?="|$)/g, '$1$1').replaceAll('"', '""')}"`;
+  return `"${word.replaceAll(/(?<!\\)(\\+)(?="|$)/g, '$1$1').replaceAll('"', '""')}"`;
 }

@@ -88,6 +88,6 @@ async function sendHttp(
     return ok({ status: outcome.status, body: outcome.body, retryAfterMs: retryAfterMs(outcome.headers, Date.now()) });
   // Strip the query string from the error message, because it may contain a secret key.
   const shownUrl = hidePasswords(url);
-  const reason = outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*$/s, ''));
+  const reason = outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*/s, ''));
   return err({ kind: outcome.cause === 'invalid' ? 'sender-refused' : (outcome.cause ?? 'unavailable'), reason });
 }

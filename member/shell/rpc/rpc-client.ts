@@ -5,6 +5,7 @@
 import { Client, ChannelCredentials, connectivityState, status, type ServiceError } from '@grpc/grpc-js';
 import { errorText } from '../../base/error-text.ts';
 import { err, type Result } from '../../base/result.ts';
+import { hasInOrder } from '../../base/text-search.ts';
 import type { RpcCall, RpcFailure } from '../../cluster/rpc-port.ts';
 import { callHeaders, earlierVersion, refusalOf } from './credentials-header.ts';
 import type { LinkGate } from './link-gate.ts';
@@ -155,7 +156,7 @@ function failureOf(error: ServiceError): RpcFailure {
   if (error.code === status.DEADLINE_EXCEEDED) return { kind: 'timeout' };
   if (error.code === status.UNAVAILABLE && /wrong[ _]version[ _]number/i.test(error.details))
     return { kind: 'refused', refusal: earlierVersion };
-  if (error.code === status.UNAVAILABLE && /Last error: .*certificate/i.test(error.details))
+  if (error.code === status.UNAVAILABLE && hasInOrder(error.details, /Last error: /i, /certificate/i))
     return { kind: 'untrusted' };
   const isRejected = error.code === status.RESOURCE_EXHAUSTED || error.code === status.INVALID_ARGUMENT;
   return { kind: 'unreachable', reason: reasonOf(error), ...(isRejected ? { isRejected } : {}) };
@@ -163,6 +164,6 @@ function failureOf(error: ServiceError): RpcFailure {
 
 /** The operating system's error, without the text that gRPC adds. */
 function reasonOf({ details, code }: ServiceError): string {
-  const ofSystem = /Last error: (?:Error: )?(.+?)\. Resolution note:/.exec(details)?.[1];
+  const ofSystem = /Last error: (?:Error: )?(.{1,1000}?)\. Resolution note:/.exec(details)?.[1];
   return ofSystem ?? (details === '' ? (status[code] ?? 'failed') : details);
 }

@@ -144,7 +144,7 @@ function readFile({ files, folder, logger }: Reading, path: string): string | un
 /** Formats the error as Go does: `lstat /path: no such file or directory`. */
 function fileProblem(error: unknown): string {
   const message = errorText(error);
-  const known = /^E[A-Z]+: (.*?), (\w+)(?: '(.*)')?$/.exec(message);
+  const known = /^E[A-Z]+: ([^,]*), (\w+)(?: '(.*)')?$/.exec(message);
   if (known === null) return message;
   const [, what = '', call = '', path = ''] = known;
   return `${call === 'scandir' ? 'lstat' : call} ${path}: ${what}`;

@@ -52,7 +52,7 @@ function daysOf(typed: unknown): readonly unknown[] {
   if (typeof typed !== 'string') return [typed];
   return typed
     .toLowerCase()
-    .replace(/\s*[-\u2013]\s*|\s+to\s+/g, '-')
+    .replace(/(?:(?<!\s)\s+)?[-\u2013]\s*|(?<!\s)\s+to\s+/g, '-')
     .replace(/[a-z]{3,}/g, (word) => (dayNames.some((name) => name.startsWith(word)) ? word.slice(0, 3) : word))
     .trim()
     .split(/[\s,]+/);

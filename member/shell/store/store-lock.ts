@@ -48,5 +48,5 @@ export function lockStore(path: string): Result<StoreLock, number> {
 
 /** Parses the process IDs from LMDB's reader table, whose columns are process ID, thread and transaction. */
 function processesReading(lock: RootDatabase): readonly number[] {
-  return [...lock.readerList().matchAll(/^\s*(\d+)\s/gm)].map(([, id]) => Number(id));
+  return [...lock.readerList().matchAll(/^ *(\d+)\s/gm)].map(([, id]) => Number(id));
 }

@@ -12,7 +12,7 @@ export function formatFloatShort(x: number): string {
   return `${mantissa}e${exponent.startsWith('-') ? '-' : '+'}${power}`;
 }
 
-const plainFloat = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
+const plainFloat = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
 const hexFloat = /^([+-]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?[pP]([+-]?\d+)$/;
 const infinity = /^([+-]?)inf(?:inity)?$/i;
 

@@ -79,8 +79,8 @@ function checkLine(line: string): Pick<CheckedLine, 'hasTime' | 'problem'> {
   return { hasTime: false, problem: { title, help, original, from: 0, to: line.length, fixes: [] } };
 }
 
-const validValue = /^(-?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?|-?\d+i|t|T|true|True|TRUE|f|F|false|False|FALSE)$/;
-const fieldPattern = /([^,=\s]+)=("(?:[^"\\]|\\.)*"|[^,\s]*)/g;
+const validValue = /^(-?(\d+(?:\.\d*)?|\.\d+)([eE][+-]?\d+)?|-?\d+i|t|T|true|True|TRUE|f|F|false|False|FALSE)$/;
+const fieldPattern = /(?<![^,=\s])([^,=\s]+)=("(?:[^"\\]|\\.)*"|[^,\s]*)/g;
 
 /** Finds the first field whose value is neither a number, a boolean nor a quoted string. */
 function wrongValue(line: string): Omit<LineProblem, 'original'> | null {

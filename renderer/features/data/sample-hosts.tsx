@@ -273,6 +273,6 @@ function HostDetails({ host, second, onChoose }: HostProps): ReactElement {
 function useWarnLimit(): number | null {
   const [member = null] = useAnswering();
   const { value } = useLive(member, getTask('cpu_high', ['script']), { everyMs: 10_000 });
-  const idle = /^\s*var warn = (\d+(?:\.\d+)?)$/m.exec(value?.script ?? '')?.[1];
+  const idle = /^[ \t]*var warn = (\d+(?:\.\d+)?)$/m.exec(value?.script ?? '')?.[1];
   return idle === undefined ? null : 100 - Number(idle);
 }

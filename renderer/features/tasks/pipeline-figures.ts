@@ -63,19 +63,19 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
 }
 
 function edgesOf(dot: string): readonly PipelineEdge[] {
-  return [...dot.matchAll(/^\s*(\S+) -> (\S+?)(?: \[processed="(\d+)"\])?;$/gm)].map(
+  return [...dot.matchAll(/^[ \t]*(\S+) -> (\S+?)(?: \[processed="(\d+)"\])?;$/gm)].map(
     ([, from = '', to = '', processed = '0']) => ({ from, to, processed: Number(processed) }),
   );
 }
 
 function numberIn(name: string): number {
-  return Number(/\d+$/.exec(name)?.[0] ?? 0);
+  return Number(/(?<!\d)\d+$/.exec(name)?.[0] ?? 0);
 }
 
 const oddTitles: Readonly<Record<string, string>> = { influxdb_out: 'influxDBOut' };
 
 function titleOf(name: string): string {
-  const kind = name.replace(/\d+$/, '');
+  const kind = name.replace(/(?<!\d)\d+$/, '');
   return oddTitles[kind] ?? kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 

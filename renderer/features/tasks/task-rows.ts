@@ -44,7 +44,7 @@ export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[
 
 /** Strips trailing spaces from each line, so that comparisons ignore them. */
 function withoutEndings(script: string): string {
-  return script.replace(/[^\S\n]+$/gm, '').trimEnd();
+  return script.replace(/(?<![^\S\n])[^\S\n]+$/gm, '').trimEnd();
 }
 
 function joined<T extends { readonly id: string; readonly script: string }>(

@@ -237,9 +237,9 @@ function valueOf(shape: FormField['shape'], text: string): JsonValue | undefined
       return listOf(text.split(',').map((item) => item.trim())).filter((item) => item !== '');
     case 'map': {
       const entries = text.split('\n').filter((line) => line.trim() !== '');
-      const pairs = entries.map((line) => /^\s*([^:]+?)\s*:\s*(.*)$/.exec(line));
+      const pairs = entries.map((line) => /^([^:]+):(.*)/.exec(line));
       return pairs.every((pair) => pair !== null)
-        ? Object.fromEntries(pairs.map(([, name = '', entry = '']) => [name, entry]))
+        ? Object.fromEntries(pairs.map(([, name = '', entry = '']) => [name.trim(), entry.trimStart()]))
         : undefined;
     }
     case 'json':

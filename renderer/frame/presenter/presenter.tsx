@@ -273,7 +273,7 @@ function LiveRemedy(): ReactElement {
 function Unbroken({ text }: { readonly text: string }): ReactElement {
   return (
     <>
-      {text.split(/(\S+-\S+|[\d.]+ (?:ms|s|min)\b)/).map((part, index) =>
+      {text.split(/((?<!\S)\S[^\s-]*-\S+|(?<![\d.])[\d.]+ (?:ms|s|min)\b)/).map((part, index) =>
         index % 2 === 0 ? (
           part
         ) : (

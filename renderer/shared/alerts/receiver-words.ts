@@ -56,5 +56,5 @@ function describeTarget(kind: string, options: JsonObject): string {
 
 function hostAndPath(url: string): string {
   const withoutLogin = maskedText(url, '…').replace(/^\w+:\/\/([^/?#]*@)?/, '');
-  return withoutLogin.replace(/\/?([?#].*)?$/, '');
+  return withoutLogin.replace(/[?#].*/, '').replace(/\/$/, '');
 }

@@ -10,6 +10,7 @@ export function plainFailure(message: string): string {
 
 /** The option that a member has refused, with a sentence for its field. Null if the message names none. */
 export function refusedOption(message: string): { readonly key: string; readonly text: string } | null {
-  const [, key, rule] = /failed validation: .*?([\w-]+):? ((?:must|is|cannot) .*)/.exec(message) ?? [];
+  const [, reason = ''] = /failed validation: (.*)/.exec(message) ?? [];
+  const [, key, rule] = /(?<![\w-])([\w-]+):? ((?:must|is|cannot) .*)/.exec(reason) ?? [];
   return key === undefined ? null : { key, text: `This ${rule}.` };
 }

@@ -70,7 +70,7 @@ function canonical(script: string): string | null {
   const rounded = String.raw`floor\(float\("\w+"\) \* (10+\.0) \+ 0\.5\) / \1`;
   const limit = String.raw`(?:warn|crit|if\("\w+" \S+ crit, crit, warn\))`;
   const shown = new RegExp(
-    String.raw`\s*\|eval\(lambda: ${rounded}, lambda: ${limit}\)\s*\.as\('rounded', 'limit'\)\s*\.keep\(\)`,
+    String.raw`(?<!\s)\s*\|eval\(lambda: ${rounded}, lambda: ${limit}\)\s*\.as\('rounded', 'limit'\)\s*\.keep\(\)`,
   );
   return parsed.ok
     ? formatProgram(parsed.value)

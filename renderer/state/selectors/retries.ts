@@ -21,7 +21,7 @@ export function retrySentences(alert: AlertRecord): string {
 
 function resultSentence(result: HandlerResult, start: number): readonly string[] {
   const { handler, state, acceptedAt, failures, error, reason } = result;
-  const lastError = error === '' ? '' : ` Last error: ${error.replace(/[.\s]+$/, '')}.`;
+  const lastError = error === '' ? '' : ` Last error: ${error.replace(/(?<![.\s])[.\s]+$/, '')}.`;
   const attempts = failures === 0 ? '' : ` after ${counted(failures, 'failed attempt')}`;
   if (acceptedAt !== null)
     return failures === 0 ? [] : [`Handler ${handler} got through${attempts}, ${duration(acceptedAt - start)} late.`];

@@ -150,7 +150,7 @@ function zoneName(minutes: number): string {
 /** Separates thousands with a thin space: `54 180`. */
 export function figure(value: number): string {
   const text = Math.round(value).toString();
-  return text.replace(/\B(?=(\d{3})+(?!\d))/g, thin);
+  return text.replace(/\B(?=(\d{3}){1,7}(?!\d))/g, thin);
 }
 
 /** Formats a count with its noun, such as `1 fault` or `3 faults`. */
@@ -183,7 +183,7 @@ export function capital(text: string): string {
 
 /** The trailing digits of a member's name, or the whole name if it has none. */
 export function numberOf(name: string): string {
-  return /\d+$/.exec(name)?.[0] ?? name;
+  return /(?<!\d)\d+$/.exec(name)?.[0] ?? name;
 }
 
 export function percent(fraction: number): string {
@@ -212,7 +212,7 @@ export function goDuration(ms: number): string {
 }
 
 function trim(value: number, digits: number): string {
-  return value.toFixed(digits).replace(/\.?0+$/, '');
+  return value.toFixed(digits).replace(/(?:\.|(?<!0))0+$/, '');
 }
 
 function two(value: number): string {

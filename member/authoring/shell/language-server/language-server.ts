@@ -207,7 +207,7 @@ function completions(document: TextDocument, position: Position, hasSnippets: bo
 
 function hover(document: TextDocument, position: Position): Hover | null {
   const [script, at] = [document.getText(), document.offsetAt(position)];
-  const from = at - (/\w*$/.exec(script.slice(Math.max(0, at - 100), at))?.[0].length ?? 0);
+  const from = at - (/(?<!\w)\w*$/.exec(script.slice(Math.max(0, at - 100), at))?.[0].length ?? 0);
   const to = at + (/^\w*/.exec(script.slice(at))?.[0].length ?? 0);
   const word = wordAt(script, from, to);
   const contents = word === null ? null : helpOf(word);

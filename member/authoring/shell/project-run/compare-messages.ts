@@ -1,4 +1,5 @@
 /** Compares what one handler has sent with what a test expects of it. */
+import { RE2JS } from 're2js';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import { parseJson } from '../../../base/text-checks.ts';
 import { describeRequest, mask } from '../../../handlers/describe-request.ts';
@@ -43,8 +44,8 @@ export function messageOf({ handler, atMs, event: { level, id, message, task, is
 
 /** An expectation may give the real value of a header or a parameter that is shown masked, even beside other masks. */
 function hasUnmasked(request: string, part: string): boolean {
-  const pieces = part.split(mask).map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
-  const pattern = new RegExp(pieces.join(String.raw`[^\n&]+`));
+  const pieces = part.split(mask);
+  const pattern = RE2JS.compile(pieces.map((piece) => RE2JS.quote(piece)).join(String.raw`[^\n&]+`));
   return pieces.some((piece) => piece !== '') && readings(request).some((one) => pattern.test(one));
 }
 

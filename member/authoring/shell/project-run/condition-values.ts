@@ -76,7 +76,7 @@ class Gate {
 
   text(): string {
     if (this.#conditions.length === 0) return 'has no condition';
-    const asked = this.#conditions.map((one) => formatExpression(one).replace(/\s*\n\s*/g, ' ')).join(' or ');
+    const asked = this.#conditions.map((one) => formatExpression(one).replace(/(?<!\s)\s*\n\s*/g, ' ')).join(' or ');
     if (this.#points === 0) return `asks for ${asked}, but no point reached it`;
     const found = Array.from(this.#values, ([name, values]) => `"${name}" was ${values.text()}`);
     return [`asks for ${asked}`, ...found].join(', and ');

@@ -30,7 +30,7 @@ export function whyNotSent(
   );
   // The alerts that a group collects have other IDs than its own, which ends in their tags.
   const wanted = [
-    ...(id?.slice(`${collector?.topic}:${collector?.id}`.length) ?? '').matchAll(/[:,]([^=,]+)=([^,]+)/g),
+    ...(id?.slice(`${collector?.topic}:${collector?.id}`.length) ?? '').matchAll(/(?:^[^:,]*:|,)([^=,]+)=([^,]+)/g),
   ];
   const collected = ofLevel.filter(
     (change) => change.topic === collector?.topic && wanted.every(([, tag = '', value]) => change.tags[tag] === value),

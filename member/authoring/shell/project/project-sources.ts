@@ -134,9 +134,10 @@ function linkedFolders(dir: string, paths: readonly string[]): readonly IgnoredF
 
 /** Whether somebody may expect this file to be loaded. Other tools keep their YAML in hidden files and folders. */
 function mayBeMeant(path: string): boolean {
-  if (/\.tick(script)?\b[^/]*$/i.test(path)) return true;
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (/\.tick(script)?\b/i.test(name)) return true;
   const isHidden = /(^|\/)\./.test(path) && loadFolderOf(path) === undefined;
-  return /\.(ya?ml|json)\b[^/]*$/i.test(path) && !isHidden && !queryDataEnding.test(path);
+  return /\.(ya?ml|json)\b/i.test(name) && !isHidden && !queryDataEnding.test(path);
 }
 
 /** Outside `tasks/` and `handlers/`, a document's keys say what it is. Undefined if the file defines nothing. */
@@ -149,7 +150,7 @@ function kindOf(path: string, text: string, scripts: ReadonlySet<string>): Sourc
   if (isSilencePath(path)) return 'silence';
   if (folder === 'tasks' || folder === 'handlers') return folder === 'tasks' ? 'task' : 'handler';
   const has = (key: string): boolean =>
-    new RegExp(`^(?:${key}|\\s*\\{?\\s*"${key}")\\s*:|, *"${key}" *:`, 'im').test(text);
+    new RegExp(`^(?:${key}|[ \\t]*(?:\\{\\s*)?"${key}")\\s*:|, *"${key}" *:`, 'im').test(text);
   if (has('template-id') || (scripts.has(stemOf(path)) && ['vars', 'dbrps', 'members', 'status'].some(has)))
     return 'task';
   return has('topic') && has('kind') ? 'handler' : undefined;

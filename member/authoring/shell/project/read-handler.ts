@@ -109,7 +109,7 @@ export function readHandler(
   const written = !isOverlaid ? given : version === 1 ? { ...given, ...more } : merged(given, more);
   const names = variablesIn(written);
   // `echo` and the files of secret stores end a value with a line break, which no URL, header or key may have.
-  const valueOf = (name: string): string => (ownOf(offered ?? {}, name) ?? '').replace(/[\r\n]+$/, '');
+  const valueOf = (name: string): string => (ownOf(offered ?? {}, name) ?? '').replace(/(?<![\r\n])[\r\n]+$/, '');
   const secrets = names.map(valueOf);
   const isUnfilled = leavesUnset === true && secrets.includes('');
   const variables = isUnfilled ? undefined : offered;

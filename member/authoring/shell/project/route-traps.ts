@@ -4,6 +4,7 @@ import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
 import { everyWayVersion } from '../../../base/format-version.ts';
 import { grouped } from '../../../base/grouped.ts';
+import { blankComments } from '../../../base/yaml-comments.ts';
 import { nearest } from '../../../config/nearest.ts';
 import { handlerTraps, passing, type HandlerTrap } from '../../../handlers/check/handler-traps.ts';
 import type { AlertSource, KnownOutline, OutlinedAlert } from '../../../health/routes/outline.ts';
@@ -97,7 +98,7 @@ export class RouteTraps {
         ...this.#dated(this.#unfed(spec)),
         ...this.#twice(spec),
       ],
-      (key) => new RegExp(`(?<=^[^#\n]*)\\b${key.replace(/\W/g, '.')}"?:`, 'im'),
+      (key) => new RegExp(`\\b${key.replace(/\W/g, '.')}"?:`, 'i').exec(blankComments(file.text)),
     );
   }
 
@@ -107,10 +108,8 @@ export class RouteTraps {
     // A script and the file beside it are one task.
     if (file.text !== script && file.definition?.body['template-id'] === '') return file;
     const inhibition = /\.\s*(category|inhibit)\b/.test(script) ? this.#inhibition(idOf(file.path)) : [];
-    return placed(
-      file,
-      this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]),
-      (key) => new RegExp(`\\.${key}\\(`),
+    return placed(file, this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]), (key) =>
+      new RegExp(`\\.${key}\\(`).exec(file.text),
     );
   }
 
@@ -215,7 +214,7 @@ const mayBeSent = ({ levels, end }: Route): boolean => end.kind !== 'loop' && le
 /** Warns if an environment's file uses a secret that is named after another one, as after copying a block. */
 export function withForeignSecrets(file: CheckedFile, environments: readonly string[]): CheckedFile {
   const own = idOf(file.path).toUpperCase();
-  const findings = [...file.text.matchAll(/(?<=^[^#\n]*)\$\{(\w+)\}/gm)].flatMap(
+  const findings = [...blankComments(file.text).matchAll(/\$\{(\w+)\}/g)].flatMap(
     ({ 0: whole, 1: name = '', index }) => {
       const words = name.toUpperCase().split('_');
       const other = environments.find((one) => words.includes(one.toUpperCase()) && !own.includes(one.toUpperCase()));
@@ -268,9 +267,9 @@ function inhibitionTraps({ category, inhibits, tags }: OutlinedAlert, all: reado
     .concat(own);
 }
 
-function placed(file: CheckedFile, traps: readonly Trap[], patternOf: (key: string) => RegExp): CheckedFile {
+function placed(file: CheckedFile, traps: readonly Trap[], find: (key: string) => RegExpExecArray | null): CheckedFile {
   const findings = traps.map(({ key, ...trap }): FileFinding => {
-    const found = patternOf(key).exec(file.text);
+    const found = find(key);
     return { ...trap, from: found?.index ?? 0, to: found === null ? 0 : found.index + found[0].length };
   });
   return withFindings(file, findings);

@@ -1,5 +1,6 @@
 /** Finds the values in a project's sideload files that a task can't use. A member then takes the default. */
 import { errorText } from '../../../base/error-text.ts';
+import { fitsPieces, templateAction } from '../../../base/text-search.ts';
 import { defaultsOf } from '../../../pipeline/nodes/default.ts';
 import type { SideloadFiles } from '../../../pipeline/node-ports.ts';
 import { converted } from '../../../pipeline/nodes/sideload/convert.ts';
@@ -56,9 +57,9 @@ function* unusableValues(node: SideloadNode, files: SideloadFiles): Generator<Pr
     ...defaultsOf(node.fields),
     ...[...node.tags.keys()].map((name) => ({ name, type: 'string' as const })),
   ];
-  const searched = node.order.map(patternOf);
+  const searched = node.order.map(piecesOf);
   for (const [path, values] of files) {
-    if (!searched.some((pattern) => pattern.test(path))) continue;
+    if (!searched.some((pieces) => fitsPieces(path, pieces))) continue;
     for (const { name, type } of wanted) {
       const value = values.get(cleanPath(name)) ?? null;
       if (value === null || converted(value, type).ok) continue;
@@ -69,9 +70,8 @@ function* unusableValues(node: SideloadNode, files: SideloadFiles): Generator<Pr
   }
 }
 
-/** The paths that a template in `.order()` can give. */
-function patternOf(template: string): RegExp {
-  if (/\{\{-?\s*(?:if|with|range)\b|\{\{-|-\}\}/.test(template)) return /^/;
-  const fixed = template.split(/\{\{.*?\}\}/s).map((part) => part.replace(/[^\w/]/g, '\\$&'));
-  return new RegExp(`^${fixed.join('.*')}$`);
+/** The fixed pieces of the paths that a template in `.order()` can give. */
+function piecesOf(template: string): readonly string[] {
+  if (/\{\{-?\s*(?:if|with|range)\b|\{\{-|-\}\}/.test(template)) return ['', ''];
+  return template.split(templateAction).filter((_, index) => index % 2 === 0);
 }

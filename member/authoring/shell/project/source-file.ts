@@ -5,6 +5,7 @@ import { ignoredRules } from '../../../base/check-ignore.ts';
 import { err, type Result } from '../../../base/result.ts';
 import { conflictIn, lookAlikeWarnings, parseJson, withWarnings } from '../../../base/text-checks.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
+import { blankComments } from '../../../base/yaml-comments.ts';
 import type { Finding, Span } from '../../../pipeline/check/finding.ts';
 import { offsetOf, placeOf } from '../../../pipeline/check/script-text.ts';
 import { ignoredKeys } from '../../../tasks/load/definition.ts';
@@ -81,7 +82,9 @@ function namedIn(source: Pick<Source, 'path' | 'text'>, message: string): Span {
     /invalid keys: ([\w-]+)|\bvar "?(\w+)|supplied for (\w+)|["']([\w./-]+)["']|(?:^|\.)([\w-]+)(?:: | must )/g;
   for (const [, ...words] of isScript(source) ? [] : message.replace(/^options: /, '').matchAll(named)) {
     const word = words.join('');
-    const from = source.text.search(new RegExp(String.raw`(?<![\w-]|#.*)${word.replaceAll('.', '\\.')}(?![\w-])`));
+    const from = blankComments(source.text).search(
+      new RegExp(String.raw`(?<![\w-])${word.replaceAll('.', '\\.')}(?![\w-])`),
+    );
     if (from >= 0) return { from, to: from + word.length };
   }
   return { from: 0, to: 0 };

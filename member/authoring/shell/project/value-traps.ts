@@ -2,6 +2,7 @@
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
 import { ignoredRules } from '../../../base/check-ignore.ts';
 import { secretNames } from '../../../base/secret-names.ts';
+import { templateAction } from '../../../base/text-search.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../../base/wire-value.ts';
 import { commentedValues } from '../../../base/yaml-comments.ts';
 import { documentOf, findingIn, isScript, type FileFinding, type Source } from './source-file.ts';
@@ -73,7 +74,7 @@ function variableIn(text: string): string | undefined {
   const [found] =
     /\$\{\{|\{\{-?\s*env\b/.exec(text) ??
     /\$\{\s*[A-Za-z]\w*\}?|\$\(?[A-Z][A-Z\d_]+\b\)?|^\$[a-z_]+$|%[A-Z][A-Z_]{2,}%/.exec(
-      text.replace(/\{\{[^]*?\}\}/g, ' '),
+      text.replace(templateAction, ' '),
     ) ??
     [];
   return found;
@@ -92,7 +93,7 @@ function scriptTraps(script: string): readonly Trap[] {
   return [...script.matchAll(/'''[^]*?'''|'(?:\\'|[^'])*'|\/\/.*/g)].flatMap(({ 0: text, index }) => {
     const [found] = text.startsWith('//')
       ? []
-      : (/\$\{[A-Z][A-Z\d_]+\}|\$[A-Z][A-Z\d_]+\b/.exec(text.replace(/\{\{[^]*?\}\}/g, '')) ?? []);
+      : (/\$\{[A-Z][A-Z\d_]+\}|\$[A-Z][A-Z\d_]+\b/.exec(text.replace(templateAction, '')) ?? []);
     return found === undefined ? [] : [unfilled(`line ${script.slice(0, index).split('\n').length}: ${found}`)];
   });
 }

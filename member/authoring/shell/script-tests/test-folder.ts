@@ -378,7 +378,9 @@ class TestFiles {
   /** A task of a project may have its variables in a file of its own, or come from a template. The test's own values win. */
   tested(file: string, test: ScriptTest): TaskParts & Partial<ScriptTest> {
     const { dir, path } = projectOf(file, this.folder);
-    const hasSettings = ['yaml', 'yml', 'json'].some((ending) => fs.existsSync(file.replace(/[^.]*$/, ending)));
+    const hasSettings = ['yaml', 'yml', 'json'].some((ending) =>
+      fs.existsSync(file.replace(/(?<![^.])[^.]*$/, ending)),
+    );
     // From version 3 on, a script's test is about the rule itself, and the project's tests are about its environments.
     const isShared = this.environment !== undefined && test.isForEnvironment !== true && versionOf(dir) >= 3;
     const environment = isShared ? undefined : this.environment;

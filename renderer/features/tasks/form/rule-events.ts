@@ -89,7 +89,7 @@ function seriesOf(outcome: PreviewShown, rule: Rule): readonly ChartSeries[] {
     rule.kind
   ];
   const field = { threshold: 'value', relative: 'change', deadman: rule.field }[rule.kind];
-  const points = outcome.nodes.findLast((node) => node.name.replace(/\d+$/, '') === kind)?.points ?? [];
+  const points = outcome.nodes.findLast((node) => node.name.replace(/(?<!\d)\d+$/, '') === kind)?.points ?? [];
   const lines = new Map<string, { at: number; value: number | null }[]>();
   for (const point of points) {
     const [at, value] = [msOf(point.timeNs), numberIn(point, field)];

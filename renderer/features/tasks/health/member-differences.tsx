@@ -21,7 +21,7 @@ export function MemberDifferences({ members }: { readonly members: readonly stri
     return known.find((member) => member.id === id)?.name ?? address;
   };
   const sentence = (text: string): string =>
-    `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/[^\s(]+:\d+/g, nameOf)}.`;
+    `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/(?<![^\s(])[^\s(]+:\d+/g, nameOf)}.`;
   const { differences, inline, unknown } = report.comparison;
   // The screen says elsewhere which members don't answer, and the other reasons pass within seconds.
   const old = unknown
@@ -51,7 +51,7 @@ export function MemberDifferences({ members }: { readonly members: readonly stri
 
 /** A warning says what is wrong, and gives the details after a colon. */
 function Line({ text }: { readonly text: string }): ReactElement {
-  const [, problem = '', details = text] = /^(.*?:)( .*)$/.exec(text) ?? [];
+  const [, problem = '', details = text] = /^(.*?:)( .*)$/s.exec(text) ?? [];
   return (
     <li>
       <b className="font-semibold">{problem}</b>

@@ -116,7 +116,7 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
 
 /** Shortens `5 min ahead` to `+5 min`. */
 function withSign(value: string): string {
-  return value.replace(/(.*) ahead$/, '+$1').replace(/(.*) behind$/, '−$1');
+  return value.replace(/^(.*) ahead$/, '+$1').replace(/^(.*) behind$/, '−$1');
 }
 
 async function copyCommand(row: SwitchRow): Promise<void> {
