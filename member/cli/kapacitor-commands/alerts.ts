@@ -44,6 +44,11 @@ export const ack: Command = {
   },
 };
 
+const clearOptions = [
+  option('reason', 'TEXT', 'continues "it was cleared by hand, because" in the OK, which adds that the fault may last'),
+  authorOption,
+];
+
 export const clear: Command = {
   words: '[flags] TOPIC ID...',
   text: 'Sets alerts to OK, for example those of a retired host.',
@@ -51,9 +56,9 @@ export const clear: Command = {
     'Handlers that have sent an alert send its OK. If the fault goes on, a running task raises the alert again.',
     'If one of the alerts is not firing, nothing is changed. An alert of a handler in a script is cleared on every member.',
   ],
-  options: [authorOption],
+  options: clearOptions,
   async run({ connection }, args) {
-    const flags = parseFlags(args, flagsOf([authorOption]), { interleaved: true });
+    const flags = parseFlags(args, flagsOf(clearOptions), { interleaved: true });
     const alerts = await namedAlerts(connection, flags);
     await clearOn(connection, alerts, flags);
     const local = alerts.filter((alert) => alert['local'] === true);
@@ -111,7 +116,8 @@ async function firingOn(connection: Connection): Promise<readonly JsonObject[]> 
 async function clearOn(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
   for (const alert of alerts) {
     const path = eventPath(textOf(alert, 'topic'), textOf(alert, 'id'));
-    await connection.json('DELETE', path, { query: { author: authorOf(flags) } });
+    const reason = flags.text.get('reason');
+    await connection.json('DELETE', path, { query: { author: authorOf(flags), ...(reason && { reason }) } });
   }
 }
 

@@ -78,12 +78,12 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
       return worstOfEach(states, () => event)[0];
     },
     published: (id, event) => publishedState(alerts.state, id, event),
-    async clear(name, event, person = nobody) {
+    async clear(name, event, person = nobody, reason) {
       const carried = tasks.waitingAlerts().filter((one) => shownTopic(one.topic) === name && one.event === event);
       const open = behind(name).find((id) => isOpen(alerts.state, id, event)) ?? carried[0]?.topic;
       if (open !== undefined)
         alerts.step({ kind: 'acts', acts: [actOnAlert(alerts.state, 'cleared', { topic: open, event }, person)] });
-      await Promise.all(behind(name).map((id) => tasks.clear(id, event)));
+      await Promise.all(behind(name).map((id) => tasks.clear(id, event, reason)));
       for (const one of carried) one.clear();
     },
     updateEvent: (id, event, state) => alerts.step({ kind: 'update-event', topic: id, event, state }),

@@ -44,7 +44,7 @@ export interface TopicApi extends TopicHandlers {
     get(topic: string): TopicSummary | undefined;
     events(topic: string, minLevel: Level): readonly (ShownState & { readonly id: string })[] | undefined;
     event(topic: string, event: string): ShownState | undefined;
-    clear(topic: string, event: string, person: Person): Promise<void>;
+    clear(topic: string, event: string, person: Person, reason?: string): Promise<void>;
     delete(topic: string): void;
   };
 }
@@ -66,7 +66,7 @@ export function topicRoutes(api: TopicApi): readonly Route[] {
     {
       method: 'DELETE',
       pattern: below,
-      handle: (exchange) => remove(readTopicPath(exchange.uri), api, personOf(exchange)),
+      handle: (exchange) => remove(readTopicPath(exchange.uri), api, exchange),
     },
     { method: 'OPTIONS', pattern: below, handle: () => noContent },
   ];
@@ -154,11 +154,17 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
   return replyOf(await replaceTopicHandler(path, patched.value, api), showHandler);
 }
 
-async function remove({ topic, part, id }: TopicPath, api: TopicApi, person: Person): Promise<PlainReply> {
+async function remove({ topic, part, id }: TopicPath, api: TopicApi, exchange: Exchange): Promise<PlainReply> {
   if (part === 'handler') return replyOf(await api.handlers.delete(topic, id));
-  if (part === 'event') await api.topics.clear(topic, id, person);
+  if (part === 'event') await api.topics.clear(topic, id, personOf(exchange), reasonOf(exchange));
   else api.topics.delete(topic);
   return noContent;
+}
+
+/** The reason becomes part of a message, so it is kept short and on one line. */
+function reasonOf({ query }: Exchange): string | undefined {
+  const words = query.get('reason').replaceAll(/[\s\p{Cc}]+/gu, ' ');
+  return Array.from(words.trim()).slice(0, 300).join('') || undefined;
 }
 
 function showHandler(spec: HandlerSpec): PlainReply {
