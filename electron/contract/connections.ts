@@ -167,6 +167,8 @@ export const rolloutCheck = z.object({
   skipped: skippedTrial.optional(),
   /** Set for the evidence about one alert node: whether it was shown to work. */
   isShown: z.boolean().optional(),
+  /** Set for the trial of a stream task: whether the recent points have every value that it reads. */
+  hasItsValues: z.boolean().optional(),
 });
 
 /** A difference between a lab and the cluster that it was copied from. */

@@ -50,6 +50,8 @@ const trialFinding = z.object({
   isWarning: z.boolean().optional(),
   /** `regression` if only the deployed version works on this data, and `inherited` if that has the fault too. */
   history: z.enum(['regression', 'inherited']).optional(),
+  /** Whether the recent points have every value that the script reads, so that it can only skip those that lack one. */
+  hasItsValues: z.boolean().optional(),
   alerts: z.array(alertEvidence).optional(),
 });
 

@@ -65,6 +65,12 @@ export async function runTrials(
   return ok(checks);
 }
 
+/** Whether the trial has found every value that the changed scripts read. Points that lack one are then no fault. */
+export function hasItsValues({ checks }: Change): boolean {
+  const findings = checks.flatMap((check) => check.hasItsValues ?? []);
+  return findings.length > 0 && findings.every(Boolean);
+}
+
 /** What the trial says about a task that doesn't change. None of it blocks. */
 export type UnchangedTask = DefinitionName & { readonly checks: readonly RolloutCheck[] };
 

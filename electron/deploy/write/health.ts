@@ -25,6 +25,7 @@ import {
   type TaskReading,
   type Traffic,
 } from './judge.ts';
+import { findSkips } from './skipped-points.ts';
 
 /** The counters of some tasks at one moment, by their IDs. */
 export type Readings = ReadonlyMap<string, TaskReading>;
@@ -60,6 +61,8 @@ interface Probed {
   readonly now: () => number;
   /** The new versions of the tasks, by their IDs. */
   readonly outlines: ReadonlyMap<string, Outline>;
+  /** The IDs of the new versions for which the plan has found every value that they read. */
+  readonly tried: ReadonlySet<string>;
 }
 
 /** How many points each database of a member has received so far. */
@@ -83,6 +86,7 @@ export function createHealthProbe(
   api: ApiClient,
   now: Probed['now'],
   outlines: Probed['outlines'] = new Map(),
+  tried: Probed['tried'] = new Set(),
 ): HealthProbe {
   const readTasks: HealthProbe['tasks'] = async (ids) => {
     const tasks = await fetchTaskStates(api, ids);
@@ -102,7 +106,7 @@ export function createHealthProbe(
       const pasts = new Map<string, TaskPast>();
       for (const [id, reading] of readings.value) pasts.set(id, summarizePast(earlier.get(id), reading));
 
-      const watch = new HealthWatch({ name, api, now, outlines }, { ids, written, pasts });
+      const watch = new HealthWatch({ name, api, now, outlines, tried }, { ids, written, pasts });
       return ok((isOver) => watch.judge(isOver));
     },
   };
@@ -190,7 +194,7 @@ class HealthWatch {
   }
 
   private async readTasks(): Promise<ApiResult<Readings>> {
-    const { api, now, outlines } = this.member;
+    const { api, now, outlines, tried } = this.member;
     const tasks = await fetchTaskStates(api, this.tasks.ids, polled);
     if (!tasks.ok) return tasks;
 
@@ -198,7 +202,10 @@ class HealthWatch {
     for (const task of tasks.value) {
       // A plan has warned of a rule whose output fails. That undoes only a change that has broken a working one.
       const hasWorked = (this.tasks.pasts.get(task.id)?.inputPerMs ?? 0) > 0;
-      readings.set(task.id, toReading(task, now(), hasWorked ? undefined : outlines.get(task.id)));
+      const outline = outlines.get(task.id);
+      const skips = findSkips(task, outline, tried.has(task.id));
+      const excused = [...skips.nodes, ...(hasWorked ? [] : nodesBesideAlerts(outline))];
+      readings.set(task.id, { ...toReading(task, now(), excused), skipsAll: skips.isAll });
     }
     return ok(readings);
   }
@@ -260,13 +267,17 @@ function trafficBetween(first: Received, last: Received, places: readonly string
   return { ms: last.at - first.at, points: total(last) - total(first) };
 }
 
-/** Sums up a task's state. With an outline, the errors of a rule's nodes that feed no alert don't count. */
-function toReading(task: TaskState, at: number, outline?: Outline): TaskReading {
+/** The nodes of a rule on which no alert depends. */
+function nodesBesideAlerts(outline: Outline | undefined): readonly string[] {
+  if (outline === undefined || outline.known === 'nothing' || outline.alerts.length === 0) return [];
+  return outline.nodes.filter(({ feedsAlert }) => !feedsAlert).map(({ name }) => name);
+}
+
+/** Sums up a task's state. The errors of the `excused` nodes don't count. */
+function toReading(task: TaskState, at: number, excused: readonly string[] = []): TaskReading {
   const nodes = { ...task.stats?.['node-stats'] };
-  if (outline !== undefined && outline.known !== 'nothing' && outline.alerts.length > 0) {
-    for (const { name, feedsAlert } of outline.nodes) {
-      if (!feedsAlert && name in nodes) nodes[name] = { ...nodes[name], errors: 0 };
-    }
+  for (const name of excused) {
+    if (name in nodes) nodes[name] = { ...nodes[name], errors: 0 };
   }
 
   const counts = taskCounts({ 'node-stats': nodes });

@@ -13,6 +13,8 @@ export interface TaskReading {
   readonly lastError: string | null;
   /** What it reads, written like `telegraf.autogen`. */
   readonly places: readonly string[];
+  /** True if a node may have skipped all its points, because they lack a value that is rare. */
+  readonly skipsAll?: boolean;
 }
 
 /** How a task usually did before its change. */
@@ -105,6 +107,6 @@ export function mayBeStarved(past: TaskPast, { counts }: TaskReading, ms: number
 }
 
 /** Whether a running task has had no work by which it could be judged. */
-export function isUnproven({ counts }: TaskReading): boolean {
-  return counts !== null && (counts.input === 0 || counts.hasOpenWindow === true);
+export function isUnproven({ counts, skipsAll = false }: TaskReading): boolean {
+  return counts !== null && (counts.input === 0 || counts.hasOpenWindow === true || skipsAll);
 }

@@ -30,7 +30,11 @@ export async function tryStream(
   const before = old === 'hidden' ? null : old;
 
   const result = await judgeStream(draft, fresh, old, recent);
-  return { result, runs: { draft: fresh, deployed: before } };
+  const runs = { draft: fresh, deployed: before };
+  if ('cause' in result) return { result, runs };
+
+  const hasItsValues = fresh.onlySkips && !fresh.isBroken && !fresh.isCutOff && result.isWarning !== true;
+  return { result: { ...result, hasItsValues }, runs };
 }
 
 async function judgeStream(
