@@ -97,9 +97,8 @@ test('production asks once before a task is redefined, and its tab returns after
   const define = tasks.save;
   const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
   await define.click();
-  for (const api of apis)
-    for (const verb of ['define', 'disable', 'enable'])
-      await expect(dialog).toContainText(`:${new URL(api).port} ${verb} ${id}`);
+  for (const api of apis) await expect(dialog).toContainText(`:${new URL(api).port} define ${id}`);
+  await expect(dialog).not.toContainText(`disable ${id}`);
   await expectNoViolation(page, 'confirmation');
   await dialog.getByRole('textbox').fill('prod-us');
   await expect(dialog.getByRole('button', { name: 'Send the change' })).toBeDisabled();

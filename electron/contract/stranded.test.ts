@@ -54,6 +54,8 @@ it.each([
   ["can't be compiled here", open('cpu:web'), task('a'), [task('a', '|laterNode()')], undefined],
   ['gets a UDF, and another topic', open('cpu:web'), task('a'), [task('a', `${byHost}.topic('u')`, '@udf()')], 'a'],
   ['had taken it over from another one', open('cpu:web'), task('b'), [], 'b'],
+  ['is edited, and a handler has forwarded the alert', open('cpu:web', 'u'), task('a'), [task('a')], undefined],
+  ['is deleted, and a handler has forwarded the alert', open('cpu:web', 'u'), task('a'), [], 'a'],
   ['makes other IDs', open('mem:web'), task('b'), [], undefined],
   ['is deleted from an original', { topic: 't', id: 'cpu:web' }, task('a'), [], 'a'],
   ['is deleted from an original, and makes other IDs', { topic: 't', id: 'mem:web' }, task('a'), [], undefined],

@@ -1,7 +1,7 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
 import type { FiringAlert } from '../../member/api/firing.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
-import { alertsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
+import { alertsIn, topicsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
 
 interface Outlined {
   readonly id: string;
@@ -13,6 +13,17 @@ type IdTemplate = readonly IdPart[];
 
 /** An alert that is not OK. An original doesn't say which task has raised it. */
 export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
+
+/** Why an alert that a change has left behind is cleared. Its OK says so, because the fault may last. */
+export const clearReasons = {
+  edited: (task: string) => `the rule ${task} was changed, and may no longer watch this`,
+  renamed: (task: string, name: string) => `the rule ${task} was renamed to ${name}`,
+  deleted: (task: string) => `the rule ${task} was deleted`,
+  disabled: (task: string) => `the rule ${task} was disabled`,
+  /** In a project, a rename is a removal and a new task. */
+  gone: (task: string) => `the rule ${task} was renamed, disabled or deleted`,
+  rolledBack: (task: string) => `a change of the rule ${task} was rolled back`,
+};
 
 /**
  * The ID of the task that leaves this alert behind, or undefined if none does. `gone` has the versions that stop running,
@@ -32,7 +43,14 @@ export function strandedBy(
   const [raiser] = raisers;
   if (raiser === undefined) return undefined;
 
+  // A handler has forwarded it, so it ends when the alert in the rule's own topic does.
   const oldIds = raisers.flatMap(idsInTopic);
+  const ownTopics = raisers.flatMap(({ outline }) => topicsIn(outline));
+  if (oldIds.length === 0 && ownTopics.length > 0 && taskOfTopic(alert.topic) === undefined) {
+    const isLeft = ownTopics.some((topic) => strandedBy({ ...alert, topic }, gone, running) !== undefined);
+    return isLeft ? raiser.id : undefined;
+  }
+
   const raisingIds = oldIds.some(fits) ? oldIds.filter(fits) : oldIds;
 
   const canEnd = (task: Outlined): boolean => {

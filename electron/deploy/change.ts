@@ -17,7 +17,7 @@ export interface Step {
   readonly member: string;
   readonly had: Definition | null;
   readonly wanted: Definition | null;
-  /** True if the member can replace the task whole, so that it need not be deleted and created again. */
+  /** True if the member can create, or replace, the whole task and start it in one request. */
   readonly canReplace?: boolean;
   /** True if the definition is only saved again as it is, so that it becomes shared. */
   readonly isResave?: true;

@@ -1,5 +1,7 @@
 /** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
+import type { TaskFields } from '../../member/api/routes/tasks.ts';
+import type { HandlerFields } from '../../member/api/routes/topics.ts';
 import { declaresDatabases } from '../../member/base/dbrp-statement.ts';
 import { isObject } from '../../member/base/shape.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
@@ -69,25 +71,33 @@ export function affectedTasks(
   return new Set([...wanted.tasks, ...templateUsers].map(({ id }) => id));
 }
 
-export type Body = Readonly<Record<string, unknown>>;
-
 /**
- * The definition as the API takes it. A task with a template gets its script from that template, so the script is left
- * out. The databases are left out if the script names them in `dbrp` lines.
+ * What defines a task, as the API takes it. A task with a template gets its script from that template, so the script is
+ * left out. The databases are left out if the script names them in `dbrp` lines.
  */
-export function requestBody(definition: Definition): Body {
-  if (isHandler(definition)) {
-    const { topic: _topic, secretOptions: _secretOptions, ...body } = definition;
-    return body;
-  }
+export function taskFields(task: TaskDefinition): TaskFields {
+  const hasOwnScript = task['template-id'] === '';
+  return {
+    'template-id': task['template-id'],
+    vars: task.vars,
+    members: task.members,
+    script: hasOwnScript ? task.script : undefined,
+    type: hasOwnScript ? task.type : undefined,
+    dbrps: declaresDatabases(task.script) ? undefined : task.dbrps,
+  };
+}
+
+export function handlerFields({ id, kind, match, options }: HandlerDefinition): HandlerFields {
+  return { id, kind, match, options };
+}
+
+/** The definition as the API takes it. */
+export function requestBody(definition: Definition): object {
+  if (isHandler(definition)) return handlerFields(definition);
   if (!isTask(definition)) return definition;
 
-  const { script, dbrps, type, ...rest } = definition;
-  return {
-    ...rest,
-    ...(definition['template-id'] === '' && { script, type }),
-    ...(!declaresDatabases(script) && { dbrps }),
-  };
+  const { 'template-id': template, ...rest } = taskFields(definition);
+  return { id: definition.id, 'template-id': template, status: definition.status, ...rest };
 }
 
 /** Whether two versions are equal. The parts of a task that come from its template don't count. */

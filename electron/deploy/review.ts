@@ -63,7 +63,7 @@ function groupDiffs({ steps, needs }: Change): RolloutChange['diffs'] {
       continue;
     }
 
-    const commands = stepRequests(step, stopsFirst).map(({ command }) => [...command]);
+    const commands = stepRequests(step, stopsFirst).flatMap((request) => request.commands.map((words) => [...words]));
     diffs.push({ members: [step.member], before, after, commands });
   }
 

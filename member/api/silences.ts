@@ -19,11 +19,11 @@ const weekly = z.object({ days: z.array(z.string()), from: z.string(), to: z.str
 export interface SilenceRequest {
   readonly match: Partial<z.infer<typeof match>>;
   /** Now, if it is missing. */
-  readonly start?: string | undefined;
-  readonly end?: string | undefined;
+  readonly start?: string | null | undefined;
+  readonly end?: string | null | undefined;
   /** Instead of `end`: a duration such as `2h` or `2d`, which doesn't depend on the client's clock. */
   readonly for?: string | undefined;
-  readonly weekly?: z.infer<typeof weekly> | undefined;
+  readonly weekly?: z.infer<typeof weekly> | null | undefined;
   readonly reason: string;
   readonly author: string;
   /** The ID of a silence that ends in the same moment. That is how a silence is changed. */

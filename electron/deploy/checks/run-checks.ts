@@ -8,7 +8,7 @@ import { listLoaded } from '../../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Programs } from '../../system/programs.ts';
 import { withChecks, withDependentsBlocked, type Change, type Member, type Step } from '../change.ts';
-import { affectedTasks } from '../definition.ts';
+import { affectedTasks, isTask } from '../definition.ts';
 import { Outlines } from '../routes/outlines.ts';
 import { RouteChanges } from '../routes/route-changes.ts';
 import { hiddenRefusal } from '../server/definitions.ts';
@@ -25,7 +25,7 @@ import { OpenAlerts } from './open-alerts.ts';
 import { checkScripts } from './script-checks.ts';
 import { checkSending } from './sending-checks.ts';
 import { tasksAfter } from './tasks-after.ts';
-import { runTrials, type TrialOrder } from './trials.ts';
+import { hasItsValues, runTrials, type TrialOrder } from './trials.ts';
 
 /** The changes with the results of their checks, and all that a `Rollout` needs to carry them out. */
 export interface CheckedRollout {
@@ -91,8 +91,7 @@ export async function checkRollout(
   const warned = await alerts.addWarnings(routed);
   if (!warned.ok) return warned;
 
-  const steps = warned.value.flatMap((change) => change.steps);
-  const baselines = await Promise.all(fetched.map((member) => readBaseline(member, steps, order, outlines)));
+  const baselines = await Promise.all(fetched.map((member) => readBaseline(member, warned.value, order, outlines)));
   const members: RolloutMember[] = [];
   for (const baseline of baselines) {
     if (!baseline.ok) return baseline;
@@ -102,20 +101,34 @@ export async function checkRollout(
   return ok({ members, changes: warned.value, alerts, routes });
 }
 
-/** Reads how a member and its affected tasks are doing before the steps. */
+/** Reads how a member and its affected tasks are doing before the changes. */
 async function readBaseline(
   member: FetchedMember,
-  steps: readonly Step[],
+  changes: readonly Change[],
   { skipsFigures = false }: CheckOrder,
   outlines: Outlines,
 ): Promise<Result<RolloutMember, string>> {
   const { name, api, before } = member;
+  const steps = changes.flatMap((change) => change.steps);
   const affected = affectedTasks(steps, before);
   const memberSteps = steps.filter((step) => step.member === name);
   const newVersions = tasksAfter(before, memberSteps).filter(({ id }) => affected.has(id));
   const outlined = await outlines.compileAll(newVersions);
 
-  const probe = createHealthProbe(name, api, Date.now, new Map(outlined.map(({ id, outline }) => [id, outline])));
+  const triedSteps = changes.filter(hasItsValues).flatMap((change) => change.steps);
+  const untriedSteps = changes
+    .filter((change) => change.kind === 'task' && !hasItsValues(change))
+    .flatMap((change) => change.steps);
+  const untried = affectedTasks(untriedSteps, before);
+  const tried = new Set([...affectedTasks(triedSteps, before)].filter((id) => !untried.has(id)));
+
+  const probe = createHealthProbe(
+    name,
+    api,
+    Date.now,
+    new Map(outlined.map(({ id, outline }) => [id, outline])),
+    tried,
+  );
   const health = skipsFigures ? { ...probe, counts: async () => null } : probe;
 
   const tasks = await health.tasks(affected);
@@ -124,27 +137,27 @@ async function readBaseline(
   return ok({ ...member, health, earlier: await health.counts(), earlierTasks: tasks.value });
 }
 
-/** Finds the steps for which a member can replace a task whole, so that it need not be deleted. */
-async function probeReplacements(
+/** Notes in each task's step whether its member can replace a task whole. Each member is asked once. */
+export async function probeReplacements(
   changes: readonly Change[],
   members: readonly FetchedMember[],
 ): Promise<Result<Change[], string>> {
-  const probe = async (step: Step): Promise<Result<Step, string>> => {
-    const member = members.find(({ name }) => name === step.member);
-    return member === undefined ? ok(step) : probeReplacement(member.api, step);
-  };
+  const steps = changes.flatMap((change) => change.steps);
+  const replacing = new Set<string>();
 
-  const probed: Change[] = [];
-  for (const change of changes) {
-    const steps: Step[] = [];
-    for (const step of await Promise.all(change.steps.map(probe))) {
-      if (!step.ok) return step;
-      steps.push(step.value);
-    }
-    probed.push({ ...change, steps });
+  for (const { name, api, before } of members) {
+    const edit = steps.find(({ member, had, wanted }) => member === name && isTask(had) && isTask(wanted));
+    const probed = edit && (await probeReplacement(api, edit));
+    if (probed?.ok === false) return probed;
+
+    // Without an edit, tasks are only created or deleted, and it is enough to know that this is no original.
+    const canReplace = probed === undefined ? before.ignoresMembers !== true : probed.value.canReplace;
+    if (canReplace === true) replacing.add(name);
   }
 
-  return ok(probed);
+  const noted = (step: Step): Step =>
+    isTask(step.had ?? step.wanted) && replacing.has(step.member) ? { ...step, canReplace: true } : step;
+  return ok(changes.map((change) => ({ ...change, steps: change.steps.map(noted) })));
 }
 
 /** Adds to each change the results of the checks that concern it alone. */

@@ -22,6 +22,7 @@ import {
   type Definition,
 } from '../definition.ts';
 import type { Definitions } from '../server/definitions.ts';
+import { reattached } from '../write/detached.ts';
 import { hostsWithLogin, missingSecret } from './placeholders.ts';
 import { mergeDefinition } from './three-way.ts';
 
@@ -48,7 +49,8 @@ export function mergeLabChanges(versions: Versions): readonly Change[] {
   return compare(findEdits(versions), members, {
     repairs: false,
 
-    resolve: (edit, place, places) => (isLeftOut(edit, place, places) ? ok(null) : applyEdit(edit, place.had)),
+    resolve: (edit, place, places) =>
+      isLeftOut(edit, place, places) ? ok(null) : applyEdit(edit, reattached(place.had, edit.copied)),
 
     explain(change, edit, places, conflicts) {
       const unread = sources.find(({ before }) => isUnreadable(before, edit.name));

@@ -3,7 +3,7 @@
  * it can be put back even after the app has crashed, or in a lab that was made from a profile. Has no side effects.
  */
 import { formatGoDuration, parseGoDuration } from '../../../member/base/duration.ts';
-import type { Definitions } from '../server/definitions.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 
 export type TaskVars = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
@@ -11,10 +11,13 @@ const mark = /^(.*?) ?Shortened by the lab during an incident\. It was (\S+)\.$/
 const unset = 'unset';
 
 /** Sets some vars to shorter durations. `times` has the seconds, by the var's name. */
-export function withShortTimes(vars: TaskVars, times: Readonly<Record<string, number>>): TaskVars {
+export function withShortTimes(
+  vars: TaskDefinition['vars'],
+  times: Readonly<Record<string, number>>,
+): TaskDefinition['vars'] {
   const original = withOwnTimes(vars);
   const shortened = Object.entries(times).map(([name, seconds]) => {
-    const { value, description = '' } = original[name] ?? {};
+    const { value, description = '' }: TaskVars[string] = original[name] ?? {};
     const was = typeof value === 'number' ? formatGoDuration(BigInt(value)) : unset;
     const note = `${String(description)} Shortened by the lab during an incident. It was ${was}.`.trimStart();
     return [name, { type: 'duration', value: seconds * 1e9, description: note }] as const;

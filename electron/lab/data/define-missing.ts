@@ -1,6 +1,6 @@
 /** Defines the lab's own tasks and handlers, and leaves alone those that exist already, because the user may have edited them. */
 import type { ApiClient } from '../../../member/api/client.ts';
-import { createTask, getTask } from '../../../member/api/routes/tasks.ts';
+import { createTask, getTask, scriptFields } from '../../../member/api/routes/tasks.ts';
 import { createHandler, getHandler } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 
@@ -24,7 +24,7 @@ export async function defineMissingTask(api: ApiClient, task: NewTask): Promise<
   if (existing.ok) return ok(undefined);
 
   // This is safe after any failed read, because creating never replaces a task.
-  const created = await api.send(createTask(task));
+  const created = await api.send(createTask({ ...scriptFields(task.script), ...task }));
   return created.ok ? ok(undefined) : err(`task ${task.id}: ${created.error.message}`);
 }
 
@@ -36,6 +36,6 @@ export async function defineMissingHandler(
   const existing = await api.send(getHandler(topic, handler.id));
   if (existing.ok) return ok(undefined);
 
-  const created = await api.send(createHandler(topic, handler));
+  const created = await api.send(createHandler(topic, { match: '', ...handler }));
   return created.ok ? ok(undefined) : err(`handler ${handler.id} of ${topic}: ${created.error.message}`);
 }

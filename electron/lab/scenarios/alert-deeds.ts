@@ -7,13 +7,14 @@ import { resultText } from '../../../member/api/history-text.ts';
 import type { HandlerResult } from '../../../member/api/history.ts';
 import { createSilence, endSilence, getHistory, listSilences } from '../../../member/api/routes/alerts.ts';
 import type { ChangeRequest, ReadRequest } from '../../../member/api/routes/route.ts';
-import { createTask, deleteTask, getTask, updateTask } from '../../../member/api/routes/tasks.ts';
+import { createTask, deleteTask, getTask, scriptFields, updateTask } from '../../../member/api/routes/tasks.ts';
 import {
   createHandler,
   deleteHandler,
   deleteTopic,
   getHandler,
   replaceHandler,
+  type HandlerFields,
 } from '../../../member/api/routes/topics.ts';
 import type { SilenceRequest, SilenceView } from '../../../member/api/silences.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
@@ -63,7 +64,7 @@ function silenceCommand({ match, end, for: lasts, weekly, reason }: SilenceReque
     ...tags(match['tags-in'], '='),
     ...tags(match['tags-not-in'], '!='),
   ];
-  const given = flags.flatMap(([flag, value = '']) => (value === '' ? [] : `-${flag} ${shellWord(value)}`));
+  const given = flags.flatMap(([flag, value]) => (value ? `-${flag} ${shellWord(value)}` : []));
   return `kapacitor silence add ${given.join(' ')}`;
 }
 
@@ -104,7 +105,7 @@ export class AlertDeeds {
     const folder = isRuleId(task) ? 'rules/tasks' : 'samples';
     const file = join(this.lab.programs.resources, folder, `${task}.tick`);
     if (!fs.existsSync(file)) return failure('not-found', `there is no sample ${task}.tick`);
-    const body = { id: task, script: readTextFile(fs, file).text, status: 'enabled' };
+    const body = { id: task, ...scriptFields(readTextFile(fs, file).text), status: 'enabled' } as const;
     const defined = await this.onEach(async (name) => {
       const known = await this.lab.members.readApi(name, getTask(task, []).path);
       if (!known.ok || known.value.status !== 404) return known;
@@ -223,7 +224,7 @@ export class AlertDeeds {
     return this.lab.store.state.topics.some((one) => one.topic === topic && one.handlers > 0);
   }
 
-  private async addHandler(topic: string, kind: string, options: unknown): Done {
+  private async addHandler(topic: string, kind: string, options: HandlerFields['options']): Done {
     const [name = ''] = this.running;
     const known = await this.lab.members.readApi(name, getHandler(topic, lesson).path);
     if (!known.ok) return known;
@@ -232,7 +233,7 @@ export class AlertDeeds {
         topic,
         this.lab.store.state.topics.some((one) => one.topic === topic),
       );
-    const handler = { id: lesson, kind, options };
+    const handler = { id: lesson, kind, options, match: '' };
     const request = known.value.status === 200 ? replaceHandler(topic, lesson, handler) : createHandler(topic, handler);
     return this.change(name, request, `kapacitor define-topic-handler ${lesson}.yaml`);
   }

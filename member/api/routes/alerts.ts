@@ -12,13 +12,14 @@ import {
   silencesPath,
   summaryPath,
 } from '../paths.ts';
-import { acknowledgementList, savedSilence, silenceList } from '../silences.ts';
+import { acknowledgementList, savedSilence, silenceList, type SilenceRequest } from '../silences.ts';
 import { answeredWith, change, read, withQuery, type QueryParameters } from './route.ts';
 
 export const listFiring = read(firingPath, firingList);
 
 export const listSilences = read(silencesPath, silenceList);
-export const createSilence = (silence: object) => answeredWith(savedSilence, change('POST', silencesPath, silence));
+export const createSilence = (silence: SilenceRequest) =>
+  answeredWith(savedSilence, change('POST', silencesPath, silence));
 
 export function endSilence(id: string, author?: string) {
   return change('DELETE', withQuery(`${silencesPath}/${segmentOf(id)}`, { author }));

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { handlerPath, handlersPath, segmentOf, tasksPath, templatesPath } from '../paths.ts';
 import { answeredWith, read, readItem } from './route.ts';
-import { createTask, dbrp, taskBody, templateBody, unlimited, type TaskBody } from './tasks.ts';
+import { createTask, dbrp, taskBody, templateBody, unlimited, type NewTaskBody, type TaskBody } from './tasks.ts';
 import { handlerBody } from './topics.ts';
 
 export const templateSchema = z.object({ id: z.string(), type: z.string(), script: templateBody.shape.script });
@@ -36,7 +36,7 @@ const rawScripts = { 'script-format': 'raw' };
 export const getTaskDefinition = (id: string) => readItem(`${tasksPath}/${segmentOf(id)}`, taskSchema, rawScripts);
 
 /** Creates a task, and returns its definition as the server has completed it. */
-export const createTaskDefinition = (task: object) => answeredWith(taskSchema, createTask(task));
+export const createTaskDefinition = (task: NewTaskBody) => answeredWith(taskSchema, createTask(task));
 
 /** Lists the definitions of all tasks in one response, which is checked as a whole. */
 export const listAllTaskDefinitions = read(tasksPath, z.object({ tasks: z.array(taskSchema) }), {

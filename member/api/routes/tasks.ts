@@ -80,12 +80,47 @@ export function getTask<Field extends keyof TaskBody>(id: string, fields: readon
   return readItem(taskPath(id), taskTable.pick(fields), scriptFormat(fields));
 }
 
-export const createTask = (task: object) => change('POST', tasksPath, task);
-export const updateTask = (id: string, fields: object) => change('PATCH', taskPath(id), fields);
+/** A var as a request has it. Its type decides what its value must be. */
+export interface SentVar {
+  readonly type: string;
+  readonly value?: unknown;
+}
+
+/**
+ * All that defines a task, apart from its ID and status. The server resets what a POST or a PUT leaves out, so each field
+ * must be named, even if it is undefined.
+ */
+export interface TaskFields {
+  readonly 'template-id': TaskBody['template-id'];
+  /** Undefined if the task has a template. */
+  readonly script: TaskBody['script'] | undefined;
+  /** Servers work it out from the script. */
+  readonly type?: string | undefined;
+  /** Undefined if the script has `dbrp` statements. */
+  readonly dbrps: Readonly<TaskBody['dbrps']> | undefined;
+  readonly vars: Readonly<Record<string, SentVar>> | undefined;
+  readonly members: Readonly<TaskBody['members']>;
+}
+
+/** The fields of a task that has nothing but this script. */
+export function scriptFields(script: string): TaskFields {
+  return { 'template-id': undefined, script, dbrps: undefined, vars: undefined, members: undefined };
+}
+
+export type NewTaskBody = TaskFields & Pick<TaskBody, 'id' | 'status'>;
+
+/** A PATCH keeps what it doesn't mention. With `restart`, an enabled task runs the result at once. */
+export type TaskPatch = Partial<NewTaskBody & { readonly restart: true }>;
+
+export const createTask = (task: NewTaskBody) => change('POST', tasksPath, task);
+export const updateTask = (id: string, fields: TaskPatch) => change('PATCH', taskPath(id), fields);
 export const deleteTask = (id: string) => change('DELETE', taskPath(id));
 
 /** Replaces all of a task in one step. Originals and older members can't. */
-export const replaceTask = (id: string, task: object) => change('PUT', wholeTaskPath(id), task);
+export function replaceTask(id: string, task: TaskFields & Pick<TaskBody, 'status'>) {
+  return change('PUT', wholeTaskPath(id), task);
+}
+
 /** Succeeds if the server has this task, and takes `replaceTask`. */
 export const probeTaskReplacement = (id: string) => readItem(wholeTaskPath(id), ignoredBody);
 
@@ -97,8 +132,11 @@ export function getTemplate<Field extends keyof TemplateBody>(id: string, fields
   return readItem(templatePath(id), templateTable.pick(fields), scriptFormat(fields));
 }
 
-export const createTemplate = (template: object) => change('POST', templatesPath, template);
-export const updateTemplate = (id: string, fields: object) => change('PATCH', templatePath(id), fields);
+type TemplateFields = Pick<TemplateBody, 'id' | 'script'>;
+
+export const createTemplate = (template: TemplateFields) => change('POST', templatesPath, template);
+export const updateTemplate = (id: string, fields: Partial<TemplateFields>) =>
+  change('PATCH', templatePath(id), fields);
 export const deleteTemplate = (id: string) => change('DELETE', templatePath(id));
 
 const fluxTaskList = z.object({ tasks: listOrNull(z.object({ id: z.string(), name: z.string() })) });

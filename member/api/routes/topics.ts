@@ -27,9 +27,15 @@ export const eventList = z.object({ events: listOrNull(eventBody) });
 
 export const listEvents = (topic: string) => readItem(`${topicPath(topic)}/events`, eventList);
 
+interface Clearing {
+  readonly author?: string | undefined;
+  /** Continues "it was cleared by hand, because" in the OK's message. Members before 0.10.0 ignore it. */
+  readonly reason?: string | undefined;
+}
+
 /** Ends an alert, so that its handlers get OK. */
-export function clearEvent(topic: string, id: string, author?: string) {
-  return change('DELETE', withQuery(eventPath(topic, id), { author }));
+export function clearEvent(topic: string, id: string, { author, reason }: Clearing = {}) {
+  return change('DELETE', withQuery(eventPath(topic, id), { author, reason }));
 }
 
 export const handlerBody = z.object({
@@ -40,15 +46,20 @@ export const handlerBody = z.object({
 });
 export const handlerList = z.object({ handlers: z.array(handlerBody) });
 
+/** A handler as a request has it. The server resets what is left out, so each field must be named. */
+export type HandlerFields = Readonly<
+  Omit<HandlerBody, 'options'> & { options: Readonly<Record<string, unknown>> | null }
+>;
+
 export const listHandlers = (topic: string) => readItem(handlersPath(topic), handlerList);
 export const getHandler = (topic: string, id: string) => readItem(handlerPath(topic, id), handlerBody);
-export const createHandler = (topic: string, handler: object) => change('POST', handlersPath(topic), handler);
-export const replaceHandler = (topic: string, id: string, handler: object) =>
+export const createHandler = (topic: string, handler: HandlerFields) => change('POST', handlersPath(topic), handler);
+export const replaceHandler = (topic: string, id: string, handler: HandlerFields) =>
   change('PUT', handlerPath(topic, id), handler);
 export const deleteHandler = (topic: string, id: string) => change('DELETE', handlerPath(topic, id));
 
 /** Replaces the handler that has the ID `formerId`, or creates one if that is undefined. */
-export function saveHandler(topic: string, formerId: string | undefined, handler: object) {
+export function saveHandler(topic: string, formerId: string | undefined, handler: HandlerFields) {
   return formerId === undefined ? createHandler(topic, handler) : replaceHandler(topic, formerId, handler);
 }
 

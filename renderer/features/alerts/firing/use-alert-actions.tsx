@@ -162,7 +162,7 @@ export function useAlertActions(capable: readonly string[]): AlertActions {
       grouped(targets, ({ member }) => member),
       ([member, own]) => {
         const changes = own.map(({ alert: { topic, id } }) => {
-          const request = clearEvent(topic, id, author);
+          const request = clearEvent(topic, id, { author });
           const url = apiUrl(addressOf(member), request);
           return { ...request, command: commandLine(curl, '-X', 'DELETE', url) };
         });

@@ -17,7 +17,7 @@ export function SendToInbox({ topic }: { readonly topic: string }): ReactElement
   const add = async (): Promise<void> => {
     const url = `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
     const added = await api.change(member, {
-      ...createHandler(topic, { id: 'inbox', kind: 'post', options: { url } }),
+      ...createHandler(topic, { id: 'inbox', kind: 'post', options: { url }, match: '' }),
       command: kapacitorCommand(address, 'define-topic-handler', 'inbox.yaml'),
     });
     const text = 'It gets each change of level from now on.';
