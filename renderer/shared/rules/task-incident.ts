@@ -73,6 +73,9 @@ export function measurementsOf(task: ListedTask): readonly string[] | undefined 
   return names.length === 0 || names.includes('') ? undefined : names;
 }
 
+/** The name of the described series that makes this task fire. */
+export const incidentSeriesName = (task: string): string => `raise-${task}`.replaceAll(/[^\w.-]+/g, '_').slice(0, 100);
+
 /** The error says why the lab can't make the task fire. */
 export function incidentFor(
   listed: ListedTask,
@@ -81,10 +84,8 @@ export function incidentFor(
   const [task] = compiled(listed);
   if (task === undefined) return err('its script does not compile here');
   if (!task.definition.nodes.some(({ kind }) => kind === 'alert')) return err('its script has no alert node');
-  const [reads, named] = [
-    readBy(task),
-    { task: task.id, name: `raise-${task.id}`.replaceAll(/[^\w.-]+/g, '_').slice(0, 100) },
-  ];
+  const reads = readBy(task);
+  const named = { task: task.id, name: incidentSeriesName(task.id) };
   const own = series.filter((one) => reads.some((read) => isRead(read, one)));
   const rule = own.length === 0 ? ruleOf(task.script, freshRule) : null;
   const made = rule && madeUpIncident(rule);

@@ -131,6 +131,7 @@ export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<vo
     icon: Trash2,
     actions: [{ label: 'Undo', run: () => void restoreRule(cluster, rule, removal.members) }],
   });
+  if (removal.members.length === targets.members.length) await cluster.endPlaying(row.model);
 }
 
 /** Forgets the form of a task that is gone. If its page is open, shows another task, or with null the list. */

@@ -79,6 +79,7 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, name: strin
     showNote({ title: `${row.id} is now ${name}.`, ...removal.remark, icon: Check });
   else
     showNote({ title: `${name} is saved, but ${row.id} is still there.`, text: 'Delete it to finish.', tone: 'bad' });
+  await cluster.endPlaying(row.model, name);
 }
 
 /** These handlers, and those of all topics to which they pass alerts on. Null if the user gives up. */

@@ -14,6 +14,7 @@ import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { inWords } from '../../../state/selectors/words.ts';
 import type { Row } from '../task-rows.ts';
 import { withRetry, type RetryQuestion, type StepOutcome } from './questions.tsx';
+import { useEndPlaying, type EndPlaying } from './use-end-playing.ts';
 
 export interface RuleCluster {
   /** The name of its tab. */
@@ -21,6 +22,7 @@ export interface RuleCluster {
   readonly api: MemberApi;
   readonly tasks: TaskChanges;
   readonly sharing: TaskSharing;
+  readonly endPlaying: EndPlaying;
   /** The members that respond at the moment. */
   readonly answering: () => readonly string[];
   readonly address: (member: string) => LabMember | undefined;
@@ -39,6 +41,7 @@ export function useRuleCluster(): RuleCluster {
   const { bridge, feed } = useLab();
   const name = useSession((state) => state.cluster);
   const sharing = useTaskSharing();
+  const endPlaying = useEndPlaying();
 
   const host = () => presentHost(feed.live.getState());
   const address = (member: string) => host().members.find((one) => one.name === member);
@@ -47,6 +50,7 @@ export function useRuleCluster(): RuleCluster {
     name,
     api,
     sharing,
+    endPlaying,
     address,
     tasks: taskChanges(api, feed),
     answering: () => host().members.flatMap((member) => (member.process === 'running' ? member.name : [])),

@@ -1,0 +1,72 @@
+/** Ends what a lab plays and shows for a rule that has been deleted or renamed. No screen would offer that any more. */
+import { incidentRule, isMadeFrom } from '../../../../electron/contract/shipped-rules.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { useMemberApi } from '../../../shared/api/member-api.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { presentHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { session } from '../../../shared/app/session.ts';
+import { useActions } from '../../../shared/app/use-actions.tsx';
+import { madeUpSeries } from '../../../shared/rules/made-up-series.ts';
+import { ruleOf } from '../../../shared/rules/rule-script.ts';
+import { freshRule } from '../../../shared/rules/rule.ts';
+import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
+import { incidentSeriesName } from '../../../shared/rules/task-incident.ts';
+import { readTasks, useTaskIncidents } from '../../../shared/rules/use-task-incidents.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+
+/** `newName` is given if the rule has been renamed. */
+export type EndPlaying = (task: ListedTask, newName?: string) => Promise<void>;
+
+export function useEndPlaying(): EndPlaying {
+  const { feed } = useLab();
+  const actions = useActions();
+  const api = useMemberApi();
+  const incidents = useTaskIncidents();
+
+  return async (task, newName) => {
+    const { connection, members, data, series = [] } = presentHost(feed.live.getState());
+    if (connection !== null) return;
+
+    const isWritten = (name: string | null): name is string => series.some((written) => written.name === name);
+    const raising = incidentSeriesName(task.id);
+    const incident = incidents.open.find(({ name }) => name === raising);
+
+    // Normal values for a while give the OK to the other rules that have fired on the same points.
+    if (incident?.end?.seconds !== undefined) await incidents.end(incident);
+    else if (isWritten(raising)) await actions.writeSeries(raising, null);
+
+    const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
+    const tasks = await readTasks(api, answering.slice(0, 1));
+    const others = tasks.filter(({ id }) => id !== task.id && id !== newName);
+
+    const formSeries = formSeriesName(task);
+    if (isWritten(formSeries) && !others.some((other) => formSeriesName(other) === formSeries))
+      await actions.writeSeries(formSeries, null);
+
+    for (const rule of incidentRule.options) {
+      const isOfRule = (candidate: ListedTask): boolean => isMadeFrom(rule, shippedScript(rule), candidate);
+      const hosts = data.hosts.filter((host) => host.incident === rule);
+      if (hosts.length === 0 || !isOfRule(task) || others.some(isOfRule)) continue;
+
+      for (const { host } of hosts) await actions.incident(host, null);
+    }
+
+    leaveTopic(task, newName === undefined ? others : tasks);
+  };
+}
+
+/** The name of the series that the form makes up for this task. Null if the form can't show the task. */
+function formSeriesName({ script }: ListedTask): string | null {
+  const rule = ruleOf(script, freshRule);
+  return rule && madeUpSeries(rule).name;
+}
+
+/** Takes the map off the task's topic, unless one of the remaining tasks publishes there. */
+function leaveTopic(task: ListedTask, remaining: readonly ListedTask[]): void {
+  const { topic } = session.getState();
+  if (topic === null) return;
+
+  const publishesThere = (candidate: ListedTask): boolean =>
+    taskOfTopic(topic) === candidate.id || factsOf(candidate).topics.includes(topic);
+  if (publishesThere(task) && !remaining.some(publishesThere)) session.setState({ topic: null, alertKey: null });
+}
