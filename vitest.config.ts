@@ -9,7 +9,7 @@ import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
 const system = systemTests();
 const nightly = system.filter((file) => file.endsWith('.nightly.test.ts'));
 const screens = system.filter((file) => file.startsWith('renderer/'));
-const simulation = system.filter((file) => /^(member\/(sim|health)|e2e\/window-judge)\//.test(file));
+const simulation = system.filter((file) => /^(member\/(sim|health)|e2e\/(window-judge|every-change))\//.test(file));
 const programs = system.filter((file) => !screens.includes(file) && !simulation.includes(file));
 const [pure, slow] = [pureTests(), slowTests()];
 /** These use real sockets, files or timers, or need a process of their own. */

@@ -1,0 +1,41 @@
+/** A few cells of the table, each of which needs one of the safeguards. The nightly test plays all rows. */
+import { expect, test } from 'vitest';
+import { play } from './play.ts';
+
+const plain = {
+  route: 'by task name',
+  isShared: true,
+  isSilenced: false,
+  hasWindow: false,
+  hasTwin: false,
+  pager: 'accepts',
+};
+
+test.each(
+  [
+    // An edit never disables.
+    ['limit', 'apply', {}],
+    ['limit', 'apply', { isShared: false }, 'kill the client', 1],
+    ['vars', 'define', {}, 'lose the response', 0],
+    ['template with vars', 'apply', { hasWindow: true }],
+    ['template with vars', 'rollout', {}, 'kill the client', 2],
+    ['rollback', 'rollout', {}, 'begin an outage', 2],
+    ['limit', 'Chronograf', {}, 'kill the member', 0],
+    // A rename has no gap, and the new task takes the alerts over.
+    ['rename', 'apply', {}],
+    ['rename', 'apply', { route: 'publish', isSilenced: true }],
+    ['rename back', 'rollout', { route: 'direct', hasTwin: true }, 'kill the client', 1],
+    // A handler stays until it has delivered.
+    ['delete', 'apply', { pager: 'is down' }],
+    ['delete', 'apply', { route: 'group' }],
+    ['topic', 'apply', { isShared: false }, 'kill the member', 2],
+    // A forwarded alert is judged by its source.
+    ['limit', 'apply', { route: 'publish' }],
+    ['alert ID', 'apply', { route: 'aggregate' }],
+    ['undo', 'rollout', { route: 'script' }, 'kill the client', 1],
+  ].map(([change, client, wiring, kind, at]) => ({ change, client, wiring, interruption: kind && { kind, at } })),
+)('no page is lost in $change by $client, with $wiring and $interruption', async (cell) => {
+  const { violations, requestCount } = await play({ ...cell, wiring: { ...plain, ...cell.wiring } });
+  expect(violations).toEqual([]);
+  expect(requestCount).toBeGreaterThan(cell.interruption?.at ?? 0);
+});
