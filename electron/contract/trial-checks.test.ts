@@ -22,7 +22,7 @@ test.for([
   ['lost groups', withAlert({ fault: 'empty-group' }), undefined, [6]],
   ['an empty join', withAlert({ fault: 'empty-join' }), undefined, [6]],
   ["a template's regression", { ...failing, history: 'regression' }, 't', [1, 5, 6]],
-  ["a template's empty join", withAlert({ fault: 'empty-join' }), 't', [1, 5, 6]],
+  ["a template's empty join", withAlert({ fault: 'empty-join' }), 't', [6]],
   ["a template's other fault", failing, 't', [6]],
   ["a template's deployed fault", { ...failing, history: 'inherited' }, 't', []],
   ["a template's untried task", skipped, 't', [6]],

@@ -83,8 +83,7 @@ function taskChecks({ draft, template }: TaskTrial, result: TrialResult, policy:
 
   const evidence = alerts.map((alert) => {
     const names = [...(alerts.length > 1 ? [alert.node] : []), ...(isOfTemplate ? [`task ${draft.task}`] : [])];
-    const isRegression = isOfTemplate && alert.fault === 'empty-join';
-    const warns = alert.fault !== undefined && !ignored.includes(alert.fault) && (isLatest || isRegression);
+    const warns = alert.fault !== undefined && !ignored.includes(alert.fault) && isLatest;
     return evidenceCheck(alert, names.join(' of '), warns);
   });
   return [mayBlock ? check : asNote(check), ...evidence];

@@ -48,7 +48,7 @@ const trialFinding = z.object({
   result: z.enum(['good', 'error', 'unknown', 'note']),
   text: z.string(),
   isWarning: z.boolean().optional(),
-  /** `regression` if only the deployed version works on this data, and `inherited` if that has the fault too. */
+  /** `regression` if it fails with errors where the deployed version works, and `inherited` if that has the fault too. */
   history: z.enum(['regression', 'inherited']).optional(),
   /** Whether the recent points have every value that the script reads, so that it can only skip those that lack one. */
   hasItsValues: z.boolean().optional(),

@@ -48,7 +48,7 @@ export async function tryQueries(
   }
 
   const result = judgeQueries(draft, fresh, before);
-  const isRegression = before !== null && works(before) && !works(fresh);
+  const isRegression = before !== null && works(before) && fails(fresh);
   return {
     result: isRegression && 'text' in result ? { ...result, history: 'regression' } : result,
     fetchRuns: async () => ({
@@ -60,8 +60,8 @@ export async function tryQueries(
 
 type Tried = Awaited<ReturnType<typeof tried>>;
 
-const works = ({ run, points }: Tried): boolean =>
-  points > 0 && failingNode(run.shown())?.node.isBesideAlerts !== false;
+const fails = ({ run }: Tried): boolean => failingNode(run.shown())?.node.isBesideAlerts === false;
+const works = (version: Tried): boolean => version.points > 0 && !fails(version);
 
 /** Reads the series behind the queries, which a drill continues. */
 async function observe({ run, day }: Tried, recent: RecentPoints): Promise<ObservedRun> {

@@ -105,9 +105,9 @@ test('pairs alerts by topic and ID, and not by position', async () => {
 test.for([
   [hosts + alert('"w" > 1'), hosts + high, 'regression'],
   [hosts + alert('"w" > 1'), hosts + alert('"w" > 2'), 'inherited'],
-  [`${hosts}|where(lambda: "dc" == 'X')${high}`, hosts + high, 'regression'],
-  [`${hosts}${high}\n${hosts}|where(lambda: "dc" == 'X')${high}`, `${hosts}${high}\n${hosts}${high}`, 'regression'],
-  [query('mean(w)') + high, query('mean(v)') + high, 'regression'],
+  [`${hosts}|where(lambda: "dc" == 'X')${high}`, hosts + high, undefined],
+  [`${hosts}${high}\n${hosts}|where(lambda: "dc" == 'X')${high}`, `${hosts}${high}\n${hosts}${high}`, undefined],
+  [query('mean(w)') + high, query('mean(v)') + high, undefined],
   [query('mean(v)') + alert('"w" > 1'), query('mean(v)') + high, 'regression'],
   [query('mean(w)') + high, query('max(w)') + high, 'inherited'],
 ])('the fault of %s after %s is: %s', async ([draft, deployed, history]) => {

@@ -44,12 +44,14 @@ async function judgeStream(
   recent: RecentPoints,
 ): Promise<TrialResult> {
   const before = old === 'hidden' ? null : old;
-  const history = before !== null && isRegression(fresh, before) ? 'regression' : undefined;
 
   const counts = `It has ${fresh.errors} errors for ${fresh.offered} recent points: ${fresh.lastError}`;
   // Only a task that can't work at all is blocked. Failing on some points may be intended.
   if (fresh.isBroken && before?.isBroken === true) return { ...doubt(counts), history: 'inherited' };
-  if (fresh.isBroken) return { result: 'error', text: counts, history };
+  if (fresh.isBroken) {
+    const history = before !== null && works(before) ? 'regression' : undefined;
+    return { result: 'error', text: counts, history };
+  }
 
   const ignored = ignoredRules({ text: draft.script });
   const lost = fresh.input === 0 ? (before?.input ?? 0) : 0;
@@ -58,7 +60,7 @@ async function judgeStream(
     (lost > 0 && fresh.offered === 0 ? 'It selects none of the recent points.' : undefined);
   if (reason !== undefined && !ignored.includes('selects-nothing')) {
     const earlier = lost > 0 ? ` The old version selects ${lost}.` : '';
-    return { ...doubt(`${reason}${earlier} If you mean that, add // check-ignore: selects-nothing.`), history };
+    return doubt(`${reason}${earlier} If you mean that, add // check-ignore: selects-nothing.`);
   }
 
   const unwatched = before === null ? undefined : await unwatchedSeries(fresh, before, recent);
@@ -85,14 +87,6 @@ async function judgeStream(
     result: 'good',
     text: withRemark(fresh.run, `It was tried on ${fresh.input} recent points`, 'without new errors'),
   };
-}
-
-function isRegression(fresh: Tried, before: Tried): boolean {
-  if (!works(before)) return false;
-  if (!works(fresh)) return true;
-
-  const hasNewMiss = fresh.misses.some((text) => !before.misses.includes(text));
-  return hasNewMiss && countReachedAlerts(fresh) < countReachedAlerts(before);
 }
 
 /** Whether points get through without failing. A filter on a field may rightly stop them all, unlike one on tags. */
