@@ -29,6 +29,7 @@ function cluster(setups, { isQuick = false } = {}) {
       onScripts: () => undefined,
       scriptTopics: () => undefined,
       sharedTasks: () => new Set(),
+      taskChangeTimes: () => new Map(),
       scriptHandlers: () => [],
       observe: ({ kind }) => world.observed.push(`${self} ${kind}`),
       call(to, request, done) {

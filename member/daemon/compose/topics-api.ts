@@ -19,7 +19,8 @@ import type { ClusterTopics } from '../../api/cluster-routes.ts';
 import { grouped } from '../../base/grouped.ts';
 import { ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { isScriptTopic, shownTopic } from '../../base/script-topic.ts';
+import type { MemberId } from '../../base/ids.ts';
+import { isScriptTopic, shownTopic, taskOfTopic } from '../../base/script-topic.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import { nobody } from '../../alerts/model/notes.ts';
 import { actOnAlert } from './acts.ts';
@@ -29,7 +30,15 @@ import type { TopicsApi } from './member.ts';
 import type { ClockPort } from './ports.ts';
 import { topicsBehind, worstOfEach } from './shown-topics.ts';
 
-export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort): TopicsApi {
+/** Whether the member is away, and will take a change of this shared task when it returns. */
+type AwaitsChange = (member: MemberId, task: string) => boolean;
+
+export function topicsApi(
+  alerts: AlertsLink,
+  tasks: LiveTasks,
+  clock: ClockPort,
+  awaitsChange: AwaitsChange,
+): TopicsApi {
   const behind = (name: string): readonly string[] => topicsBehind(alerts.state, name);
   return {
     firing() {
@@ -88,7 +97,7 @@ export function topicsApi(alerts: AlertsLink, tasks: LiveTasks, clock: ClockPort
     },
     updateEvent: (id, event, state) => alerts.step({ kind: 'update-event', topic: id, event, state }),
     delete: (name) => behind(name).forEach((id) => alerts.step({ kind: 'delete-topic', topic: id })),
-    owners: () => ownersView(alerts),
+    owners: () => ownersView(alerts, awaitsChange),
     backlog: () => backlog(alerts.state),
     handlerBacklogs: (which) => handlerBacklogs(alerts.state, which),
     waiting: () => waiting(alerts.state),
@@ -121,10 +130,16 @@ function ownedTopic(state: AlertsState, name: string, all: readonly TopicSummary
   };
 }
 
+/** Whether it is a script topic whose last owners are away, and will not run that script again. */
+function isRetired(state: AlertsState, topic: string, awaitsChange: AwaitsChange): boolean {
+  const task = isScriptTopic(topic) ? taskOfTopic(shownTopic(topic)) : undefined;
+  return task !== undefined && topicOwners(state, topic).every(({ id }) => awaitsChange(id, task));
+}
+
 /** Lists only shared topics, because a task's inline topics have no owners (rule D13). */
-function ownersView({ state }: AlertsLink): ClusterTopics {
+function ownersView({ state }: AlertsLink, awaitsChange: AwaitsChange): ClusterTopics {
   const all = topics(state, { pattern: '', minLevel: 'OK' });
-  const shared = all.ok ? all.value.filter(({ isInline }) => !isInline) : [];
+  const shared = all.ok ? all.value.filter(({ id, isInline }) => !isInline && !isRetired(state, id, awaitsChange)) : [];
   return {
     topics: Array.from(byShownName(state, shared), ([name, parts]) => ownedTopic(state, name, parts)),
     backlogs: handlerBacklogs(state).map(({ topic: id, handler, kind, waiting: count, oldest, ...rest }) => ({

@@ -253,3 +253,27 @@ test.skipIf(!isInHistory(lastRelease))('beside a member of 0.7.0, saves stay loc
   await two.patch('/tasks/a', {});
   await allHave([one, two], 'a', '2');
 });
+
+test("a change that only waits for an absent member leaves no script's topic without an owner", async () => {
+  const { apis, processes } = await cluster([on, on, on]);
+  const [api] = apis;
+  const rule = `stream|from()|alert().crit(lambda: 1 < "v").post('http://127.0.0.1:1')`;
+  const ids = ['deleted', 'disabled', 'kept', 'rewired'];
+  for (const id of ids) await api.define({ id, script: rule });
+  await apis[2].define({ id: 'local', script: rule, members: [new URL(apis[2].url).host] });
+  await apis[2].write('m v=2');
+
+  const listTopics = async () => (await api.get('/cluster/topics')).topics.map(({ topic }) => topic).sort();
+  await until(listTopics, (topics) => topics.includes('script:local'));
+
+  await processes[2].end('SIGTERM');
+  await api.ask('DELETE', '/tasks/deleted');
+  await api.patch('/tasks/disabled', { status: 'disabled' });
+  await api.patch('/tasks/rewired', { script: script(1), status: 'disabled' });
+  await api.patch('/tasks/rewired', { status: 'enabled' });
+
+  await expect.poll(listTopics, { timeout: 30_000 }).toEqual(['script:kept', 'script:local']);
+  await expect
+    .poll(async () => (await api.get('/cluster')).warnings.join())
+    .not.toMatch(/on fewer members|between members/);
+});
