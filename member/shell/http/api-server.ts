@@ -94,6 +94,8 @@ const corsHeaders = [
 ];
 /** Node's 16 kB are too few for a long ID in the path, and for the cookies of a single sign-on. */
 const maxHeaderSize = 128 * 1024;
+/** A whole fleet connects after a restart, and Node's 511 are too few. The system lowers this to its own limit. */
+const backlog = 65_535;
 const jsonType = 'application/json; charset=utf-8';
 
 export async function openApiServer(
@@ -148,7 +150,7 @@ export async function openApiServer(
 
   const lane = openLane(server, options, limits, () => isReady);
   try {
-    await once(server.listen(address.port, address.host === '' ? undefined : address.host), 'listening');
+    await once(server.listen(address.port, address.host === '' ? undefined : address.host, backlog), 'listening');
   } catch (error) {
     return err(listenFailure(error as NodeJS.ErrnoException, 'tcp', address));
   }
