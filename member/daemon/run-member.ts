@@ -118,7 +118,8 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     ip: directIp(addresses.value, { gossip: opened.value.gossip.advertise.host, rpc: opened.value.rpc.ip }),
     isReachableFromOutside: !isLocalOnly(addresses.value.rpc),
     apiPort: opened.value.api.address.port,
-    parser: new LineProtocolParser({ seriesBytesLimit: tableBytesLimit() }),
+    // The cache must fit the largest fleet that fits the heap. It shrinks when memory is short.
+    parser: new LineProtocolParser({ seriesBytesLimit: 4 * tableBytesLimit() }),
   });
   if (!services.ok) {
     await closeAll(opened.value);

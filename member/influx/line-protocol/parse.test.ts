@@ -213,6 +213,17 @@ describe('the cache of series', () => {
   const write = (parser: LineProtocolParser, body: string, hour = 0): WriteBody =>
     parser.parse(bytes(body), { ...request(), nowNs: BigInt(hour) * 3_600_000_000_000n }).value;
 
+  test('gives up its memory in two steps when asked, and grows again after an hour', () => {
+    const parser = new LineProtocolParser({ seriesBytesLimit: 1_600_000 });
+    const fill = (hour = 0) => {
+      for (let host = 0; host < 100; host++) write(parser, report(host), hour);
+      return Math.round(parser.seriesCount / 500);
+    };
+
+    const steps = [fill(), parser.shrinkCache(), fill(), parser.shrinkCache(), fill(), parser.shrinkCache(), fill(1)];
+    expect(steps).toEqual([11, true, 3, true, 1, false, 11]);
+  });
+
   test('a fleet that is too large for it keeps the part that fits, and the rest needs little memory', () => {
     const parser = new LineProtocolParser({ seriesLimit: 999 });
     const [first, second] = [0, 1].map((hour) =>

@@ -96,6 +96,11 @@ export class LineProtocolParser {
     return this.cache.size;
   }
 
+  /** Call this when memory is short. Returns false if the cache of series has nothing to give up. */
+  shrinkCache(): boolean {
+    return this.cache.shrink();
+  }
+
   /**
    * Returns all points in a body. If any line is invalid, no points are returned, and the error has one message for
    * each invalid line: `unable to parse 'LINE': REASON`.

@@ -23,6 +23,9 @@ const reviewNs = 3_600_000_000_000n;
 const goneShare = 0.2;
 const leastGone = 100;
 const overflowBytesLimit = 500_000;
+/** When memory is short, the cache may keep this share of what it had, but never less than `leastShare` of its limit. */
+const shrunkShare = 1 / 4;
+const leastShare = 1 / 16;
 
 export class SeriesCache {
   /** The number of series, without those in overflow tables. */
@@ -30,7 +33,9 @@ export class SeriesCache {
   /** Doesn't change while a body is read. */
   private isFull = false;
   private readonly sizeLimit: number;
-  private readonly bytesLimit: number;
+  /** Lower than `usualBytesLimit` from a `shrink` until the next review. */
+  private bytesLimit: number;
+  private readonly usualBytesLimit: number;
   private readonly allowance: Allowance;
   private measurements = new Map<string, Measurement>();
   private overflows = new Map<Measurement, SeriesTable>();
@@ -40,8 +45,9 @@ export class SeriesCache {
   private nextReviewNs = 0n;
 
   constructor(limits: SeriesLimits, allowance: Allowance) {
-    this.sizeLimit = limits.seriesLimit ?? 1_000_000;
-    this.bytesLimit = limits.seriesBytesLimit ?? 400_000_000;
+    this.sizeLimit = limits.seriesLimit ?? Number.POSITIVE_INFINITY;
+    this.usualBytesLimit = limits.seriesBytesLimit ?? 400_000_000;
+    this.bytesLimit = this.usualBytesLimit;
     this.allowance = allowance;
   }
 
@@ -58,6 +64,17 @@ export class SeriesCache {
     this.measurements = new Map();
     this.size = this.bytes.names = this.bytes.series = 0;
     this.dropOverflows();
+  }
+
+  /** Empties the cache, and keeps it smaller until the next review. Returns false if it is too small for that to help. */
+  shrink(): boolean {
+    const heldBytes = this.bytes.names + this.bytes.series;
+    const leastBytes = leastShare * this.usualBytesLimit;
+    if (heldBytes <= leastBytes || this.bytesLimit <= leastBytes) return false;
+
+    this.bytesLimit = Math.max(leastBytes, shrunkShare * Math.min(heldBytes, this.bytesLimit));
+    this.clear();
+    return true;
   }
 
   measurement(name: string): Measurement {
@@ -113,6 +130,7 @@ export class SeriesCache {
     // A body that has waited can be a little older than the last one. Only a clock that was set back is much older.
     this.earliestNs = nowNs - reviewNs;
     this.nextReviewNs = nowNs + reviewNs;
+    this.bytesLimit = this.usualBytesLimit;
     for (const measurement of this.measurements.values()) {
       const { series } = measurement;
       if (series === undefined) continue;

@@ -18,14 +18,17 @@ const longestWaitMs = 30_000;
 
 export class MemoryLimiter {
   private readonly tasks: TaskService;
+  private readonly shrinkCaches: () => boolean;
   private readonly heap = watchHeap((isFull) => this.check(isFull));
   /** The stopped tasks whose memory has not been collected yet, each with the time until which it is waited for. */
   private readonly uncollected = new Map<string, number>();
   private readonly finalizer = new FinalizationRegistry((id: string) => this.uncollected.delete(id));
   private wasFull = false;
 
-  constructor(tasks: TaskService) {
+  /** `shrinkCaches` returns false once they have nothing more to give up. */
+  constructor(tasks: TaskService, shrinkCaches: () => boolean) {
     this.tasks = tasks;
+    this.shrinkCaches = shrinkCaches;
   }
 
   /**
@@ -34,6 +37,12 @@ export class MemoryLimiter {
    */
   private check(isFull: boolean): void {
     if (this.awaitsCollection()) return;
+
+    // A cache must never cost a rule.
+    if (isFull && this.shrinkCaches()) {
+      this.wasFull = false;
+      return;
+    }
 
     const isStillFull = isFull && this.wasFull;
     this.wasFull = isFull && !isStillFull;
