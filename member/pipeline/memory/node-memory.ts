@@ -1,66 +1,69 @@
-/** One node's part of a task's memory: a row for each group that has something to remember. */
-import { joinKey } from '../../alerts/model/event-key.ts';
-import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
-import { flag, integer, list, shape, text } from '../../base/shape.ts';
+/** One node's part of a task's memory: which of its groups have changed, and when they must be saved. */
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
+import { GroupPages, GroupRows, type GroupStore, type GroupStoreOptions } from './group-store.ts';
+import { groupFrom, type StoredGroup } from './stored-groups.ts';
 
 /** A remembered group that has had no point for this long is gone. A weekly series may miss one report. */
 export const restoredLastsMs = 15 * 24 * 3_600_000;
 
-export type GroupRow = WatchedGroup & { readonly slot: number; readonly state: JsonValue };
-
-const groupRow = shape({
-  slot: integer(0, Number.MAX_SAFE_INTEGER),
-  name: text,
-  byName: flag,
-  tagNames: list(text),
-  tagValues: list(text),
-});
-
-export const isGroupRow = (value: unknown): value is GroupRow => groupRow(value, 'row') === null;
-
-export interface NodeMemoryOptions {
-  readonly slot: number;
+export interface NodeMemoryOptions extends Omit<GroupStoreOptions, 'stateOf'> {
+  /** Whether healthy groups have state too. */
+  readonly isPaged: boolean;
   /** `same` if the node has run before, `edited` if it had other lambdas or parameters then. */
   readonly past: 'none' | 'same' | 'edited';
   /** Equal for two nodes that get the same points in the same groups. */
   readonly lineage: string;
-  readonly groups: GroupTable;
-  readonly set: (key: string, row: GroupRow | null) => void;
   readonly saveSoon: () => void;
 }
 
 export class NodeMemory {
   readonly past: NodeMemoryOptions['past'];
   readonly lineage: string;
-  /** The rows from the earlier run, until `restore` takes them. */
-  readonly stored: GroupRow[] = [];
+  /** The groups from the earlier run, until `restore` takes them. */
+  readonly stored: StoredGroup[] = [];
+  /** How many of the earlier run's pages could not be read. Their groups are missing in `stored`. */
+  damagedPages = 0;
   /** The memories of the nodes above this one. */
   feeders: readonly NodeMemory[] = [];
-  private readonly options: NodeMemoryOptions;
+  private readonly groups: GroupTable;
+  private readonly saveSoon: () => void;
+  private readonly store: GroupStore;
   private readonly changed = new Set<number>();
   private readonly deferred = new Set<number>();
   private stateOf: (group: number) => JsonValue | null = () => null;
 
-  constructor(options: NodeMemoryOptions) {
-    this.options = options;
-    this.past = options.past;
-    this.lineage = options.lineage;
+  constructor({ isPaged, past, lineage, saveSoon, slot, groups, set }: NodeMemoryOptions) {
+    this.past = past;
+    this.lineage = lineage;
+    this.groups = groups;
+    this.saveSoon = saveSoon;
+
+    const options: GroupStoreOptions = { slot, groups, set, stateOf: (group) => this.stateOf(group) };
+    this.store = isPaged ? new GroupPages(options) : new GroupRows(options);
   }
 
   /**
    * Returns each group's state from the earlier run. From now on, `stateOf` is asked for a group's state whenever that
    * is saved. It returns null if there is nothing to remember.
    */
-  restore(stateOf: (group: number) => JsonValue | null): readonly (readonly [Group, JsonValue])[] {
+  restore(stateOf: (group: number) => JsonValue | null): ReadonlyMap<Group, JsonValue> {
     this.stateOf = stateOf;
-    return this.stored.splice(0).map((row) => [groupFrom(this.options.groups, row), row.state]);
+    const states = new Map<Group, JsonValue>();
+
+    for (const stored of this.stored.splice(0)) {
+      const group = groupFrom(this.groups, stored);
+      if (this.store.noteStored(group, stored.page)) this.touch(group.number);
+
+      const isOverridden = stored.page !== null && states.has(group);
+      if (!isOverridden) states.set(group, stored.state);
+    }
+    return states;
   }
 
   /** Call this when a group's state has changed. It is saved within seconds. */
   touch(group: number): void {
-    if (this.changed.size === 0) this.options.saveSoon();
+    if (this.changed.size === 0) this.saveSoon();
     this.changed.add(group);
   }
 
@@ -75,7 +78,8 @@ export class NodeMemory {
   }
 
   saveDeferred(): void {
-    for (const group of this.deferred) this.write(group);
+    for (const group of this.deferred) this.changed.add(group);
+    this.saveChanged();
   }
 
   /** Saves the group's state, and the states that it depends on, with the next event that is published. */
@@ -84,29 +88,19 @@ export class NodeMemory {
     this.write(group);
   }
 
-  /** Returns the number of rows. */
+  /** Returns the number of groups. */
   saveChanged(): number {
     const { size } = this.changed;
-    for (const group of this.changed) this.write(group);
+    this.store.writeAll(this.changed);
+
+    if (this.deferred.size > 0) for (const group of this.changed) this.deferred.delete(group);
+    this.changed.clear();
     return size;
   }
 
-  private write(number: number): void {
-    const { slot, groups, set } = this.options;
-    this.changed.delete(number);
-    this.deferred.delete(number);
-    const group = groups.at(number);
-    const key = joinKey([String(slot), group.id]);
-    const state = this.stateOf(number);
-    if (state === null) return set(key, null);
-    set(key, { slot, ...namesOf(group), state });
+  private write(group: number): void {
+    this.changed.delete(group);
+    this.deferred.delete(group);
+    this.store.writeOne(group);
   }
-}
-
-export function namesOf({ name, tags, dimensions: { tagNames, byName } }: Group): WatchedGroup {
-  return { name, byName, tagNames, tagValues: tagNames.map((tag) => tags.get(tag) ?? '') };
-}
-
-export function groupFrom(groups: GroupTable, { name, byName, tagNames, tagValues }: WatchedGroup): Group {
-  return groups.ofTags(groups.space(name, { tagNames, byName }), tagNames, tagValues);
 }

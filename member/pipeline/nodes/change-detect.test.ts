@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parsePage } from '../memory/stored-groups.ts';
 import { CopyingScript } from '../testing/copying-script.ts';
 
 test.each([
@@ -12,5 +13,5 @@ test.each([
   expect(listStates()).toHaveLength(rows);
 
   script.run.close();
-  expect(listStates()).toMatchObject([{ state: ['float', 7] }]);
+  expect(listStates().flatMap((page) => parsePage(page, 0))).toMatchObject([{ state: ['float', 7] }]);
 });

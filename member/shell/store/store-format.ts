@@ -32,6 +32,9 @@ export const storeFormat: StoreFormat = {
     4: toFormat4,
     // Format 5 keeps held events by source, queues what `aggregate` had collected, and lists the names in each block of the history.
     5: toFormat5,
+    // Format 6 keeps the state of many groups in one page. Older rows are valid as they are, and a task moves them into
+    // pages when it starts. An older member would delete the pages, and send false OKs.
+    6: () => [],
   },
 };
 
