@@ -1,5 +1,6 @@
 /** One node's part of a task's memory: which of its groups have changed, and when they must be saved. */
 import type { JsonValue } from '../../base/store.ts';
+import { GroupSet } from '../engine/group-set.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 import { GroupPages, GroupRows, type GroupStore, type GroupStoreOptions } from './group-store.ts';
 import { groupFrom, type StoredGroup } from './stored-groups.ts';
@@ -29,8 +30,8 @@ export class NodeMemory {
   private readonly groups: GroupTable;
   private readonly saveSoon: () => void;
   private readonly store: GroupStore;
-  private readonly changed = new Set<number>();
-  private readonly deferred = new Set<number>();
+  private readonly changed = new GroupSet();
+  private readonly deferred = new GroupSet();
   private stateOf: (group: number) => JsonValue | null = () => null;
 
   constructor({ isPaged, past, lineage, saveSoon, slot, groups, set }: NodeMemoryOptions) {
@@ -78,7 +79,7 @@ export class NodeMemory {
   }
 
   saveDeferred(): void {
-    for (const group of this.deferred) this.changed.add(group);
+    for (const group of this.deferred.takeAll()) this.changed.add(group);
     this.saveChanged();
   }
 
@@ -90,12 +91,11 @@ export class NodeMemory {
 
   /** Returns the number of groups. */
   saveChanged(): number {
-    const { size } = this.changed;
-    this.store.writeAll(this.changed);
+    const groups = this.changed.takeAll();
+    for (const group of groups) this.deferred.delete(group);
 
-    if (this.deferred.size > 0) for (const group of this.changed) this.deferred.delete(group);
-    this.changed.clear();
-    return size;
+    this.store.writeAll(groups);
+    return groups.length;
   }
 
   private write(group: number): void {

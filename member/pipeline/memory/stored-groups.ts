@@ -9,7 +9,6 @@ import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
 import { remembered } from '../../base/remembered.ts';
 import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
-import { areEqual } from '../../influx/tag-table.ts';
 import type { Group, GroupSpace, GroupTable } from '../engine/groups.ts';
 
 /** A null state says that the group has none, although a page still lists it. */
@@ -83,14 +82,8 @@ function isPagePart(value: unknown): value is PagePart {
 }
 
 export function namesOf(group: Group): WatchedGroup {
-  const { name, space, dimensions } = group;
-  const { tagNames, byName } = dimensions;
-
-  // `group.tags` would make an object for each group, and keep it.
-  const tagValues = areEqual(space.keys, tagNames)
-    ? space.tags.valuesOf(group.tagId)
-    : tagNames.map((tag) => group.tags.get(tag) ?? '');
-  return { name, byName, tagNames, tagValues };
+  const { tagNames, byName } = group.dimensions;
+  return { name: group.name, byName, tagNames, tagValues: tagNames.map((tag) => group.tagValue(tag)) };
 }
 
 export function groupFrom(groups: GroupTable, { name, byName, tagNames, tagValues }: WatchedGroup): Group {

@@ -3,6 +3,7 @@
  * which share some of its tags, go on reporting. Times are those of the data, in seconds.
  */
 import { farSeconds } from '../../../alerts/publishing/place.ts';
+import { remembered } from '../../../base/remembered.ts';
 import { missedIntervals, type AlertState } from './alert-state.ts';
 
 export interface GoneRule {
@@ -98,10 +99,10 @@ export class GoneGroups {
 
   /** A group that lacks one of the tags has no siblings. Otherwise any host could end the alerts of a dead one. */
   private join({ group }: AlertState): Siblings {
-    const values = this.rule.within.map((tag) => group.tags.get(tag) ?? '');
+    const values = this.rule.within.map((tag) => group.tagValue(tag));
     const key = JSON.stringify(values.includes('') ? group.id : values);
-    const siblings = this.siblings.get(key) ?? { key, size: 0, lastLook: 0, watched: new Map() };
-    this.siblings.set(key, siblings);
+
+    const siblings = remembered(this.siblings, key, () => ({ key, size: 0, lastLook: 0, watched: new Map() }));
     siblings.size++;
     return siblings;
   }
