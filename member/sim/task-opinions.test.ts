@@ -104,3 +104,13 @@ test.each([0, 1])(
     }
   },
 );
+
+test('a member whose group has always been healthy still ends the alert that a crashed member has raised', async () => {
+  const bench = await TaskBench.open(2, { t: `${from}|alert().crit(lambda: "v" > 5)${byHost}` });
+  await bench.feed(5, { a: 1 });
+  await bench.feed(1, { a: 9 }, [0]);
+  bench.cluster.crash(0);
+
+  await bench.feed(10, { a: 1 });
+  expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+});

@@ -10,6 +10,7 @@ import type { GoMap, GoStruct, TemplateValue } from '../../../template/value.ts'
 import type { PipelineEnvironment, ServerInfo } from '../../environment.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import type { AlertNode } from './alert.ts';
+import { compilePlainId, type PlainId } from './plain-id.ts';
 
 /** The data that identifies an event. It is passed to the ID template. */
 export interface EventSubject {
@@ -31,6 +32,8 @@ type Report = (message: string, error: string) => void;
 
 /** The three templates of an alert node. If one fails, the error is reported and the alert gets a plain text. */
 export class AlertTemplates {
+  /** Gives the same as `renderId`, but faster. Undefined unless the template is plain. */
+  readonly plainId: PlainId | undefined;
   private readonly id: Template;
   private readonly message: Template;
   private readonly details: Template;
@@ -47,6 +50,7 @@ export class AlertTemplates {
     topic: string,
   ) {
     [this.id, this.message, this.details] = templates;
+    this.plainId = compilePlainId(this.id, environment.taskId);
     this.emptyTags = hasNilTags(node) ? nilMap : stringMap({});
     this.topic = topic;
     this.taskId = environment.taskId;
