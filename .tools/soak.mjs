@@ -1,7 +1,8 @@
 // Runs the built member for a long time under a normal load and watches its memory.
 //
-//   npm run soak -- [--minutes 40] [--warm-up 10] [--rate 20000] [--tasks 50] [--hosts 100] [--json FILE]
+//   npm run soak -- [--minutes 40] [--warm-up 10] [--rate 20000] [--tasks 50] [--hosts 100] [--peer] [--json FILE]
 //
+// With `--peer`, a second member without tasks makes the first one part of a cluster.
 // Beside the tasks, the ready-made rules watch a fleet of full Telegraf hosts. With `--tasks 0`, only the fleet runs.
 //
 // Passes if, after the warm-up, resident memory grows by less than 1 MB per 10 minutes, no task or node reports
@@ -10,7 +11,7 @@
 // If memory swings, look for objects that survive minor collections and are dropped soon afterwards, because only full
 // collections free them. The inspector's `HeapProfiler.startSampling` with `includeObjectsCollectedByMajorGC` finds them.
 import { Agent, createServer, request as httpRequest } from 'node:http';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -68,11 +69,14 @@ let delivered = 0;
 await new Promise((ready) => sink.listen(0, '127.0.0.1', ready));
 const post = `http://127.0.0.1:${sink.address().port}/`;
 
-const member = await startMember(folder, [join(root, 'dist/member/kapacitord.js')], {
+const program = join(root, 'dist/member/kapacitord.js');
+const member = await startMember(folder, [program], {
   KAPACITOR_ALERT_HISTORY_SIZE_MB: String(historyMb),
 });
 const failures = [];
+let peer;
 try {
+  if (args.includes('--peer')) peer = await addPeer();
   const scriptsNow = scripts(post);
   for (let n = 0; n < taskCount; n += 1) {
     const id = `soak-${String(n).padStart(2, '0')}`;
@@ -92,13 +96,25 @@ try {
   console.log(JSON.stringify(report, null, 2));
   if (jsonFile !== null) writeFileSync(jsonFile, `${JSON.stringify({ ...report, samples }, null, 1)}\n`);
 } finally {
-  member.process.kill('SIGTERM');
-  await member.ended;
+  for (const running of [member, peer]) {
+    running?.process.kill('SIGTERM');
+    await running?.ended;
+  }
   sink.close();
   rmSync(folder, { recursive: true, force: true });
 }
 for (const failure of failures) console.error(`soak: ${failure}`);
 process.exitCode = failures.length === 0 ? 0 : 1;
+
+async function addPeer() {
+  const peerFolder = join(folder, 'peer');
+  mkdirSync(peerFolder);
+  const started = await startMember(peerFolder, [program]);
+
+  const { members } = await started.ask('GET', 'cluster');
+  await member.ask('POST', 'cluster/members', { rpc: members[0].rpc });
+  return started;
+}
 
 /**
  * Writes `rate` points per second in evenly spaced requests of equal size. Samples memory and CPU every second, which
@@ -210,6 +226,9 @@ async function judge(written, reports, samples) {
   const last = samples.at(-1);
   const [first = last] = warm;
   const perSecond = (figure) => (last[figure] - first[figure]) / (last.seconds - first.seconds);
+  const [begun] = samples;
+  const afterFirstReport = samples.find(({ seconds }) => seconds >= fleet.intervalSeconds) ?? last;
+  const atStart = (figure) => (afterFirstReport[figure] - begun[figure]) / afterFirstReport.seconds;
   return {
     minutes,
     warmUpMinutes: warmUp,
@@ -223,6 +242,7 @@ async function judge(written, reports, samples) {
     slopeMbPer10Minutes: slope,
     cores: perSecond('cpuSeconds'),
     mainThread: perSecond('mainThreadSeconds'),
+    firstReport: { cores: atStart('cpuSeconds'), mainThread: atStart('mainThreadSeconds') },
     storeMb: statSync(join(folder, 'kapacitor.db')).size / 1e6,
     failures,
   };
