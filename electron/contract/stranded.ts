@@ -1,6 +1,7 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
 import type { FiringAlert } from '../../member/api/firing.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
+import { fitsPieces } from '../../member/base/text-search.ts';
 import { alertsIn, topicsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
 
 interface Outlined {
@@ -35,7 +36,7 @@ export function strandedBy(
   running: readonly Outlined[],
 ): string | undefined {
   const idsInTopic = idTemplateFinder(alert.topic, gone);
-  const fits = (id: IdTemplate): boolean => idPattern(id, alert).test(alert.id);
+  const fits = (id: IdTemplate): boolean => fitsPieces(alert.id, knownPieces(id, alert));
 
   // After a rename, an alert keeps the old task's name until its next event.
   const named = gone.filter(({ id }) => id === alert.task);
@@ -93,8 +94,16 @@ function partValue({ kind, text }: IdPart, { tags }: OpenAlert): string | undefi
   return kind === 'tag' ? tags?.[text] : undefined;
 }
 
-/** Matches the IDs that a template may give for this alert's tags. */
-function idPattern(id: IdTemplate, alert: OpenAlert): RegExp {
-  const parts = id.map((part) => partValue(part, alert)?.replace(/[^\w\s]/g, String.raw`\$&`) ?? '.*');
-  return new RegExp(`^${parts.join('')}$`, 's');
+/** What a template gives for this alert's tags, split where a part is unknown. */
+function knownPieces(id: IdTemplate, alert: OpenAlert): readonly string[] {
+  const pieces: string[] = [];
+  let piece = '';
+
+  for (const part of id) {
+    const value = partValue(part, alert);
+    if (value === undefined) pieces.push(piece);
+    piece = value === undefined ? '' : piece + value;
+  }
+
+  return [...pieces, piece];
 }

@@ -43,7 +43,7 @@ const patterns = {
   /** Has the field's name. */
   'unknown-template-field': /can't evaluate field (\w+) in type (?:\*?alert\.|string)/,
   'template-compares-types': /incompatible types for comparison/,
-  'template-compares-level': /at <(?:eq|ne|[gl][te]) [^>]*\.(?:Previous)?Level\b.*for comparison/,
+  'template-compares-level': /^(?=.*for comparison).*?at <(?:eq|ne|[gl][te]) [^<>]*\.(?:Previous)?Level\b/s,
   'template-compares-level-with-number': /Level\s+\d|\d\s+\.(?:Previous)?Level/,
   /** Of a line of line protocol. */
   'bad-field-value': /number|boolean/,
