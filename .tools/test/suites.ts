@@ -27,6 +27,8 @@ const script = (file: string, ...args: string[]): Command => [process.execPath, 
 const vitest = (...args: string[]): Command => tool('vitest', 'vitest', ...args);
 const playwright = (...args: string[]): Command => tool('@playwright/test', 'playwright', 'test', ...args);
 
+const patterns = (...args: string[]): Command => tool('tsx', 'tsx', join(root, '.tools/patterns/main.ts'), ...args);
+
 const withPrograms = { lane: 'waiting', needsBuild: true } as const;
 const computing = { lane: 'background', workers: backgroundWorkers } as const;
 
@@ -47,6 +49,7 @@ export const quick: readonly Suite[] = [
   staticCheck('types', 'the type checker, on the source', check(tool('typescript-native', 'tsc', '-b'))),
   staticCheck('lint', 'the linter, on all code', check(tool('oxlint', 'oxlint', '--deny-warnings'))),
   staticCheck('tidy', 'sizes, names and banned code', check(script('tidy.mjs'))),
+  staticCheck('patterns', 'regular expressions that take more than linear time', check(patterns())),
   staticCheck('format', 'the formatting', check(tool('oxfmt', 'oxfmt', '--list-different', '.'))),
   { name: 'unit', about: 'tests that start no program', ...computing, lane: 'alone', run: unit('pure', 'node', 'dom') },
 ];
@@ -112,6 +115,7 @@ export const system: readonly Suite[] = [
 /** These only cost CPU time, so nothing can overlap them. */
 export const nightly: readonly Suite[] = [
   { name: 'seeds', about: 'long ranges of seeds in simulated clusters', ...computing, run: unit('nightly') },
+  staticCheck('all-patterns', 'a deeper search for slow regular expressions', check(patterns('--thorough'))),
   {
     name: 'deployments',
     about: 'more random projects for apply',
