@@ -57,6 +57,8 @@ export class ServiceFollower {
   readonly #removals = new Map<string, ServiceRemoval>();
   readonly #reviews = new ServiceReviews();
   #findings: ReadonlyMap<string, ServiceFinding> = new Map();
+  /** What `follow` has last compared, if that left nothing to apply. Each save runs it several times. */
+  #settledInputs: readonly unknown[] = [];
   /** The last run of `follow` that a change of the table has queued, until it ends. */
   #following: Promise<void> | undefined;
   #retry: Timer | undefined;
@@ -120,7 +122,7 @@ export class ServiceFollower {
     const saved = await this.#config.save(section, { ...plan, writes: [...plan.writes, ...markWrites] });
     if (!saved.ok) return saved;
 
-    for (const [key, mark] of marks) this.#taken.set(key, mark);
+    this.#noteTaken(marks);
     return saved;
   }
 
@@ -128,6 +130,8 @@ export class ServiceFollower {
   async applyOwnSave(section: SectionName, plan: OverridePlan, rows: readonly SharedOverride[]): Promise<void> {
     const { base, overrides } = this.#config.state();
     const membership = this.#table.membership();
+    const entries = this.#table.entriesUnder(servicesPrefix);
+    const planned = { base, current: plan.config, overrides: plan.overrides };
     const taken = new Map<string, TakenService>();
 
     for (const { element, options, isRemoved } of rows) {
@@ -135,7 +139,12 @@ export class ServiceFollower {
       const held = overrides.get(key);
       const lastParked = this.#lastTaken(key)?.parked ?? {};
       const parked = isRemoved && held?.isAdded === true ? perMemberOptions(base, held) : lastParked;
-      taken.set(key, { membership, stamp: null, isChangedHere: false, names: Object.keys(options), parked });
+      const own = { membership, stamp: null, isChangedHere: false, names: Object.keys(options), parked };
+
+      // Usually the table's entry is this very save. Recording that now spares a second write to the disk.
+      const { taking } = this.#reviews.of(planned, { membership, key, entry: entries.get(key), last: own });
+      const isApplied = taking !== undefined && isSameJson(taking.next, plan.overrides.get(key));
+      taken.set(key, isApplied ? taking.taken : own);
     }
 
     await this.#store(plan.writes, taken, new Map());
@@ -148,7 +157,12 @@ export class ServiceFollower {
     if (this.#isStopped) return;
 
     const entries = this.#table.entriesUnder(servicesPrefix);
+    const { base, overrides } = this.#config.state();
+    const inputs = [entries, base, overrides, this.#table.membership()];
+    if (inputs.every((input, index) => input === this.#settledInputs[index])) return;
+
     const { takings, findings } = this.#review(entries);
+    this.#settledInputs = takings.length === 0 ? inputs : [];
     const refusals = new Map<string, ServiceFinding>();
 
     for (const [section, ofSection] of grouped(takings, ({ shared }) => shared.section)) {
@@ -235,7 +249,12 @@ export class ServiceFollower {
   ): Promise<void> {
     const takenWrites = Array.from(taken, ([key, service]) => takenServiceWrite(key, service));
     await new Promise<void>((resolve) => this.#table.commit([...writes, ...takenWrites], displaced, resolve));
+    this.#noteTaken(taken);
+  }
+
+  #noteTaken(taken: ReadonlyMap<string, TakenService>): void {
     for (const [key, service] of taken) this.#taken.set(key, service);
+    this.#settledInputs = [];
   }
 
   #adopt(section: SectionName, plan: OverridePlan, rows: readonly SharedOverride[]): void {
