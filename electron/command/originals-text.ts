@@ -4,7 +4,7 @@ import { ageText } from '../../member/base/duration.ts';
 import { withRuleNames } from '../../member/base/rule-name.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { toHostResult } from '../contract/api-answers.ts';
-import { readFiring } from '../contract/firing.ts';
+import { readFiring, unreadTopicsText } from '../contract/firing.ts';
 import type { LabMember } from '../contract/state.ts';
 import { isEnabled, pointsPerSecond, unseenTexts, usesOf } from '../contract/survey.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
@@ -23,10 +23,12 @@ export async function fetchFiring(reached: readonly Pick<ReachedMember, 'name' |
   );
 
   const lists = new Map(answers.flatMap(({ name, read }) => (read.ok ? [[name, read.value] as const] : [])));
-  const topics = [...lists.values()].flatMap((list) => [...(list.topics?.values() ?? [])]);
+  const topics = [...lists.values()].flatMap((list) => [...(list.topics ?? [])]);
+  const unreadTopics = [...new Set(topics.flatMap(([id, { alerts }]) => (alerts === null ? id : [])))];
   return {
     alerts: mergeFiring(lists).map(({ topic, id, level }) => ({ topic, id, level })),
-    isWhole: lists.size === reached.length && topics.every(({ alerts }) => alerts !== null),
+    isWhole: lists.size === reached.length && unreadTopics.length === 0,
+    ...(unreadTopics.length > 0 && { unreadTopics }),
   };
 }
 
@@ -46,11 +48,12 @@ export function originalsText(members: readonly LabMember[], firing: FiringAlert
   return ['', firingText(members, firing), '', servers, '', ...notes.map(onOneLine)].join('\n');
 }
 
-function firingText(members: readonly LabMember[], { alerts, isWhole }: FiringAlerts): string {
+function firingText(members: readonly LabMember[], { alerts, isWhole, unreadTopics }: FiringAlerts): string {
   const isComplete = isWhole && members.every(({ process }) => process === 'running');
   const lines = [`Firing: ${firingCount(alerts.length, isComplete)}`];
   for (const { level, id, topic } of alerts.slice(0, mostAlerts)) lines.push(`${level} ${id} (${topic})`);
   if (alerts.length > mostAlerts) lines.push(`and ${alerts.length - mostAlerts} more`);
+  if (unreadTopics !== undefined) lines.push(unreadTopicsText(unreadTopics));
 
   const tasks = members.flatMap(({ survey }) => survey?.tasks ?? []);
   const ruleName = (id: string): string | undefined => tasks.find((task) => task.id === id)?.name;

@@ -58,6 +58,8 @@ export const comparison = z.object({
   unread: z.array(z.object({ member: memberName, reason: z.string() })),
   /** Members whose definitions were compared, but that don't show their options. */
   withoutOptions: z.array(memberName).optional(),
+  /** A sentence for each definition that a member can't show. Those are not in `items`. */
+  leftOut: z.array(z.string()).optional(),
 });
 
 /**

@@ -3,9 +3,11 @@
  * one response. Others are asked topic by topic, and again only for the topics that have changed.
  */
 import type { FiringAlert, RefusedRecoveries } from '../../member/api/firing.ts';
+import { slashCause } from '../../member/api/odd-entries.ts';
 import { listFiring } from '../../member/api/routes/alerts.ts';
 import { listEvents, listTopics } from '../../member/api/routes/topics.ts';
 import { parseGoDuration } from '../../member/base/duration.ts';
+import { fewNames } from '../../member/base/few-names.ts';
 import { ok, type Result } from '../../member/base/result.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
 import type { Get } from './api-answers.ts';
@@ -33,6 +35,12 @@ interface TopicRead {
 
 /** False while the topic's alerts are unknown, or known to be out of date. */
 export const isRead = ({ alerts, newLevel }: TopicRead): boolean => alerts !== null && newLevel === undefined;
+
+/** Names the topics whose reading has failed. */
+export function unreadTopicsText(topics: readonly string[]): string {
+  const cause = topics.every((topic) => topic.includes('/')) ? `, because ${slashCause}` : '';
+  return `The alerts of ${fewNames(topics)} could not be read${cause}.`;
+}
 
 /** One round reads at most this many topics of each kind, so that the list of topics is never far behind. */
 const topicsPerRound = 8;

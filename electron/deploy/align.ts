@@ -1,5 +1,6 @@
 /** Compares the members' definitions, and copies tasks and templates from one member to another. */
 import type { ApiClient } from '../../member/api/client.ts';
+import { unknownId } from '../../member/api/odd-entries.ts';
 import { listTasks } from '../../member/api/routes/tasks.ts';
 import { belongsAt } from '../../member/base/placement.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -17,6 +18,7 @@ import {
 } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
 import { withTaskSharing } from './server/task-sharing.ts';
+import { uncomparedEntries } from './server/unreadable.ts';
 import { isUnshared, resaveStep } from './shared-writes.ts';
 import { copyDefinitions } from './write/copy.ts';
 import { Writer } from './write/writer.ts';
@@ -71,7 +73,8 @@ export async function compareContents(read: readonly ReadContent[], sharesHandle
   }
 
   const names = new Set(contents.flatMap(({ texts }) => [...texts.keys()]));
-  const items = Array.from(names, (name) => {
+  const comparable = [...names].filter((name) => !contents.some((content) => hides(content, name)));
+  const items = comparable.map((name) => {
     const item = compareItem(name, contents, sharesHandlers);
     const newest = sharesHandlers && item.kind === 'task' ? findNewest(item, contents, hasAlerts) : undefined;
     return newest === undefined ? item : { ...item, newest };
@@ -80,7 +83,20 @@ export async function compareContents(read: readonly ReadContent[], sharesHandle
   // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
   const shown = items.filter((item) => !isEqualOption(item));
   const withoutOptions = contents.filter(({ values }) => values === null).map(({ name }) => name);
-  return { items: shown, equalOptions: items.length - shown.length, unread, withoutOptions };
+  const comparison = { items: shown, equalOptions: items.length - shown.length, unread, withoutOptions };
+
+  const leftOut = uncomparedEntries(contents.map(({ name, definitions }) => ({ name, before: definitions })));
+  return leftOut.length === 0 ? comparison : { ...comparison, leftOut };
+}
+
+/** Whether a member that seems to lack an item may have it among those that can't be read. */
+function hides({ definitions, texts }: RenderedContent, name: string): boolean {
+  if (texts.has(name)) return false;
+
+  return definitions.unreadable.some(({ kind, topic, id }) => {
+    const start = topic === null ? `${kind}/` : `${kind}/${topic}/`;
+    return id === unknownId ? name.startsWith(start) : name === start + id;
+  });
 }
 
 function compareItem(name: string, contents: readonly RenderedContent[], sharesHandlers: boolean): ComparedItem {

@@ -4,7 +4,7 @@
  * This module has no side effects.
  */
 import type { Result } from '../../member/base/result.ts';
-import { isSameName, type DefinitionName } from '../contract/connections.ts';
+import type { DefinitionName } from '../contract/connections.ts';
 import { errorCheck, type Change, type Member, type Step } from './change.ts';
 import {
   findDefinition,
@@ -16,6 +16,7 @@ import {
   type Definition,
 } from './definition.ts';
 import type { Definitions } from './server/definitions.ts';
+import { mayBe } from './server/unreadable.ts';
 import { differsFromTemplate, withTemplates } from './templates.ts';
 
 /** What a source wants of one definition. */
@@ -121,8 +122,6 @@ export const unreadableConflict: Conflict = (where) => `It can't be read from ${
  * the ID. So if a topic has an unreadable handler, any handler missing from that topic's list counts as unreadable.
  */
 export function isUnreadable(definitions: Definitions, name: DefinitionName): boolean {
-  const mayBeMeant = (unread: DefinitionName) =>
-    isSameName(unread.kind === 'handler' ? { ...unread, id: name.id } : unread, name);
-
-  return definitions.unreadable.some(mayBeMeant) && findDefinition(flattenDefinitions(definitions), name) === null;
+  const mayBeMeant = definitions.unreadable.some((unread) => mayBe(unread, name));
+  return mayBeMeant && findDefinition(flattenDefinitions(definitions), name) === null;
 }

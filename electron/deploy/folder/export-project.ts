@@ -17,6 +17,7 @@ import { loadCompiler } from '../../watch/outlines.ts';
 import { withoutShortTimes } from '../lab/short-times.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { hiddenRefusal, type Definitions, type HandlerDefinition, type TaskDefinition } from '../server/definitions.ts';
+import { unreadableLines } from '../server/unreadable.ts';
 import { silenceText, withoutPastStart } from '../silences/silence-file.ts';
 import { withMark } from './kept-secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
@@ -197,7 +198,7 @@ export async function exportProject(
 
   const { definitions, removed } = withoutSecrets(withoutShortTimes(source), withMark);
   const files: Files = new Map();
-  const notes = source.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}`);
+  const notes = unreadableLines(source, 'was left out');
 
   for (const { id, script } of definitions.templates) files.set(`templates/${id}.tick`, script);
   for (const task of definitions.tasks) await addTask(files, task, notes);

@@ -12,6 +12,7 @@ import {
   nameOfDefinition,
   type Definition,
 } from '../definition.ts';
+import { mayBe } from '../server/unreadable.ts';
 import { belongsOn, type ComparedMember, type ProjectEntry } from './project-changes.ts';
 
 /** A definition that some members have, although no file gives it to them. */
@@ -20,7 +21,7 @@ export interface Extra extends DefinitionName {
   readonly held: readonly { readonly member: string; readonly had: Definition }[];
   /** Why `--prune` leaves it alone. Null if it doesn't. */
   readonly spared: string | null;
-  /** True if it is spared only because a file that was not read whole may define it. */
+  /** True if it is spared only because a file or a member that was not read whole may define or use it. */
   readonly isInDoubt?: true;
 }
 
@@ -51,6 +52,9 @@ export function findExtras(
     if (!matchesAny(prune, ids)) return { spared: `no pattern under prune in ${settingsFile} fits it` };
     if (unread !== undefined) return { spared: `${unread.path} ${readInPart}`, isInDoubt: true };
 
+    const incomplete = members.find(({ before }) => before.unreadable.some((entry) => mayNeed(entry, name)));
+    if (incomplete !== undefined) return { spared: `${incomplete.name} ${readInPart}`, isInDoubt: true };
+
     return { spared: null };
   };
 
@@ -68,6 +72,11 @@ export function findExtras(
   }
 
   return withUsedTemplatesSpared([...extras.values()]);
+}
+
+/** Whether an unreadable entry may be this definition, or a task that is made from it. */
+function mayNeed(unread: DefinitionName, name: DefinitionName): boolean {
+  return mayBe(unread, name) || (unread.kind === 'task' && name.kind === 'template');
 }
 
 function mayDefine({ defines }: IgnoredFile, { kind, id }: DefinitionName): boolean {

@@ -2,6 +2,7 @@
 import type { z } from 'zod';
 import type { ApiClient, ApiError, ApiResult } from '../../../member/api/client.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
+import { isMisrouted, slashCause, uncompiledCause, unknownId } from '../../../member/api/odd-entries.ts';
 import {
   getTaskDefinition,
   getTemplateDefinition,
@@ -11,6 +12,7 @@ import {
   taskSchema,
   templateSchema,
 } from '../../../member/api/routes/definitions.ts';
+import { fetchNamelessTemplates } from '../../../member/api/routes/nameless-templates.ts';
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import type { TaskBody } from '../../../member/api/routes/tasks.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
@@ -127,9 +129,12 @@ class DefinitionReader {
 
   private async readCollection<T extends { id: string }>(collection: Collection<T>, fields: Fields): Promise<T[]> {
     const byId = new Map<string, T>();
+    let namelessCount = 0;
 
     for (let offset = 0; ; offset += pageSize) {
-      const items = await this.readList(listDefinitions(collection.kind, { fields, offset, limit: pageSize }));
+      const page = await this.readList(listDefinitions(collection.kind, { fields, offset, limit: pageSize }));
+      const items = page.flatMap(({ id, ...rest }) => (id === undefined ? [] : { id, ...rest }));
+      namelessCount += page.length - items.length;
 
       for (let start = 0; start < items.length; start += concurrency) {
         const batch = items.slice(start, start + concurrency);
@@ -140,7 +145,19 @@ class DefinitionReader {
       }
 
       this.onProgress(`Read ${byId.size} ${collection.kind}s`);
-      if (items.length < pageSize) return [...byId.values()];
+      if (page.length < pageSize) break;
+    }
+
+    await this.noteNameless(collection.kind, namelessCount);
+    return [...byId.values()];
+  }
+
+  private async noteNameless(kind: 'task' | 'template', count: number): Promise<void> {
+    if (kind === 'template') {
+      const ids = await fetchNamelessTemplates(count, (request) => this.send(request));
+      for (const id of ids) this.unreadable.push({ kind, id, topic: null, reason: uncompiledCause });
+    } else if (count > 0) {
+      this.unreadable.push({ kind, id: unknownId, topic: null, reason: 'the server lists it without an ID' });
     }
   }
 
@@ -170,14 +187,24 @@ class DefinitionReader {
     for (const [index, { id: topic }] of topics.entries()) {
       this.onProgress(`Read the handlers of ${index} of ${topics.length} topics`);
 
-      for (const item of await this.readList(listHandlerDefinitions(topic))) {
+      for (const item of await this.listHandlers(topic)) {
         const parsed = handlerSchema.safeParse(item);
         if (parsed.success) handlers.push({ ...parsed.data, topic });
-        else this.unreadable.push({ kind: 'handler', id: '?', topic, reason: describeSchemaIssue(parsed.error) });
+        else this.unreadable.push({ kind: 'handler', id: unknownId, topic, reason: describeSchemaIssue(parsed.error) });
       }
     }
 
     return handlers;
+  }
+
+  private async listHandlers(topic: string): Promise<readonly unknown[]> {
+    const request = listHandlerDefinitions(topic);
+    const list = await this.send(request);
+    if (list.ok) return list.value;
+    if (!isMisrouted(topic, list.error)) throw this.failure(request, list.error);
+
+    this.unreadable.push({ kind: 'handler', id: unknownId, topic, reason: slashCause });
+    return [];
   }
 
   private async readList<T>(request: ReadRequest<T>): Promise<T> {

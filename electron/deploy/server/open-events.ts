@@ -1,6 +1,7 @@
 /** Reads a server's open alerts topic by topic, which also works for an original. */
 import type { CarriedAlert } from '../../../member/api/carried-alerts.ts';
 import type { ApiClient, ApiError, ApiResult } from '../../../member/api/client.ts';
+import { isMisrouted } from '../../../member/api/odd-entries.ts';
 import { listEvents, listTopics } from '../../../member/api/routes/topics.ts';
 import { err, ok } from '../../../member/base/result.ts';
 import { didNotList } from './read-failure.ts';
@@ -8,6 +9,8 @@ import { didNotList } from './read-failure.ts';
 interface OpenEvents {
   readonly topics: readonly string[];
   readonly open: readonly CarriedAlert[];
+  /** The topics that an original can't show, because their names have a slash. */
+  readonly hiddenTopics: readonly string[];
 }
 
 /** Lists all topics, and their alerts that are not OK. It fails unless every topic has been read. */
@@ -21,10 +24,15 @@ export async function fetchOpenEvents(api: ApiClient): Promise<ApiResult<OpenEve
   // A topic's level can't be trusted: an original may call it OK after one recovery.
   const topics = list.value.topics.map(({ id }) => id);
   const open: CarriedAlert[] = [];
+  const hiddenTopics: string[] = [];
 
   for (const topic of topics) {
     const request = listEvents(topic);
     const answer = await api.send(request);
+    if (!answer.ok && isMisrouted(topic, answer.error)) {
+      hiddenTopics.push(topic);
+      continue;
+    }
     if (!answer.ok && isDeletedTopic(answer.error)) continue;
     if (!answer.ok) return fail(request.path, answer.error);
 
@@ -33,7 +41,7 @@ export async function fetchOpenEvents(api: ApiClient): Promise<ApiResult<OpenEve
     }
   }
 
-  return ok({ topics, open });
+  return ok({ topics, open, hiddenTopics });
 }
 
 /** Whether the topic has gone since it was listed. Kapacitor reports that with status 500. */

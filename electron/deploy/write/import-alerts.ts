@@ -1,5 +1,6 @@
 /** The part of `kapacitor-lab import --to` that carries the open alerts across, so that they don't page again. */
 import type { ApiClient } from '../../../member/api/client.ts';
+import { slashCause } from '../../../member/api/odd-entries.ts';
 import { listFiring } from '../../../member/api/routes/alerts.ts';
 import { putCarriedAlerts } from '../../../member/api/routes/cluster.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
@@ -20,6 +21,8 @@ export interface Carried {
   readonly inline: readonly string[];
   /** What could not be checked, because the source forbids the question. */
   readonly unchecked: string | null;
+  /** The topics whose alerts the source can't show. */
+  readonly hiddenTopics?: readonly string[];
 }
 
 interface UntoldAlerts extends Pick<Carried, 'unchecked'> {
@@ -56,15 +59,18 @@ export async function carryAlerts(
   );
   const inline = tasks.filter((id) => withOwnTopic.has(id));
 
+  const { hiddenTopics } = events.value;
+  const doubts = hiddenTopics.length === 0 ? { unchecked } : { unchecked, hiddenTopics };
+
   const answer = await to.send(putCarriedAlerts({ tasks, alerts }));
   if (answer.ok) {
     const { running } = answer.value;
     const open = running.length === tasks.length ? 0 : alerts.length;
-    return ok({ open, inline, isTaken: true, running, unchecked });
+    return ok({ open, inline, isTaken: true, running, ...doubts });
   }
 
   const { error } = answer;
-  if (error.code === 'not-found') return ok({ open: alerts.length, inline, isTaken: false, running: [], unchecked });
+  if (error.code === 'not-found') return ok({ open: alerts.length, inline, isTaken: false, running: [], ...doubts });
   if (error.code === 'unreachable') return err(error.message);
   return err(`${to.shown} refused them: ${failureCause(error)}`);
 }
@@ -90,7 +96,7 @@ function alertKey({ topic, id }: { readonly topic: string; readonly id: string }
 }
 
 /** Tells the user the outcome. Empty if there is nothing to say. */
-export function carriedText({ open, isTaken, running, unchecked }: Carried): string {
+export function carriedText({ open, isTaken, running, unchecked, hiddenTopics = [] }: Carried): string {
   const alerts = open === 1 ? '1 open alert' : `${open} open alerts`;
   const paragraphs: string[] = [];
 
@@ -100,6 +106,10 @@ export function carriedText({ open, isTaken, running, unchecked }: Carried): str
   if (open > 0 && !isTaken)
     paragraphs.push(
       `The target can't take over the ${alerts}. Each will page again, and one that ends meanwhile gets no OK.`,
+    );
+  for (const topic of hiddenTopics)
+    paragraphs.push(
+      `The open alerts of ${topic} were not carried, because ${slashCause}. Each will page again, and one that ends meanwhile gets no OK.`,
     );
   if (running.length > 0)
     paragraphs.push(`These tasks already run on the target, and keep their own levels:\n  ${running.join(' ')}`);

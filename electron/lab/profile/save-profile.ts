@@ -6,6 +6,7 @@ import type { Exercise } from '../../contract/exercise.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
 import { isIncidentRule } from '../../contract/shipped-rules.ts';
 import type { HostState, ProcessState } from '../../contract/state.ts';
+import { unreadableLines } from '../../deploy/server/unreadable.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { definitionsOf } from '../comparison.ts';
 import { readConfig } from '../configuration.ts';
@@ -119,7 +120,7 @@ async function describeDefinitions(running: RunningLab): Promise<Described<'temp
     read.set(name, definitions);
     notes.push(
       ...removed.map((place) => `A secret was removed from ${place}.`),
-      ...definitions.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}.`),
+      ...unreadableLines(definitions, 'was left out').map((line) => `${line}.`),
     );
   }
   const [first] = read.values();

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ApiResult } from '../../../member/api/client.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
+import { mayHaveHandlers } from '../../../member/api/odd-entries.ts';
 import { getConfig } from '../../../member/api/routes/config.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
@@ -196,7 +197,7 @@ export class DefinitionCache {
   }
 
   async #readTopic(topic: string, ask: SurveyReader): Promise<void> {
-    const listed = await ask(listHandlers(topic));
+    const listed = mayHaveHandlers(topic) ? await ask(listHandlers(topic)) : ok({ body: { handlers: [] } });
     if (!listed.ok && isTransientError(listed.error)) {
       this.#handlersDoubt ??= `the handlers of ${topic} are unknown: ${listed.error.message}`;
     }

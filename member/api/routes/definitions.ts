@@ -60,7 +60,8 @@ export function getTemplateDefinition(id: string) {
 
 export const getHandlerDefinition = (topic: string, id: string) => readItem(handlerPath(topic, id), handlerSchema);
 
-const items = z.array(z.looseObject({ id: z.string() }));
+/** An item without an ID is one that the server can't show. */
+const items = z.array(z.looseObject({ id: z.string().optional() }));
 const taskItems = z.object({ tasks: items }).transform(({ tasks }) => tasks);
 const templateItems = z.object({ templates: items }).transform(({ templates }) => templates);
 const handlerItems = z.object({ handlers: z.array(z.unknown()) }).transform(({ handlers }) => handlers);

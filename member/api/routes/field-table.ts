@@ -1,5 +1,7 @@
 /** Derives schemas from a table of fields. A reader checks only the fields that it uses, so other releases still satisfy it. */
 import { z } from 'zod';
+import { isObject } from '../../base/shape.ts';
+import { isNameless } from '../odd-entries.ts';
 
 export class FieldTable<Schema extends z.ZodObject, Item = z.output<Schema>> {
   readonly #schema: Schema;
@@ -23,6 +25,24 @@ export class FieldTable<Schema extends z.ZodObject, Item = z.output<Schema>> {
     fields: readonly Field[],
   ): z.ZodType<Record<Key, Pick<Item, Field>[]>> {
     return this.#cached(`${key}:${fields.join()}`, () => z.object({ [key]: z.array(this.pick(fields)) }));
+  }
+
+  /** Like `list`, but it leaves out the entries that are empty, and counts them. */
+  listWithNameless<Key extends string, Field extends keyof Item & string>(
+    key: Key,
+    fields: readonly Field[],
+  ): z.ZodType<Record<Key, Pick<Item, Field>[]> & { readonly namelessCount?: number }> {
+    const separate = (body: unknown): unknown => {
+      const entries: unknown = isObject(body) ? body[key] : undefined;
+      if (!Array.isArray(entries) || !entries.some(isNameless)) return body;
+
+      const named = entries.filter((entry) => !isNameless(entry));
+      return { [key]: named, namelessCount: entries.length - named.length };
+    };
+
+    return this.#cached(`nameless ${key}:${fields.join()}`, () =>
+      z.preprocess(separate, z.object({ [key]: z.array(this.pick(fields)), namelessCount: z.number().optional() })),
+    );
   }
 
   #cached<T>(key: string, build: () => z.ZodType): z.ZodType<T> {

@@ -125,7 +125,11 @@ export function replaceTask(id: string, task: TaskFields & Pick<TaskBody, 'statu
 export const probeTaskReplacement = (id: string) => readItem(wholeTaskPath(id), ignoredBody);
 
 export function listTemplates<Field extends keyof TemplateBody>(options: ListOptions<Field>) {
-  return read(templatesPath, templateTable.list('templates', ['id', ...options.fields]), listQuery(options));
+  return read(
+    templatesPath,
+    templateTable.listWithNameless('templates', ['id', ...options.fields]),
+    listQuery(options),
+  );
 }
 
 export function getTemplate<Field extends keyof TemplateBody>(id: string, fields: readonly Field[]) {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { handlerChecksPath } from '../handler-check.ts';
 import { eventPath, handlerPath, handlersPath, handlerTestsPath, topicPath, topicsPath } from '../paths.ts';
-import { answeredWith, change, listOrNull, read, readItem, withQuery } from './route.ts';
+import { answeredWith, change, read, readItem, withQuery } from './route.ts';
 
 export const topicBody = z.object({
   id: z.string(),
@@ -23,7 +23,13 @@ export const eventBody = z.object({
     duration: z.string(),
   }),
 });
-export const eventList = z.object({ events: listOrNull(eventBody) });
+/** The field must be there. For a topic with a slash, an original answers with another topic, which has no such field. */
+export const eventList = z.object({
+  events: z
+    .array(eventBody)
+    .nullable()
+    .transform((events) => events ?? []),
+});
 
 export const listEvents = (topic: string) => readItem(`${topicPath(topic)}/events`, eventList);
 

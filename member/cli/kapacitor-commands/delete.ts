@@ -1,9 +1,10 @@
+import { slashCause } from '../../api/odd-entries.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { selfOf, type JsonObject } from '../client/shape.ts';
+import { selfOf, textOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
-import { allOf, handlersOf, targetsOf, topicsOf } from './pages.ts';
+import { allOf, handlersOf, isHiddenTopic, targetsOf, templatesOf, topicsOf } from './pages.ts';
 
 type Finder = (context: CommandContext, patterns: readonly string[]) => Promise<readonly JsonObject[]>;
 
@@ -14,10 +15,18 @@ const listed =
 
 const finders: Readonly<Record<string, Finder>> = {
   tasks: listed('tasks', 'task'),
-  templates: listed('templates', 'template'),
+  templates: (context, patterns) => targetsOf('template', patterns, (one) => templatesOf(context, one)),
   recordings: listed('recordings', 'recording'),
   replays: listed('replays', 'replay'),
-  topics: (context, patterns) => targetsOf('topic', patterns, (one) => topicsOf(context, one)),
+  async topics(context, patterns) {
+    const topics: JsonObject[] = [];
+    for (const topic of await targetsOf('topic', patterns, (one) => topicsOf(context, one))) {
+      const id = textOf(topic, 'id');
+      if (await isHiddenTopic(context, id)) warn(`the topic ${id} was not deleted, because ${slashCause}`);
+      else topics.push(topic);
+    }
+    return topics;
+  },
   'topic-handlers'(context, [topic = '', ...patterns]) {
     if (patterns.length === 0) warn("nothing was deleted: give a handler's ID or a pattern after the topic");
     return targetsOf('handler', patterns, (one) => handlersOf(context, topic, one));

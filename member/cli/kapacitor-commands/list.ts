@@ -6,7 +6,7 @@ import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { dbrpList, decimalSize, fitted, localDate, table } from '../client/format.ts';
 import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject, type Lenient } from '../client/shape.ts';
-import { allOf, handlersOf, servicesOf, topicsOf } from './pages.ts';
+import { allOf, handlersOf, servicesOf, templatesOf, topicsOf } from './pages.ts';
 
 type Lister = (context: CommandContext, patterns: readonly string[]) => Promise<string>;
 
@@ -30,7 +30,7 @@ const kinds: Readonly<Record<string, Lister>> = {
     return table({ ID: fitted(), Type: 10, Status: 10, Executing: 10, 'Databases and Retention Policies': 0 }, rows);
   },
   async templates(context, patterns) {
-    const templates = await allOf(context, 'templates', patterns, ['type', 'vars']);
+    const templates = await templatesOf(context, patterns, ['type', 'vars']);
     const rows = templates
       .toSorted(byId)
       .map((template: Lenient<TemplateBody>) => [

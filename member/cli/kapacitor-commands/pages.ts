@@ -1,5 +1,13 @@
 /** Fetches the objects whose IDs match the patterns on a command line. */
-import { topicPath, topicsPath, serviceTestsPath } from '../../api/paths.ts';
+import {
+  findNamelessTemplates,
+  isNameless,
+  mayHaveHandlers,
+  uncompiledCause,
+  unknownId,
+} from '../../api/odd-entries.ts';
+import { basePath, serviceTestsPath, templatePath, topicPath, topicsPath } from '../../api/paths.ts';
+import { matchesAny } from '../../base/placement.ts';
 import type { CommandContext } from '../client/context.ts';
 import type { JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
@@ -26,11 +34,48 @@ export function allOf(
   });
 }
 
+/** Like `allOf`. A template that an original lists as `{}` gets its ID and its link, and a warning. */
+export async function templatesOf(
+  context: CommandContext,
+  patterns: readonly string[],
+  fields: readonly string[] = [],
+): Found {
+  const listed = await allOf(context, 'templates', patterns, fields);
+  if (!listed.some(isNameless)) return listed;
+
+  const countNameless = async (pattern: string) =>
+    (await allOf(context, 'templates', [pattern])).filter(isNameless).length;
+  const ids = await findNamelessTemplates(await countNameless(''), countNameless);
+  const templates = listed.filter((template) => !isNameless(template));
+
+  for (const id of ids) {
+    if (id !== unknownId && patterns.length > 0 && !matchesAny(patterns, [id])) continue;
+
+    warn(`the template ${id} can't be shown: ${uncompiledCause}`);
+    if (id !== unknownId) templates.push({ id, link: { href: templatePath(id) } });
+  }
+  return templates;
+}
+
+/** Whether the server is an original that has no route to this topic, or whose route leads to another topic. */
+export async function isHiddenTopic({ connection }: CommandContext, topic: string): Promise<boolean> {
+  if (!topic.includes('/')) return false;
+
+  const path = topicPath(topic);
+  const reply = await connection.call({ method: 'GET', path: basePath + path });
+  if (reply.status === 200) return connection.objectIn(reply, `GET ${path}`)['id'] !== topic;
+
+  const listed = await connection.list(topicsPath, 'topics', { 'min-level': 'OK' });
+  return listed.some(({ id }) => id === topic);
+}
+
 export function topicsOf({ connection }: CommandContext, patterns: readonly string[]): Found {
   return forEachPattern(patterns, (pattern) => connection.list(topicsPath, 'topics', { pattern, 'min-level': 'OK' }));
 }
 
 export function handlersOf({ connection }: CommandContext, topic: string, patterns: readonly string[]): Found {
+  if (!mayHaveHandlers(topic)) return Promise.resolve([]);
+
   const path = `${topicPath(topic)}/handlers`;
   return forEachPattern(patterns, (pattern) => connection.list(path, 'handlers', { pattern }));
 }

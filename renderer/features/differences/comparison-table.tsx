@@ -143,11 +143,7 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
             {!isShort && <Quiet comparison={comparison} count={members.length} />}
           </tbody>
         </table>
-        {comparison.unread.map(({ member, reason }) => (
-          <p key={member} className="px-5 py-2 text-xs text-suspect">
-            {member} could not be compared: {reason}
-          </p>
-        ))}
+        <Uncompared comparison={comparison} />
       </div>
       <div className="flex h-11 shrink-0 items-center border-t border-line-1 pr-2 pl-5 text-xs text-ink-3">
         “=” is the same as on most members. “–” is not expected on that member.
@@ -212,5 +208,20 @@ function CellMark({
         {isWide && isDifference(cell) && cell}
       </span>
     </span>
+  );
+}
+
+/** The members and the definitions that are missing from the table. */
+function Uncompared({ comparison: { unread, leftOut = [] } }: { readonly comparison: Comparison }): ReactElement {
+  const lines = [...unread.map(({ member, reason }) => `${member} could not be compared: ${reason}`), ...leftOut];
+
+  return (
+    <>
+      {lines.map((line, index) => (
+        <p key={index} className="px-5 py-2 text-xs text-suspect">
+          {line}
+        </p>
+      ))}
+    </>
   );
 }

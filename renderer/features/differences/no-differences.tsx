@@ -18,7 +18,7 @@ export function NoDifferences({
   const [isLab, [member = null]] = [useIsLab(), useAnswering()];
   const { value, error } = useLive(member, getCluster(['comparison']), { everyMs: 3_000 });
   const { result, differences = [] } = (error === null ? value?.comparison : undefined) ?? {};
-  const { unread, withoutOptions = [] } = comparison;
+  const { unread, withoutOptions = [], leftOut = [] } = comparison;
   if (differences.length > 0)
     return (
       <EmptyPanel icon={EqualNot} title="The members report differences">
@@ -26,6 +26,7 @@ export function NoDifferences({
       </EmptyPanel>
     );
   const gaps = [
+    ...leftOut,
     ...(withoutOptions.length === 0 ? [] : [`The options of ${listed(withoutOptions)} could not be read.`]),
     // A lab's files are compared whole.
     ...(isLab || result === 'same' ? [] : ['Secrets, users and sideload files were not compared.']),

@@ -1,6 +1,7 @@
 /** The list of all tasks, or the page of one. */
 import { ChevronDown, Ellipsis, FileCode2, FolderOpen, FolderOutput, ListChecks, Plus } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
+import { uncompiledCause } from '../../../member/api/odd-entries.ts';
 import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catalog.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
@@ -110,6 +111,7 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
           </>
         }
       />
+      <BrokenTemplates members={members} />
       {isLoading && <TasksUnread members={unread.length > 0 ? unread : members} />}
       {!isLoading && isEmpty && <NoTasks />}
       {!isLoading && !isEmpty && (
@@ -146,6 +148,17 @@ function ReadingNotice(): ReactElement {
           This list was <ReadAge at={readAt} />.
         </span>
       )}
+    </p>
+  );
+}
+
+function BrokenTemplates({ members }: { readonly members: readonly string[] }): ReactElement | null {
+  const ids = new Set([...useCatalogs(members).values()].flatMap(({ brokenTemplates }) => brokenTemplates));
+  if (ids.size === 0) return null;
+
+  return (
+    <p className="shrink-0 border-b border-line-1 px-5 py-1.5 text-xs break-words text-suspect">
+      {Array.from(ids, (id) => `The template ${id} is left out: ${uncompiledCause}.`).join(' ')}
     </p>
   );
 }

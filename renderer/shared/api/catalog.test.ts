@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkedAnswer } from '../../../electron/contract/api-answers.ts';
+import { compileGlob } from '../../../member/base/glob.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
 import { readCatalog } from './catalog.ts';
 
@@ -53,4 +54,26 @@ test('reads the tasks of a template again when it changes', async () => {
   lists.templates[0] = { ...lists.templates[0], script: '// new', modified: '2' };
   lists.tasks[249] = { ...lists.tasks[249], script: '// new' };
   expect((await read(first)).tasks.at(-1).script).toBe('// new');
+});
+
+test('names a template that an original lists without its ID, and reads the pages that it has shifted', async () => {
+  const ids = ['broken', ...Array.from({ length: 100 }, (_, index) => `t${100 + index}`)];
+  const get = async (request) => {
+    const { pathname, searchParams } = new URL(request.path, 'http://member');
+    const offset = Number(searchParams.get('offset'));
+    const templates = ids
+      .filter(compileGlob(searchParams.get('pattern') ?? '').value)
+      .slice(offset, offset + Number(searchParams.get('limit')))
+      .map((id) => (id === 'broken' ? {} : { id, type: 'stream', script: '' }));
+    const body = JSON.stringify(pathname === '/tasks' ? { tasks: [] } : { templates });
+    return checkedAnswer({ status: 200, body }, request);
+  };
+  const read = async (before) => (await readCatalog({ get, now: 0, onProgress: () => undefined }, before)).value;
+
+  const first = await read(null);
+  expect([first.templates.length, first.brokenTemplates]).toEqual([100, ['broken']]);
+  expect(await read(first)).toBe(first);
+
+  ids.shift();
+  expect((await read(first)).brokenTemplates).toEqual([]);
 });

@@ -5,6 +5,7 @@
 import { useMemo } from 'react';
 import type { Reading } from '../../../electron/contract/firing.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import { fetchNamelessTemplates } from '../../../member/api/routes/nameless-templates.ts';
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import { listTasks, listTemplates } from '../../../member/api/routes/tasks.ts';
 import { present } from '../../../member/base/assert.ts';
@@ -17,11 +18,13 @@ import { useAnswering } from './use-live.ts';
 export interface Catalog {
   readonly tasks: readonly ListedTask[];
   readonly templates: readonly ListedTemplate[];
+  /** The IDs of the templates that an original can't compile, and so doesn't show. */
+  readonly brokenTemplates: readonly string[];
   /** For each list, the entry of the short list with which each item was last read. */
   readonly marks: Readonly<Record<'tasks' | 'templates', ReadonlyMap<string, string>>>;
 }
 
-type ListRequest<T> = ReadRequest<Partial<Record<'tasks' | 'templates', T[]>>>;
+type ListRequest<T> = ReadRequest<Partial<Record<'tasks' | 'templates', T[]>> & { readonly namelessCount?: number }>;
 
 interface List<T> {
   readonly name: 'tasks' | 'templates';
@@ -49,6 +52,7 @@ const pageSize = 100;
 interface Read<T> {
   readonly items: readonly T[];
   readonly marks: ReadonlyMap<string, string>;
+  readonly namelessCount?: number;
 }
 
 async function readList<T extends { readonly id: string }>(
@@ -59,12 +63,15 @@ async function readList<T extends { readonly id: string }>(
   const list = await get(short);
   if (!list.ok) return list;
   const entries = (list.value[name] ?? []).map((entry) => [entry.id, JSON.stringify(entry)] as const);
+  const { namelessCount = 0 } = list.value;
   const items = new Map(before.items.map((item) => [item.id, item]));
   const changed = new Set(entries.filter(([id, mark]) => before.marks.get(id) !== mark).map(([id]) => id));
-  if (changed.size === 0 && entries.length === items.size) return ok(before);
+  if (changed.size === 0 && entries.length === items.size) return ok({ ...before, namelessCount });
   let choice = 0;
-  for (let offset = 0; offset < entries.length; offset += pageSize) {
-    if (!entries.slice(offset, offset + pageSize).some(([id]) => changed.has(id))) continue;
+  for (let offset = 0; offset < entries.length + namelessCount; offset += pageSize) {
+    // The member counts the entries without an ID too, and they may be anywhere.
+    const onPage = entries.slice(Math.max(0, offset - namelessCount), offset + pageSize);
+    if (!onPage.some(([id]) => changed.has(id))) continue;
     if (offset > 0) onProgress(`Read ${offset} of ${entries.length} ${name}`);
     const requests = choices({ offset, limit: pageSize });
     const readPage = () => get(present(requests[choice], 'a request for the page'));
@@ -78,7 +85,7 @@ async function readList<T extends { readonly id: string }>(
   }
   // An item that has moved to another page meanwhile gets no mark, so the next reading looks for it again.
   const marks = new Map(entries.filter(([id]) => !changed.has(id)));
-  return ok({ items: entries.flatMap(([id]) => items.get(id) ?? []), marks });
+  return ok({ items: entries.flatMap(([id]) => items.get(id) ?? []), marks, namelessCount });
 }
 
 export async function readCatalog(reading: Reading, before: Catalog | null): Promise<Result<Catalog, HostError>> {
@@ -93,11 +100,20 @@ export async function readCatalog(reading: Reading, before: Catalog | null): Pro
   if (replaced.size > 0) for (const { id, script } of old.tasks) if (replaced.has(script)) marks.delete(id);
   const tasks = await readList(reading, taskList, { items: old.tasks, marks });
   if (!tasks.ok) return tasks;
-  if (before?.tasks === tasks.value.items && before.templates === templates.value.items) return ok(before);
+
+  const { namelessCount = 0 } = templates.value;
+  const hasSameTemplates =
+    before?.templates === templates.value.items && before.brokenTemplates.length === namelessCount;
+  if (hasSameTemplates && before.tasks === tasks.value.items) return ok(before);
+
+  const brokenTemplates = hasSameTemplates
+    ? before.brokenTemplates
+    : await fetchNamelessTemplates(namelessCount, reading.get);
   await learnFacts(tasks.value.items);
   return ok({
     tasks: tasks.value.items,
     templates: templates.value.items,
+    brokenTemplates,
     marks: { tasks: tasks.value.marks, templates: templates.value.marks },
   });
 }

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import { mayHaveHandlers } from '../../../member/api/odd-entries.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
@@ -21,6 +22,8 @@ export async function readHandlers(
   member: string,
   topic: string,
 ): Promise<Result<readonly HandlerSpec[], HostError>> {
+  if (!mayHaveHandlers(topic)) return ok([]);
+
   const read = await api.read(member, listHandlers(topic));
   if (read.ok) return ok(read.value.handlers.map((handler) => ({ ...handler, topic })));
   return read.error.code === 'not-found' ? ok([]) : read;
@@ -34,7 +37,7 @@ export function useHandlers(
 ): ReadonlyMap<string, TopicHandlers> {
   const lives = useLivePaths(
     member,
-    topics.map((topic) => listHandlers(topic)),
+    topics.filter(mayHaveHandlers).map((topic) => listHandlers(topic)),
     // Limits the rate to about 30 requests per second, however many topics there are.
     { everyMs: Math.max(everyMs, topics.length * 30), urgent: urgent?.map((topic) => listHandlers(topic)) },
   );
@@ -45,6 +48,8 @@ export function useHandlers(
 }
 
 function handlersOf(topic: string, live: Live<ResponseTo<typeof listHandlers>> | undefined): TopicHandlers {
+  if (!mayHaveHandlers(topic)) return { handlers: [], readAt: null, error: null };
+
   const handlers = live?.value?.handlers.map((handler) => ({ ...handler, topic })) ?? null;
   return { handlers, readAt: live?.readAt ?? null, error: live?.error?.message ?? null };
 }

@@ -3,12 +3,13 @@ import type { LabMember } from '../../../electron/contract/state.ts';
 import { saveReaches, type EffectiveConfig } from '../../../member/api/effective-config.ts';
 import { getEffectiveConfig, testService } from '../../../member/api/routes/config.ts';
 import type { ChangeRequest, ResponseTo } from '../../../member/api/routes/route.ts';
-import { listHandlers, testHandler } from '../../../member/api/routes/topics.ts';
+import { testHandler } from '../../../member/api/routes/topics.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, type Result } from '../../../member/base/result.ts';
 import { sections } from '../../../member/config/schema.ts';
 import type { ApiChange, MemberApi } from '../api/member-api.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
+import { readHandlers } from '../api/topics.ts';
 import { isEntry, listEntries, titleOf, type Entry, type EntryName } from './entries.ts';
 import { asAddition, maskedAnswer, requestFor, type ServiceChange } from './service-change.ts';
 
@@ -131,11 +132,9 @@ export async function sendTest(
     return ofOk === null ? null : `it has opened an incident, but its OK was not sent, so resolve it yourself: ${ofOk}`;
   }
   for (const topic of topics) {
-    const listed = await api.read(member.name, listHandlers(topic));
+    const listed = await readHandlers(api, member.name, topic);
     if (!listed.ok) return listed.error.message;
-    const handler = listed.value.handlers.find(
-      (one) => one.kind === used.kind && one.options?.[used.option] === entry.name,
-    );
+    const handler = listed.value.find((one) => one.kind === used.kind && one.options?.[used.option] === entry.name);
     if (handler !== undefined) return post(testHandler({ topic, handler: handler.id }));
   }
   return `no handler names ${titleOf(entry)} yet, so there is nowhere to send it`;

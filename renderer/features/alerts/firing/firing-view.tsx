@@ -1,6 +1,7 @@
 /** The alerts that are not OK at the moment, as the members list them. */
 import { ChevronRight, CircleCheck, CircleHelp, RefreshCw } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { unreadTopicsText } from '../../../../electron/contract/firing.ts';
 import {
   filterFiring,
   noFilter,
@@ -217,12 +218,15 @@ function Trouble({
 
 /** An original lists the levels of all topics at once, long before their alerts have been read. */
 function Incomplete({
-  firing: { topics, unread, unreadOpen: open },
+  firing: { topics, unread, unreadOpen: open, lists },
   alerts,
 }: {
   readonly firing: ClusterFiring;
   readonly alerts: readonly Firing[];
 }): ReactElement {
+  const read = [...lists.values()].flatMap((list) => [...(list.topics ?? [])]);
+  const failed = [...new Set(read.flatMap(([id, { failedAt }]) => (failedAt === undefined ? [] : id)))];
+
   return (
     <TroubleLine isBad={false}>
       <span>
@@ -232,6 +236,7 @@ function Incomplete({
             : `${listed(unread)} ${unread.length === 1 ? 'has' : 'have'} not been read.`}
         </b>{' '}
         At least {counted(alerts.length + open.length, 'alert is', 'alerts are')} firing.
+        {failed.length > 0 && ` ${unreadTopicsText(failed)}`}
       </span>
       {open.length > 0 && <LevelCounts of={[...alerts, ...open]} />}
     </TroubleLine>

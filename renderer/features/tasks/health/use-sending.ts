@@ -5,6 +5,7 @@
 import { useEffect, useMemo } from 'react';
 import type { Reading } from '../../../../electron/contract/firing.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { mayHaveHandlers } from '../../../../member/api/odd-entries.ts';
 import { checkHandler, listHandlers } from '../../../../member/api/routes/topics.ts';
 import { ok } from '../../../../member/base/result.ts';
 import type { Wiring } from '../../../../member/handlers/routes/routes.ts';
@@ -58,7 +59,8 @@ const memberHandlers = new SharedSource<ReadHandlers>({
 
     const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
     for (const topic of due) {
-      const list = await (topics.has(topic) ? get : getAtOnce)(listHandlers(topic));
+      const read = topics.has(topic) ? get : getAtOnce;
+      const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
       const none = !list.ok && list.error.code === 'not-found' ? [] : null;
       const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : none;
       topics.set(topic, { handlers, generation, at: now });
