@@ -38,6 +38,16 @@ describe('saved connections', () => {
     expect(book.export(['prod-eu'])).not.toMatch(/hunter22|jump-22/);
   });
 
+  it('include one that another program has saved meanwhile, and keep it at the next save', async () => {
+    const app = await openBook();
+    await app.save(aConnection({ name: 'first' }), {});
+    await (await openBook()).save(aConnection({ name: 'from-setup' }), {});
+    expect(app.find('from-setup')).toBeDefined();
+
+    await app.save(aConnection({ name: 'third' }), {});
+    expect((await openBook()).all.map(({ name }) => name)).toEqual(['first', 'from-setup', 'third']);
+  });
+
   it('keep secrets that an edit does not mention, even after a rename', async () => {
     const book = await openBook();
     await book.save(aConnection(), { password: 'one', token: 'two' });

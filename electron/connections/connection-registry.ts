@@ -1,4 +1,5 @@
 /** The saved connections. Their secrets are kept separately in a `SecretStore`, under the connection's name. */
+import { statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
@@ -31,26 +32,41 @@ export class ConnectionRegistry {
   private readonly file: string;
   private readonly secrets: SecretStore;
   private readonly foundMembers: FoundMembers;
-  private connections: readonly ConnectionSettings[];
-  /** Why the file is invalid, or null. An invalid file is treated as empty and never overwritten. */
-  readonly trouble: string | null;
+  /** What the file held when it had this revision. */
+  private saved:
+    | { readonly revision: string; readonly read: Result<readonly ConnectionSettings[], string> }
+    | undefined;
 
-  private constructor(file: string, secrets: SecretStore, read: Result<readonly ConnectionSettings[], string>) {
+  private constructor(file: string, secrets: SecretStore) {
     this.file = file;
     this.secrets = secrets;
     this.foundMembers = new FoundMembers(join(dirname(file), 'found-members.json'));
-    this.connections = read.ok ? read.value : [];
-    this.trouble = read.ok ? null : `${file}: ${read.error}`;
   }
 
-  /** Reads the file. A missing one is empty, and an invalid one sets `trouble`. */
+  /** A missing file is empty, and an invalid one sets `trouble`. */
   static async open(file: string, secrets: SecretStore): Promise<ConnectionRegistry> {
+    return new ConnectionRegistry(file, secrets);
+  }
+
+  /** Reads the file again whenever it has changed, because `kapacitor-lab setup` may add to it while the app runs. */
+  private read(): Result<readonly ConnectionSettings[], string> {
     try {
-      const text = savedText(file);
-      return new ConnectionRegistry(file, secrets, text === null ? ok([]) : readConnections(text));
+      const stats = statSync(this.file, { throwIfNoEntry: false });
+      const revision = stats === undefined ? '' : `${stats.ino}/${stats.size}/${stats.ctimeMs}`;
+      if (this.saved?.revision === revision) return this.saved.read;
+
+      const text = savedText(this.file);
+      this.saved = { revision, read: text === null ? ok([]) : readConnections(text) };
+      return this.saved.read;
     } catch (error) {
-      return new ConnectionRegistry(file, secrets, err(errorText(error)));
+      return err(errorText(error));
     }
+  }
+
+  /** Why the file is invalid, or null. An invalid file is treated as empty and never overwritten. */
+  get trouble(): string | null {
+    const read = this.read();
+    return read.ok ? null : `${this.file}: ${read.error}`;
   }
 
   /** Where secrets are stored: `system` or `memory`. */
@@ -59,12 +75,13 @@ export class ConnectionRegistry {
   }
 
   get all(): readonly ConnectionSettings[] {
-    return this.connections;
+    const read = this.read();
+    return read.ok ? read.value : [];
   }
 
   /** The connection with this name. Unlike `all`, this includes the members that were found. */
   find(name: string): ConnectionSettings | undefined {
-    const settings = this.connections.find((connection) => connection.name === name);
+    const settings = this.all.find((connection) => connection.name === name);
     return settings && this.withFound(settings, name);
   }
 
@@ -116,8 +133,8 @@ export class ConnectionRegistry {
     if (!stored.ok) return stored;
 
     const { found: members = [], ...saved } = this.withFound(settings, before);
-    const index = this.connections.findIndex(({ name }) => name === before);
-    const connections = index === -1 ? [...this.connections, saved] : this.connections.with(index, saved);
+    const index = this.all.findIndex(({ name }) => name === before);
+    const connections = index === -1 ? [...this.all, saved] : this.all.with(index, saved);
     await this.write(connections);
     await this.foundMembers.set(saved, members, before ?? saved.name);
 
@@ -148,7 +165,7 @@ export class ConnectionRegistry {
 
     const removed = this.find(name);
     if (removed !== undefined) await this.foundMembers.set(removed, []);
-    await this.write(this.connections.filter((connection) => connection.name !== name));
+    await this.write(this.all.filter((connection) => connection.name !== name));
     return this.deleteSecrets(name);
   }
 
@@ -163,14 +180,14 @@ export class ConnectionRegistry {
    * preference, so they are turned off in the export.
    */
   export(names: readonly string[]): string {
-    const chosen = this.connections.filter(({ name }) => names.includes(name));
+    const chosen = this.all.filter(({ name }) => names.includes(name));
     return fileText(chosen.map((connection) => ({ ...connection, notifies: false })));
   }
 
   private async write(connections: readonly ConnectionSettings[]): Promise<void> {
     await mkdir(dirname(this.file), { recursive: true, mode: 0o700 });
     await writeWhole(this.file, fileText(connections));
-    this.connections = connections;
+    this.saved = undefined;
   }
 }
 
