@@ -21,12 +21,13 @@ export async function ask(question: string, hidden = false): Promise<string> {
   isHidden = hidden;
 
   const { value, done } = await lines.next();
-  if (hidden) print(process.stderr, '\n');
+  if (hidden || done === true) print(process.stderr, '\n');
   return done === true ? '' : value;
 }
 
 function openInput(): AsyncIterator<string> {
-  const reader = createInterface({ input: process.stdin, output: echo, terminal: process.stdin.isTTY });
+  // With a history, the up arrow would show an earlier secret.
+  const reader = createInterface({ input: process.stdin, output: echo, terminal: process.stdin.isTTY, historySize: 0 });
 
   // From now on, Ctrl C arrives as a key and not as a signal, also after the last question.
   reader.on('SIGINT', () => {
