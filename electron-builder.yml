@@ -7,6 +7,8 @@ files:
   - resources/scenarios/**
   - resources/rules/**
   - resources/samples/**
+  - resources/monitoring/**
+  - resources/setup/**
   - resources/icons/icon-32.png
   - package.json
   - LICENSE

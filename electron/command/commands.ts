@@ -31,6 +31,7 @@ import { rolloutCommand } from './rollout-command.ts';
 import { rulesCommand } from './rules-command.ts';
 import { saveCommand } from './save-command.ts';
 import { scenarioCommand } from './scenario-command.ts';
+import { setupCommand } from './setup-command.ts';
 import { statusCommand } from './status-command.ts';
 import { stirCommand } from './stir-command.ts';
 import { testCommand } from './test-command.ts';
@@ -76,6 +77,7 @@ export const commands: readonly Command[] = [
   copyCommand,
   rolloutCommand,
   importCommand,
+  setupCommand,
 ];
 
 export const commandNamed = (word: string): Command | undefined => commands.find(({ name }) => name === word);

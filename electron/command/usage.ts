@@ -31,7 +31,7 @@ const purposes: Readonly<Record<string, readonly string[]>> = {
   'Run a lab': ['up', 'window', 'status', 'logs', 'down', 'list'],
   'Write and test alert rules': ['init', 'rules', 'check', 'test', 'project', 'backtest', 'replay', 'fmt', 'lsp'],
   'Deploy from git': ['export', 'plan', 'apply'],
-  'Look after a cluster': ['ok-to-stop', 'intended'],
+  'Set up and look after a cluster': ['setup', 'ok-to-stop', 'intended'],
   'Break a lab, and see what happens': ['scenario', 'fault', 'data', 'inbox', 'stir', 'measure', 'mark'],
   'Change, keep and share labs': ['config', 'align', 'save', 'open', 'rename', 'delete'],
   "Try a cluster's definitions in a lab": ['copy', 'follow', 'rollout', 'import'],

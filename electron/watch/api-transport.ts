@@ -9,6 +9,7 @@ import {
   type Transport,
 } from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
+import type { ApiRequest } from '../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { httpCall, type Access, type HttpCall } from './http-call.ts';
 
@@ -39,16 +40,21 @@ export function withoutCredentials({ protocol, host, pathname }: URL): string {
 
 export function httpTransport(server: URL, access: ApiAccess): Transport {
   return (request, options) => {
-    const json = request.method === 'GET' ? undefined : request.json;
+    const body = bodyOf(request);
     const timeoutMs = options.timeoutMs ?? request.timeoutMs;
 
     return httpCall(requestUrl(server, request.path), {
       ...access,
       method: request.method,
       ...(timeoutMs !== undefined && { timeoutMs }),
-      ...(json !== undefined && { body: JSON.stringify(json) }),
+      ...(body !== undefined && { body }),
     });
   };
+}
+
+function bodyOf(request: ApiRequest): string | undefined {
+  if (request.method === 'GET') return undefined;
+  return request.json === undefined ? request.text : JSON.stringify(request.json);
 }
 
 /** The server's URL may have a path for a proxy, and a login in the parameters `u` and `p`. Both are kept. */

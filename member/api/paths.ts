@@ -12,6 +12,7 @@ export const replaysPath = '/replays';
 export const configPath = '/config';
 export const serviceTestsPath = '/service-tests';
 export const subscriptionsPath = '/subscriptions';
+export const writePath = '/write';
 export const debugVarsPath = '/debug/vars';
 export const fluxTasksPath = '/api/v2/tasks';
 export const clusterPath = '/cluster';

@@ -5,7 +5,7 @@
  */
 export { loadConfig, type ConfigSources, type LoadedConfig } from './load.ts';
 export { hasRealLogins, pageObstacle, pageUrlOf } from './page-settings.ts';
-export { printConfig, tomlValue } from './print.ts';
+export { printConfig, printElement, tomlValue, withoutDefaults } from './print.ts';
 export {
   elementsOf,
   isAlertService,
@@ -13,6 +13,7 @@ export {
   optionAt,
   sections,
   type MemberConfig,
+  type SectionElement,
   type SectionName,
 } from './schema.ts';
 export { handlerSections } from '../handlers/registry.ts';

@@ -1,7 +1,8 @@
 import { formatGoDuration } from '../base/duration.ts';
-import { isShown, type Field, type Fields } from '../base/config-fields.ts';
+import { isEmpty, isShown, type Field, type Fields } from '../base/config-fields.ts';
+import type { Section } from '../base/config-section.ts';
 import { isObject } from '../base/shape.ts';
-import { elementsOf, sections, top, type MemberConfig, type SectionElement } from './schema.ts';
+import { elementsOf, sections, top, type MemberConfig, type SectionElement, type SectionName } from './schema.ts';
 
 /**
  * Prints the effective configuration as TOML, with every key that `isShown`. Sections that have no effect in this version are marked
@@ -19,6 +20,31 @@ export function printConfig(config: MemberConfig): string {
     }
   }
   return `${lines.join('\n')}\n`;
+}
+
+/** Prints one `[name]` table or `[[name]]` block, with only the options that `element` has. */
+export function printElement(name: SectionName, element: SectionElement): string {
+  const { fields, repeats }: Section<Fields> = sections[name];
+  const given = Object.fromEntries(Object.entries(fields).filter(([key]) => element[key] !== undefined));
+
+  const head = repeats ? `[[${name}]]` : `[${name}]`;
+  return [head, ...fieldLines(given, element, '  '), ...tableLines(name, given, element)].join('\n');
+}
+
+/**
+ * Leaves out the options that a file need not name, because they get the same value anyway. An omitted option of a
+ * `[[name]]` block may become zero instead of its default.
+ */
+export function withoutDefaults(name: SectionName, element: SectionElement): SectionElement {
+  const { fields, repeats }: Section<Fields> = sections[name];
+
+  const kept = Object.entries(fields).filter(([key, field]) => {
+    const value = element[key];
+    const isDefault = tomlValue(field, value) === tomlValue(field, field.default);
+    const isZero = value === false || isEmpty(value);
+    return !isDefault || (repeats && !isZero);
+  });
+  return Object.fromEntries(kept.map(([key]) => [key, element[key]]));
 }
 
 /** Every option by its path, such as `alert.redundancy` or `influxdb.0.urls`, with its value as written in TOML. */

@@ -19,6 +19,8 @@ export interface ReadRequest<T = unknown> {
 export interface ChangeRequest<T = unknown> extends Omit<ReadRequest<T>, 'method' | 'isItem'> {
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly json?: unknown;
+  /** A body that is no JSON. Only the host's transport sends it. */
+  readonly text?: string;
 }
 
 export type ApiRequest<T = unknown> = ReadRequest<T> | ChangeRequest<T>;

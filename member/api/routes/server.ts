@@ -1,15 +1,21 @@
 /** The routes about the server itself (http-api.md#server). */
 import { z } from 'zod';
+import type { Place } from '../../base/dbrp-statement.ts';
 import { loginReport } from '../login.ts';
-import { debugVarsPath, loginPath, pingPath, subscriptionsPath } from '../paths.ts';
+import { debugVarsPath, loginPath, pingPath, subscriptionsPath, writePath } from '../paths.ts';
 import { FieldTable } from './field-table.ts';
-import { change, ignoredBody, read } from './route.ts';
+import { change, ignoredBody, read, withQuery, type ChangeRequest } from './route.ts';
 
 export const ping = read(pingPath, ignoredBody);
 export const getLogin = read(loginPath, loginReport);
 
 /** Makes the server update its subscriptions in InfluxDB now. */
 export const syncSubscriptions = change('POST', subscriptionsPath);
+
+/** Writes points in line protocol to this server alone. Their times are in milliseconds. */
+export function writePoints({ db, rp }: Place, lines: string): ChangeRequest {
+  return { ...change('POST', withQuery(writePath, { db, rp, precision: 'ms' })), text: lines };
+}
 
 const count = z.number().default(0);
 
