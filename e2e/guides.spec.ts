@@ -14,7 +14,14 @@ import { readGuide, saveFiles } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
 import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
-import { followSetUp, hasPrometheus } from './fixtures/three-servers.ts';
+import {
+  adminPassword,
+  followByHand,
+  followSetup,
+  hasPrometheus,
+  openSite,
+  pagerKey,
+} from './fixtures/three-servers.ts';
 import { inboxOf, membersOf } from './fixtures/running-lab.ts';
 
 const test = base.extend<{
@@ -194,11 +201,29 @@ test('on-call.md prints what it shows', async ({ shell, member }) => {
   await shell.play('on-call.md', { before: { 1: forgetSilence } });
 });
 
-test('moving.md prints what it shows', async ({ shell, member }) => {
-  const [old, next] = await Promise.all([
-    member(),
-    member({ environment: { KAPACITOR_CLUSTER_SHARE_TASKS: 'true', KAPACITOR_CLUSTER_SHARE_SERVICES: 'true' } }),
-  ]);
+test('moving.md prints what it shows', async ({ shell, member, atEnd }) => {
+  test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
+  const [old, site] = await Promise.all([member(), openSite(shell, atEnd)]);
+  const oldConfig = `
+    data_dir = "/var/lib/kapacitor"
+    [http]
+    [logging]
+    [storage]
+    [[influxdb]]
+      urls = ["${site.influx.url}"]
+      username = "${site.influxAdmin.name}"
+      password = "${site.influxAdmin.password}"
+    [pagerduty2]
+      enabled = true
+      routing-key = "${pagerKey}"
+    [slack]
+      enabled = true
+      url = "${site.receiversUrl}/chat"`;
+  writeFileSync(join(shell.home, 'kapacitor.conf'), oldConfig);
+  await followSetup(site, 'moving.md#1-set-up-the-cluster');
+  const tested = await shell.prepare(`KAPACITOR_PASSWORD='${adminPassword}' kapacitor-lab setup prod --test --yes`);
+  expect(tested).toMatch(/in the topic no-data[^]*Accepted by: pagerduty2, slack/);
+
   shell.variables['KAPACITOR_URL'] = old.api;
   // This member stands for an original Kapacitor.
   await deployRules(shell, old.api, { hasGroups: false });
@@ -217,7 +242,9 @@ test('moving.md prints what it shows', async ({ shell, member }) => {
     return alerts.map(({ delivery }) => delivery);
   };
   await expect.poll(deliveries).toEqual(['delivered', 'delivered']);
-  await shell.play('moving.md', { replace: { 'http://localhost:9092': old.api, 'http://localhost:9192': next.api } });
+  const answers = { 'Password of admin for prod: ': adminPassword, 'to import: ': 'prod' };
+  await shell.converse('moving.md#2-import', answers, { 'http://localhost:9092': old.api });
+  expect(site.pages()).toEqual(['trigger', 'resolve']);
 });
 
 test('members with the variables in containers.md form the cluster that it shows', async ({ shell, member }) => {
@@ -240,11 +267,13 @@ test('operating.md and monitoring.md set up three servers that page once, and ra
   atEnd,
 }) => {
   test.skip(!hasInfluxd || !hasPrometheus, 'needs influxd and prometheus (Debian: influxdb, prometheus)');
-  const site = await followSetUp(shell, atEnd);
-  const pages = () => site.received('/pager').map((body) => JSON.parse(body).event_action);
-  await shell.play('operating.md#5-check-the-cluster');
-  await shell.play('alerts.md#test-a-handler');
+  const site = await openSite(shell, atEnd);
+  const { pages } = site;
+  await followSetup(site, 'operating.md#1-write-the-configuration');
+  const answers = { 'Password of admin for prod: ': adminPassword, 'to send it: ': 'prod', 'has rung.': '' };
+  await shell.converse('operating.md#4-page-yourself', answers, site.names);
   expect(pages()).toEqual(['trigger', 'resolve']);
+  expect(existsSync(join(shell.home, 'prod/server/users.json'))).toBe(false);
 
   const full = [360_000, 0].map((ago) => `disk,host=db-01,path=/var used_percent=97 ${Date.now() - ago}000000`);
   await site.influx.write('telegraf', full.join('\n'));
@@ -256,12 +285,51 @@ test('operating.md and monitoring.md set up three servers that page once, and ra
   shell.variables['KAPACITOR_URL'] = site.apis[0].replace(/admin:.*@/, reader);
   await expect(() => site.run('monitoring.md#the-verdict')).toPass({ timeout: 60_000 });
   expect(pages()).toEqual(['trigger', 'resolve', 'trigger']);
-  expect(site.received('/chat')).toEqual([expect.stringContaining('/var on db-01 is 97% full')]);
+  const chat = ['this is only a test', 'the test is over', '/var on db-01 is 97% full'];
+  expect(site.received('/chat')).toEqual(chat.map((text) => expect.stringContaining(text)));
   for (const api of site.apis) {
     const { events } = JSON.parse(await shell.prepare(`curl -f ${api}/kapacitor/v1/cluster/events`));
     expect(events.filter(({ kind }) => kind === 'warning-began')).toEqual([]);
     expect(JSON.parse(await shell.prepare(`curl -f ${api}/health`)).warnings).toBeUndefined();
   }
+
+  await test.step('the next test cleans up after one that was killed', async () => {
+    await shell.type('kapacitor-lab setup prod --test', { ...answers, 'has rung.': (kill) => kill() });
+    expect(pages().slice(3)).toEqual(['trigger']);
+    // Real points keep a global deadman from reporting the rule that is left.
+    const rule = `curl -f ${site.apis[0]}/kapacitor/v1/tasks/test_page`;
+    expect(JSON.parse(await shell.prepare(rule)).dbrps).toContainEqual({ db: 'telegraf', rp: 'autogen' });
+
+    const { screen, exitCode } = await shell.type('kapacitor-lab setup prod --test', answers);
+    expect([exitCode, screen]).toEqual([0, expect.stringContaining('Ended the alert of an interrupted test')]);
+    expect(pages().slice(3)).toEqual(['trigger', 'resolve', 'trigger', 'resolve']);
+    expect((await shell.run(rule)).output).toContain('404');
+  });
+
+  await test.step('nobody is paged without a confirmation', async () => {
+    const { exitCode } = await shell.type('kapacitor-lab setup prod --test', { ...answers, 'to send it: ': 'no' });
+    expect([exitCode, pages().length]).toEqual([1, 7]);
+  });
+
+  await test.step('a wrong pager key fails the test', async () => {
+    await shell.prepare(
+      `curl -f ${site.apis[0]}/kapacitor/v1/config/pagerduty2/ -d '{"set": {"routing-key": "wrong"}}'`,
+    );
+    const { screen, exitCode } = await shell.type('kapacitor-lab setup prod --test', answers);
+    expect([exitCode, screen]).toEqual([
+      1,
+      expect.stringMatching(/Accepted by: chat.\npager was refused: .*status 400/),
+    ]);
+  });
+});
+
+test('setup-by-hand.md sets up three servers that page', async ({ shell, atEnd }) => {
+  test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
+  const site = await openSite(shell, atEnd);
+  await followByHand(site);
+  await shell.play('../reference/setup-by-hand.md#5-check-the-cluster');
+  await shell.play('alerts.md#test-a-handler');
+  expect(site.pages()).toEqual(['trigger', 'resolve']);
 });
 
 test('backtest.md prints what it shows', async ({ shell, member }) => {
