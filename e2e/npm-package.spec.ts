@@ -17,6 +17,8 @@ test('the package holds the programs, their licences, and no sources', () => {
   const notices = ['member', 'lab', 'electron', 'renderer'].map((part) => `dist/${part}/NOTICES.txt`);
   const wanted = [...Object.values(manifest.bin), manifest.main, 'dist/package.json', 'LICENSE', ...notices];
   expect(paths).toEqual(expect.arrayContaining([...wanted, 'node_modules/ws/index.js']));
+  const forSetup = ['resources/setup/install.sh', 'resources/monitoring/heartbeat/heartbeat.tick'];
+  expect(paths).toEqual(expect.arrayContaining(forSetup));
   const others = paths.filter((path) => path.endsWith('.map') || !/^(dist|resources|node_modules\/ws)\//.test(path));
   expect(others.toSorted()).toEqual(['LICENSE', 'README.md', 'package.json']);
   expect(manifest.peerDependencies.electron).toBe(manifest.devDependencies.electron);
