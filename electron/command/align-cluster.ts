@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { canRollOut, namesOf } from '../contract/connections.ts';
 import { checkRollout, readMembers } from '../deploy/checks/run-checks.ts';
 import { planLike, type LikeOrder } from '../deploy/like-member.ts';
+import { uncomparedEntries } from '../deploy/server/unreadable.ts';
 import type { NamedCluster } from './cluster-argument.ts';
 import { resolveTarget } from './cluster-target.ts';
 import { longWork, type Context } from './command.ts';
@@ -46,6 +47,8 @@ async function align(
   const plan = planLike(members.value, order);
   if (!plan.ok) return plan;
 
+  for (const line of uncomparedEntries(members.value)) output.text(line);
+
   const { model, extras } = plan.value;
   const named = ruleNamer({ members: members.value, changes: [] });
   const extrasNote =
@@ -73,7 +76,7 @@ async function align(
   };
   const namedChanges = changes.map((change) => ({ ...change, id: named(change.id) }));
   output.event({ event: 'plan', ...shown });
-  output.text(planText({ ...shown, changes: namedChanges }, false));
+  output.block(planText({ ...shown, changes: namedChanges }, false));
 
   const blocked = changes.filter((change) => !canRollOut(change));
   if (blocked.length > 0) return err(`nothing was changed. Blocked: ${named(namesOf(blocked))}`);

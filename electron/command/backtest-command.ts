@@ -94,7 +94,7 @@ async function runBacktest(order: BacktestOrder, context: Context): Promise<numb
   const ended = await backtest(order, context);
   if (ended.ok) return 0;
 
-  if (order.isMarkdown) context.output.text(`\n${failureSummary('The backtest failed', ended.error)}`);
+  if (order.isMarkdown) context.output.block(`\n${failureSummary('The backtest failed', ended.error)}`);
   return refuse(ended.error, context.output);
 }
 
@@ -121,7 +121,7 @@ async function backtestScript(order: BacktestOrder, range: Range, context: Conte
   output.event({ event: 'backtest', ...facts, ...summary });
 
   const text = scriptReport(report, summary, job.value.deployed !== null);
-  output.text(order.isMarkdown ? `## Backtest\n\n${fenced('', withinSummary(text))}` : text);
+  output.block(order.isMarkdown ? `## Backtest\n\n${fenced('', withinSummary(text))}` : text);
   return toResult(report);
 }
 
@@ -165,7 +165,7 @@ async function backtestProject(order: BacktestOrder, range: Range, context: Cont
 
   const comparison = against === null ? null : { before, outcomes };
   const text = projectReport(report, handlers, comparison, isMarkdown);
-  output.text(isMarkdown ? withinSummary(text) : text);
+  output.block(isMarkdown ? withinSummary(text) : text);
   return toResult(report);
 }
 

@@ -1,4 +1,5 @@
 /** The parts that the reports of all backtests share. Has no side effects. */
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import type { BacktestReport } from '../contract/backtest-summary.ts';
 
 /** The most rows that a report shows in one list. */
@@ -21,5 +22,5 @@ export function reportRemarks({ gaps, warnings }: BacktestReport): readonly stri
   const gapLines = gaps
     .slice(0, mostRows)
     .map(({ fromMs, toMs }) => `No data from ${localTimeText(fromMs)} to ${localTimeText(toMs)}.`);
-  return [...gapLines, ...warnings];
+  return [...gapLines, ...warnings.map(onOneLine)];
 }

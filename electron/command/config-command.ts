@@ -30,7 +30,7 @@ export const configCommand = labCommand({
     const { file } = read.value;
     if (words.length === 0) {
       output.event({ event: 'config', member: name, text: file });
-      output.text(file.trimEnd());
+      output.block(file.trimEnd());
       return 0;
     }
 

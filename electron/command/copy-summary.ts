@@ -1,4 +1,6 @@
 /** Prints what `copy` and `import` have copied. */
+import { unknownId } from '../../member/api/odd-entries.ts';
+import { joinLines } from '../../member/base/terminal-text.ts';
 import type { CopyResult } from '../contract/connections.ts';
 import { table } from './human.ts';
 import type { Output } from './output.ts';
@@ -19,7 +21,7 @@ export function printCopySummary(
     countRow('Topic handlers', 'handler', items),
   ];
   if (items.some(({ kind }) => kind === 'config')) rows.push(countRow('Configuration', 'config', items));
-  output.text(table(rows));
+  output.block(table(rows));
 
   const failures = items.filter(({ outcome }) => outcome === 'failed');
   printList('Not copied', failures.map(failureLine), output);
@@ -28,7 +30,7 @@ export function printCopySummary(
 
 /** Prints indented lines under a title. Prints nothing if there are none. */
 export function printList(title: string, lines: readonly string[], output: Output): void {
-  if (lines.length > 0) output.text(`\n${title}:\n  ${lines.join('\n  ')}`);
+  if (lines.length > 0) output.block(joinLines(['', `${title}:`, ...lines.map((line) => `  ${line}`)]));
 }
 
 function countRow(title: string, kind: SummaryItem['kind'], items: readonly SummaryItem[]): readonly string[] {
@@ -40,6 +42,8 @@ function countRow(title: string, kind: SummaryItem['kind'], items: readonly Summ
 }
 
 function failureLine({ kind, id, topic, reason }: SummaryItem): string {
+  if (id === unknownId && topic !== null) return `a part of the topic ${topic}: ${reason ?? ''}`;
+
   const name = topic === null ? `${kind} ${id}` : `${kind} ${id} of topic ${topic}`;
   return `${name}: ${reason ?? ''}`;
 }

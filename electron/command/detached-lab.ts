@@ -50,7 +50,9 @@ export function startDetached(
 
       const stopCommand = `kapacitor-lab down --dir ${shellWord(folder.dir)}`;
       output.event(message.line);
-      output.text(`${message.text}\n\nThe lab keeps running as process ${child.pid ?? ''}. To stop it: ${stopCommand}`);
+      output.block(
+        `${message.text}\n\nThe lab keeps running as process ${child.pid ?? ''}. To stop it: ${stopCommand}`,
+      );
 
       child.disconnect();
       child.unref();

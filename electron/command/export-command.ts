@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { laterWarningLines } from '../../member/api/later-warnings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { joinLines } from '../../member/base/terminal-text.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import type { ExportResult } from '../contract/project.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
@@ -62,7 +63,7 @@ async function runExport(order: ExportOrder, context: Context): Promise<number> 
   const { dir, files, secrets, notes } = exported.value;
   const removals = secrets.map((place) => `A secret was removed from ${place}.`);
   output.event({ event: 'exported', ...exported.value });
-  output.text([`Wrote ${files.length} files to ${dir}.`, ...notes, ...removals].join('\n'));
+  output.block(joinLines([`Wrote ${files.length} files to ${dir}.`, ...notes, ...removals]));
 
   if (!order.isJson) for (const line of await fetchLaterWarnings(dir, context)) output.text(line);
   return 0;

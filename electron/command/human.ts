@@ -1,5 +1,6 @@
 /** Formats tables, and a lab's events and state, for a terminal. Has no side effects. */
 import { preciseText } from '../../member/base/duration.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import { portNews } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
 import { writeExamples } from '../contract/write-examples.ts';
@@ -32,7 +33,8 @@ export function humanLine(line: EventLine): string | null {
 }
 
 /** Pads the cells so that they form columns. The first row decides how many columns are aligned. */
-export function table(rows: readonly (readonly string[])[]): string {
+export function table(texts: readonly (readonly string[])[]): string {
+  const rows = texts.map((row) => row.map(onOneLine));
   const [firstRow = []] = rows;
   const widths = firstRow.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
 

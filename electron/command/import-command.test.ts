@@ -77,6 +77,7 @@ async function run(
     output: {
       event: (event) => void events.push(event),
       text: (text) => void texts.push(text),
+      block: (text) => void texts.push(text),
       trouble: (text) => void trouble.push(text),
       progress: () => undefined,
     },

@@ -211,7 +211,7 @@ async function importAll(
 
   const summary = { items: items.length, failed: failures.length, secretsRemoved, secretsToEnter };
   output.event({ event: 'imported', ...summary, leftBehind: configured.leftBehind });
-  if (next.value !== '') output.text(next.value);
+  if (next.value !== '') output.block(next.value);
   return failures.length === 0 ? 0 : 1;
 }
 
@@ -227,7 +227,7 @@ async function printPages(from: ApiClient, to: Targets, output: Output): Promise
   if (!sharing.ok) return err(`${sharing.error}; nothing was copied`);
 
   output.event({ event: 'pages', inline: inline.value, ...sharing.value });
-  output.text(`${pagesText(sharing.value, inline.value)}\n`);
+  output.block(`${pagesText(sharing.value, inline.value)}\n`);
   return ok(to);
 }
 

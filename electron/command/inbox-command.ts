@@ -141,7 +141,7 @@ function printDeliveries(deliveries: readonly InboxDelivery[], output: Output): 
       eventAt: new Date(eventAt).toISOString(),
     });
 
-  output.text(deliveries.length === 0 ? 'The inbox has no such deliveries.' : table(deliveries.map(deliveryRow)));
+  output.block(deliveries.length === 0 ? 'The inbox has no such deliveries.' : table(deliveries.map(deliveryRow)));
 }
 
 function deliveryRow({ topic, handler, kind, level, event, message, status }: InboxDelivery): readonly string[] {

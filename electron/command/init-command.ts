@@ -34,7 +34,7 @@ export function runInit(dir: string, resources: string, output: Output): number 
 
   const files = written.value.toSorted();
   output.event({ event: 'initialized', dir, files });
-  output.text(`Wrote these files to ${dir}:\n  ${files.join('\n  ')}`);
+  output.block(`Wrote these files to ${dir}:\n  ${files.join('\n  ')}`);
   output.text(`\nRun their tests with ${commandLine('kapacitor-lab', 'test', dir)}`);
   output.text('kapacitor-lab rules lists more rules that you can add.');
   return 0;

@@ -36,7 +36,7 @@ export async function sendFaults(
 
     output.event({ event: 'fault', call: name, input, value: answer.value });
     const outcome = outcomeText(call, answer.value);
-    if (outcome !== null) output.text(outcome);
+    if (outcome !== null) output.block(outcome);
   }
   return 0;
 }

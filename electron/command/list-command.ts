@@ -18,7 +18,7 @@ export const listCommand = command({
       const size = members === 1 ? '1 member' : `${members} members`;
       return [name, status, size, dir];
     });
-    output.text(rows.length === 0 ? 'There is no lab yet. Start one with kapacitor-lab up.' : table(rows));
+    output.block(rows.length === 0 ? 'There is no lab yet. Start one with kapacitor-lab up.' : table(rows));
     return 0;
   },
 });

@@ -108,7 +108,7 @@ async function printOutlook(
     unknowable,
   ];
   const named = await fetchRuleNamer(lines, state.members, clusterReader(remote));
-  output.text(lines.map(named).map(onOneLine).join('\n  '));
+  output.block(lines.map(named).map(onOneLine).join('\n  '));
   return exitCodes[answer];
 }
 

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { expect, test, vi } from 'vitest';
 import { flushed } from '../../member/base/terminal-text.ts';
+import { table } from './human.ts';
 import { createOutput } from './output.ts';
 
 test('the output counts as flushed only once a late reader has taken it', async () => {
@@ -45,4 +46,26 @@ test.each([
   ['a log gets none with --json', 130_000, false, true, []],
 ])('progress: %s', (_, ms, isTTY, isJson, expected) => {
   expect(written(ms, isTTY, isJson)).toEqual(expected);
+});
+
+test('text from data starts no line, while a block keeps its own lines', () => {
+  const printed = [];
+  const stream = { write: (text) => printed.push(text) };
+  const output = createOutput(stream, stream, false);
+  const id = 'cpu:a\r\nApplied.';
+
+  output.text(`\nCRITICAL ${id}\n`);
+  output.block(
+    table([
+      ['ID', 'Level'],
+      [id, 'OK'],
+    ]),
+  );
+  output.trouble(`no such alert: ${id}`);
+
+  expect(printed).toEqual([
+    '\nCRITICAL cpu:a Applied.\n\n',
+    'ID              Level\ncpu:a Applied.  OK\n',
+    'kapacitor-lab: no such alert: cpu:a\r\n  Applied.\n',
+  ]);
 });

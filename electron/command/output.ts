@@ -6,9 +6,14 @@ import { print } from '../../member/base/terminal-text.ts';
 export interface Output {
   /** Prints one JSON line. Prints nothing in text mode. */
   event(line: EventLine): void;
-  /** Prints human-readable text. Prints nothing in JSON mode. */
+  /**
+   * Prints one line of human-readable text, with the empty lines that it begins or ends with. Any other line break becomes
+   * a space, because it may come from data. Prints nothing in JSON mode.
+   */
   text(text: string): void;
-  /** Prints an error or a warning on standard error, in both modes. */
+  /** Like `text`, for several lines. The caller must have put text from data on one line, as `table` and `joinLines` do. */
+  block(text: string): void;
+  /** Prints an error or a warning on standard error, in both modes. All lines but the first are indented. */
   trouble(text: string): void;
   /** Says what the command is doing, if that takes long. It ends with any other output, or with an empty text. */
   progress(text: string): void;
@@ -38,11 +43,20 @@ export function createOutput(stdout: NodeJS.WritableStream, stderr: ProgressStre
       if (isJson) printLine(stdout, JSON.stringify({ event, time: new Date().toISOString(), ...rest }));
     },
     text(text) {
+      if (!isJson) printLine(stdout, withoutInnerBreaks(text));
+    },
+    block(text) {
       if (!isJson) printLine(stdout, text);
     },
-    trouble: (text) => printLine(stderr, `kapacitor-lab: ${text}`),
+    trouble: (text) => printLine(stderr, `kapacitor-lab: ${text.replace(/\n(?=\S)/g, '\n  ')}`),
     progress,
   };
+}
+
+function withoutInnerBreaks(text: string): string {
+  return text.replace(/[\r\n]+/g, (breaks, at: number) =>
+    at === 0 || at + breaks.length === text.length ? breaks : ' ',
+  );
 }
 
 /** Reports why a command failed, and returns its exit code. */

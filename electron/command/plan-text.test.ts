@@ -93,3 +93,12 @@ unchanged task old
 Alerts: 1 shown to work, 1 not shown.
 Plan: 0 to add, 1 to change, 0 to delete.`);
 });
+
+test.each([false, true])('a tag with a line break writes no line of its own; as Markdown: %s', (isMarkdown) => {
+  const text = 'It fires for host=a\nNo changes.';
+  const checks = [{ result: 'note', text, skipped: { cause: text, remedy: '' } }];
+
+  const printed = planText({ ...plan({ diffs: [], checks }), remarks: [text], left: [text] }, isMarkdown);
+
+  expect(printed.match(/host=a No changes/g)).toHaveLength(4);
+});

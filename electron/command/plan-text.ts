@@ -1,5 +1,6 @@
 /** Writes a plan for a terminal, or as Markdown for a pull request. It has no secrets. Has no side effects. */
 import { structuredPatch } from 'diff';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import {
   canRollOut,
   changeName,
@@ -21,6 +22,8 @@ export interface ShownPlan {
   readonly uncompared: readonly string[];
   /** The files of which it is unknown whether they are in force, or that are rightly not. */
   readonly caveats: readonly string[];
+  /** A sentence for each definition that a member can't show. */
+  readonly leftOut?: readonly string[];
   readonly changes: readonly (ShownName & Pick<RolloutChange, 'state' | 'risk' | 'diffs' | 'checks'>)[];
   /** The tasks that `--try-all` has tried. */
   readonly unchanged?: readonly CheckedName[] | undefined;
@@ -42,9 +45,9 @@ interface Style {
 }
 
 const plain: Style = {
-  heading: (text) => `\n${text}`,
-  line: (text) => text,
-  item: (text) => `  ${text}`,
+  heading: (text) => `\n${onOneLine(text)}`,
+  line: onOneLine,
+  item: (text) => `  ${onOneLine(text)}`,
   diff: (members, lines) => [`  ${members}`, ...lines.map((line) => `    ${line}`.trimEnd())].join('\n'),
 };
 
@@ -73,7 +76,12 @@ function severity(change: ShownChange): number {
 
 function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   const style = isMarkdown ? markdown : plain;
-  const introduction = [`Members: ${plan.members.join(', ')}`, ...plan.remarks, ...plan.caveats];
+  const introduction = [
+    `Members: ${plan.members.join(', ')}`,
+    ...plan.remarks,
+    ...plan.caveats,
+    ...(plan.leftOut ?? []),
+  ];
   const extras = plan.extras.map((extra) => extraText(extra, plan));
   const { unchanged = [] } = plan;
   const body = [
@@ -90,7 +98,7 @@ function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   const checked = [...plan.changes, ...unchanged];
   const totals = [...untriedLines(checked), ...evidenceTotals(checked)];
   if (isMarkdown) return [`## ${summary}\n`, ...totals.map(style.line), ...body].join('\n');
-  return [...body, '', ...totals, summary].join('\n');
+  return [...body, '', ...totals.map(style.line), summary].join('\n');
 }
 
 function listLines(heading: string, items: readonly string[], style: Style): readonly string[] {
@@ -169,9 +177,9 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
   return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
 }
 
-function summaryLine({ changes, left, uncompared, caveats }: ShownPlan): string {
+function summaryLine({ changes, left, uncompared, caveats, leftOut = [] }: ShownPlan): string {
   if (changes.length === 0 && left.length > 0) return 'Plan: nothing to apply. The steps under "Left to do" remain.';
-  if (changes.length === 0 && uncompared.length > 0) return 'No changes in what was compared.';
+  if (changes.length === 0 && uncompared.length + leftOut.length > 0) return 'No changes in what was compared.';
   if (changes.length === 0 && caveats.length > 0)
     return 'No changes. Some files were not compared, or are not in force.';
   if (changes.length === 0) return 'No changes. Every member has what the files define.';

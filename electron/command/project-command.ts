@@ -53,7 +53,7 @@ async function runProject(order: ProjectOrder, context: Context): Promise<number
   }
 
   output.event({ event: 'project', project: { ...project, files: project.files.map(fileFacts) } });
-  output.text(projectText(project));
+  output.block(projectText(project));
   return project.files.some(({ error, refusal }) => (error ?? refusal) !== null) ? 1 : 0;
 }
 

@@ -1,5 +1,6 @@
 /** Describes a lab's project folder for people. */
 import { ignoredLines } from '../../member/api/ignored-lines.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import type { ProjectState } from '../contract/project.ts';
 import { table } from './human.ts';
 
@@ -22,6 +23,6 @@ export function projectText({ dir, files, problem, isTrusted, environment, ignor
     lines.push('Its alerts go to the inbox, and it runs no programs, until you run kapacitor-lab project --trust.');
 
   const rows = files.map((file) => [`  ${file.path}`, fileText(file)]);
-  lines.push(problem ?? table(rows), ...ignoredLines(ignored));
+  lines.push(problem === null ? table(rows) : onOneLine(problem), ...ignoredLines(ignored).map(onOneLine));
   return lines.join('\n');
 }

@@ -11,7 +11,7 @@ export function printChange(change: RolloutChange, isDryRun: boolean, output: Ou
 
   output.text(`${state}  ${changeName(change)}${riskNote(change)}`);
   for (const { text } of checks) output.text(`    ${text}`);
-  if (loadFile !== null && isDryRun) output.text(`    As ${loadFile.name}, without secrets:\n${loadFile.text}`);
+  if (loadFile !== null && isDryRun) output.block(`    As ${loadFile.name}, without secrets:\n${loadFile.text}`);
 }
 
 /**

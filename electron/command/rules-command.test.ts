@@ -21,6 +21,7 @@ let printed: string[] = [];
 const output = {
   event: () => undefined,
   text: (text: string) => printed.push(text),
+  block: (text: string) => printed.push(text),
   trouble: (text: string) => printed.push(text),
 };
 

@@ -108,7 +108,7 @@ function addRules(order: RulesJob, output: Output): number {
   if (!written.ok) return refuse(written.error, output);
 
   output.event({ event: 'rules-added', dir: folder, rules, files: written.value });
-  output.text(`Wrote these files to ${folder}:\n  ${written.value.join('\n  ')}`);
+  output.block(`Wrote these files to ${folder}:\n  ${written.value.join('\n  ')}`);
   output.text(`\nThe alerts go to the topic ${rulesTopic}. If it has no handler, add one, or change the var topic.`);
   if (place !== undefined) output.text(`These rules read ${place.db}.${place.rp}.`);
 
@@ -133,7 +133,7 @@ function listRules({ resources, copies, folder }: RulesJob, output: Output): num
     measurement,
     id === 'data_silent' ? `${summary} ${needsOurMembers}` : summary,
   ]);
-  output.text(table([['Rule', 'Measurement', 'Alerts when'], ...rows]));
+  output.block(table([['Rule', 'Measurement', 'Alerts when'], ...rows]));
   output.text('\nAdd one to your project with kapacitor-lab rules add disk_full');
   output.text('See it fire in a running lab with kapacitor-lab fault incident web-03 disk_full');
   if (outdated.length === 0) return 0;
@@ -141,8 +141,8 @@ function listRules({ resources, copies, folder }: RulesJob, output: Output): num
   const projectFlag = folder === '.' ? [] : ['--project', folder];
   const diffCommand = commandLine('kapacitor-lab', 'rules', 'diff', ...projectFlag);
   const updateCommand = commandLine('kapacitor-lab', 'rules', 'update', ...projectFlag);
-  output.text(`\nThese rules of yours have a newer version:\n  ${outdated.map(({ path }) => path).join('\n  ')}`);
-  output.text(`See the difference with ${diffCommand}\nTake them, with their tests, with ${updateCommand}`);
+  output.block(`\nThese rules of yours have a newer version:\n  ${outdated.map(({ path }) => path).join('\n  ')}`);
+  output.block(`See the difference with ${diffCommand}\nTake them, with their tests, with ${updateCommand}`);
   return 0;
 }
 
@@ -156,7 +156,7 @@ function showDifferences({ rules, resources, copies }: RulesJob, output: Output)
   for (const { rule, path, script, shipped } of differing) {
     const patch = createTwoFilesPatch(`a/${path}`, `b/${path}`, script, shipped).replace(/^=+\n|\n$/g, '');
     output.event({ event: 'rule-difference', rule, path, patch });
-    output.text(patch);
+    output.block(patch);
   }
 
   if (differing.length === 0) output.text('No rule of this project has a newer version.');

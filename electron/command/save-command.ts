@@ -1,5 +1,6 @@
 /** `kapacitor-lab save`: writes a running lab's profile to a file. */
 import { errorText } from '../../member/base/error-text.ts';
+import { joinLines } from '../../member/base/terminal-text.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { inLab } from './common-options.ts';
 import { labCommand } from './lab-client.ts';
@@ -25,7 +26,7 @@ export const saveCommand = labCommand({
     }
 
     output.event({ event: 'saved', file, notes });
-    output.text([`Saved ${file}.`, ...notes].join('\n'));
+    output.block(joinLines([`Saved ${file}.`, ...notes]));
     return 0;
   },
 });

@@ -6,6 +6,7 @@ import { errorCheck, type Change } from '../deploy/change.ts';
 import { asSent, isTask } from '../deploy/definition.ts';
 import type { Plan } from '../deploy/plan.ts';
 import { shownChange } from '../deploy/review.ts';
+import { uncomparedEntries } from '../deploy/server/unreadable.ts';
 import type { SilencePlan, SilenceStep } from '../deploy/silences/silence-plan.ts';
 import { everythingIn, lastingText } from '../deploy/silences/silence-reach.ts';
 import type { WindowChecks } from '../deploy/silences/window-checks.ts';
@@ -17,6 +18,7 @@ export function shownPlan(plan: Plan, silences: SilencePlan, windows: WindowChec
     (text) => `Warning: ${text}`,
   );
   const { members, changes, extras, remarks, left, uncompared, sideload } = plan;
+  const leftOut = uncomparedEntries(members);
 
   return {
     members: members.map(({ name }) => name),
@@ -24,6 +26,7 @@ export function shownPlan(plan: Plan, silences: SilencePlan, windows: WindowChec
     left: [...left, ...sideload.left],
     uncompared,
     caveats: [...silences.idle, ...sideload.unchecked],
+    ...(leftOut.length > 0 && { leftOut }),
     changes: [...shownChanges(changes), ...silenceChanges(silences, windows)],
     unchanged: plan.unchanged,
     extras: [

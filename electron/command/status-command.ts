@@ -122,12 +122,12 @@ async function printLabStatus(order: StatusOrder, context: Context): Promise<Ver
   output.text(
     `Cluster ${clusterIdOf(members) ?? '-'}, inbox ${lab.inbox ?? '-'}, ${lab.deliveries} deliveries, data: ${state.data.title}\n`,
   );
-  output.text(membersTable(state));
+  output.block(membersTable(state));
   if (lab.plan.keepsAlerts) output.text('This lab holds copied or untrusted tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
 
-  output.text(accountText(account));
-  output.text(writingHint(state));
+  output.block(accountText(account));
+  output.block(writingHint(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
 }
@@ -160,13 +160,13 @@ async function printClusterStatus(
   output.event({ event: 'status', members, ...accountFacts(account), ...(firing && { firing: firing.alerts }) });
 
   if (firing === null) {
-    output.text(
+    output.block(
       table([['Member', 'Release', 'Up', 'Ready', 'Last point', 'CPU', 'Memory'], ...members.map(memberRow)]),
     );
     for (const { name, reason } of members) if (reason !== null) output.text(`${name}: ${reason}`);
   }
-  output.text(accountText(account));
-  if (firing !== null) output.text(originalsText(state.members, firing));
+  output.block(accountText(account));
+  if (firing !== null) output.block(originalsText(state.members, firing));
 
   return members.some(({ responds }) => responds) ? account.verdict : null;
 }

@@ -156,7 +156,7 @@ async function supervise(order: UpOrder, folder: LabFolder, context: Context): P
     return 2;
   }
 
-  output.text(labPlanText(lab.store.state));
+  output.block(labPlanText(lab.store.state));
   if (order.isDryRun) {
     const { secret: _, ...plan } = storedPlan(lab.plan);
     output.event({ event: 'plan', plan });
@@ -224,7 +224,7 @@ async function openProject({ project }: UpOrder, { lab }: OpenedHost, output: Ou
     if (state === null || state.isBusy) return;
 
     const current = new Map(state.files.map((file) => [file.path, `${fileText(file)}\n${file.text}`]));
-    if (printed === null) output.text(projectText(state));
+    if (printed === null) output.block(projectText(state));
     for (const file of state.files.filter(({ path }) => printed?.get(path) !== current.get(path))) {
       const { path, error, refusal, definedOn } = file;
       output.event({ event: 'file', path, error: error ?? refusal, definedOn });
@@ -292,7 +292,7 @@ function printReady({ lab }: OpenedHost, ui: string | null, output: Output): voi
 
   const facts = `${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}\n${writingHint(state)}`;
   const text = ui === null ? facts : `${facts}\n\nOpen ${ui} (once)`;
-  output.text(`\n${text}`);
+  output.block(`\n${text}`);
 
   // If this process was started in the background, notify the parent command that the lab is ready.
   if (isDetachedChild()) {

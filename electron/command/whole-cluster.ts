@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Audit } from '../../member/api/client.ts';
+import { onOneLine } from '../../member/base/terminal-text.ts';
 import { reachAllMembers, type AllMembers } from '../connections/all-members.ts';
 import { changeLog } from '../connections/change-log.ts';
 import { checkTerminalRules } from '../connections/terminal-rules.ts';
@@ -94,7 +95,7 @@ export async function runRollout(
   const { status, reason } = rollout.state;
   if (status === 'done') return ok(rollout);
 
-  const cause = named(reason ?? '');
+  const cause = onOneLine(named(reason ?? ''));
   if (status === 'stuck') return err(`the rollback is incomplete. ${cause}`);
   return err(`${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back. ${cause}`);
 }
@@ -120,6 +121,6 @@ export function printRolloutEnd({ status, reason, oldFiles }: RolloutState, outp
   output.event({ event: 'rolled-out', status, reason, oldFiles });
 
   for (const file of oldFiles) {
-    if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
+    if (file.text !== null) output.block(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
   }
 }

@@ -13,6 +13,11 @@ export function onOneLine(text: string): string {
   return text.replace(/[\t\n\r]+/g, ' ');
 }
 
+/** Joins lines that may have text from data. */
+export function joinLines(lines: readonly string[]): string {
+  return lines.map(onOneLine).join('\n');
+}
+
 /** The commands print only through this, which `.tools/tidy.mjs` checks. */
 export function print(stream: { write(text: string): unknown }, text: string): void {
   stream.write(printable(text));

@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
 import { formatRfc3339, parseRfc3339 } from '../base/rfc3339.ts';
 import type { WireValue } from '../base/wire-value.ts';
-import { print } from '../base/terminal-text.ts';
+import { onOneLine, print } from '../base/terminal-text.ts';
 import type { Dbrp } from '../pipeline/definition.ts';
 import { firedEvents } from '../authoring/preview/fired-events.ts';
 import type { PreviewAlert } from '../authoring/preview/outcome.ts';
@@ -77,7 +77,7 @@ function comparedLines(
 }
 
 function lineOf({ level, id }: PreviewAlert, times: string): string {
-  return `${times}  ${level.padEnd(8)}  ${id}`;
+  return `${times}  ${level.padEnd(8)}  ${onOneLine(id)}`;
 }
 
 function jsonOf(before: PreviewAlert | null, after: PreviewAlert | null, change: string): string {

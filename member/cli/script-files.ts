@@ -10,7 +10,7 @@ import { createConnection } from 'vscode-languageserver/node';
 import { errorText } from '../base/error-text.ts';
 import { ProgressLine } from '../base/progress-line.ts';
 import { readTextFile } from '../base/text-file.ts';
-import { print } from '../base/terminal-text.ts';
+import { onOneLine, print } from '../base/terminal-text.ts';
 import type { CheckOptions } from '../pipeline/check/finding.ts';
 import { placeOf } from '../pipeline/check/script-text.ts';
 import { formatScript } from '../pipeline/editing/format-script.ts';
@@ -70,7 +70,7 @@ function check(): number {
     if (values['json'] === true) say(JSON.stringify({ event: 'finding', ...finding }));
     else
       say(
-        `${file}:${line}:${column}: ${severity}: ${message}${fix === null ? '' : ` Fix: ${fix}`}${rule === 'error' ? '' : ` [${rule}]`}`,
+        `${file}:${line}:${column}: ${severity}: ${onOneLine(message)}${fix === null ? '' : ` Fix: ${fix}`}${rule === 'error' ? '' : ` [${rule}]`}`,
       );
   }
   const count = (wanted: string): number => found.filter(({ severity }) => severity === wanted).length;

@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../base/error-text.ts';
-import { print } from '../base/terminal-text.ts';
+import { onOneLine, print } from '../base/terminal-text.ts';
 import { untested } from '../authoring/shell/project-run/coverage.ts';
 import { runProjectTest } from '../authoring/shell/project-run/run-project-test.ts';
 import { runnableProject } from '../authoring/shell/project/runnable-project.ts';
@@ -156,7 +156,10 @@ function warnSkipped(file: string, reason: string): void {
 
 /** The warnings of a failed test are listed with its other details. */
 function warningsOf({ name, result, warnings }: FinishedTest): string {
-  return warnings.map((warning) => (hasPassed(result) ? `warning: ${name}: ${warning}\n` : `  ${warning}\n`)).join('');
+  return warnings
+    .map(onOneLine)
+    .map((warning) => (hasPassed(result) ? `warning: ${name}: ${warning}\n` : `  ${warning}\n`))
+    .join('');
 }
 
 function jsonOf(test: FinishedTest): object {
@@ -188,11 +191,11 @@ function textOf({ name, result, isOfProject }: FinishedTest): string {
   return `FAILED  ${name}\n${rows.map(({ line }) => `  ${line}\n`).join('')}`;
 }
 
-const pointLine = (point: TestPoint): string => `${point.time}  ${pointText(point)}`;
+const pointLine = (point: TestPoint): string => `${point.time}  ${onOneLine(pointText(point))}`;
 
 function lineOf({ time, level, id, message, handler, reason }: TestAlert): string {
   const parts = [handler ?? '', time, level.padEnd(8), id, message === null ? '' : `"${message}"`];
-  const line = parts.filter((part) => part !== '').join('  ');
+  const line = onOneLine(parts.filter((part) => part !== '').join('  '));
   return reason === undefined ? line : `${line.trimEnd()}\n${reason.replace(/^/gm, '      ')}`;
 }
 

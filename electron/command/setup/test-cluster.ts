@@ -116,7 +116,7 @@ async function runTest(test: Test, away: OpenedCluster['away']): Promise<Result<
   const findings = await checkMembers(members, patience);
   if (patience.signal?.aborted === true) return interruption;
 
-  output.text(table(findings.map(({ name, text }) => [name, onOneLine(text)])));
+  output.block(table(findings.map(({ name, text }) => [name, text])));
   for (const { name, isGood, text } of findings) output.event({ event: 'member-checked', member: name, isGood, text });
   for (const { url, problem } of away) {
     output.text(onOneLine(problem));

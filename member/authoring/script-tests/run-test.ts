@@ -6,6 +6,7 @@ import type { Millis } from '../../base/deadline.ts';
 import { isErrorOf } from '../../base/error-words.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { formatRfc3339, parseRfc3339 } from '../../base/rfc3339.ts';
+import { onOneLine } from '../../base/terminal-text.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import { plainError, unnamedDatabase } from '../../pipeline/check/plain-error.ts';
@@ -161,7 +162,7 @@ export function provenAlerts(outcome: PreviewOutcome): Result<readonly TestAlert
   if (!alerts.ok || outcome.kind === 'refused') return alerts;
   const failing = failingNode(outcome);
   if (failing !== undefined && !failing.node.isBesideAlerts)
-    return err(`${failing.node.name} failed for every point: ${failing.node.lastError ?? 'reason unknown'}`);
+    return err(`${failing.node.name} failed for every point: ${onOneLine(failing.node.lastError ?? 'reason unknown')}`);
   if (!isUnfed(outcome)) return alerts;
   if (outcome.statements?.length === 0)
     return err('the data ends before the first query runs. Let the clock run on with rest');

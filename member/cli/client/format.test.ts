@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dbrpList, decimalSize, sentDate } from './format.ts';
+import { dbrpList, decimalSize, fitted, sentDate, table } from './format.ts';
 import { parseDbrp } from '../kapacitor-commands/define.ts';
 
 test.each([
@@ -34,4 +34,8 @@ test('prints databases and retention policies in quotes', () => {
       { db: 'c', rp: 'd"e' },
     ]),
   ).toBe('["a"."b" "c"."d\\"e"]');
+});
+
+test('a cell with a line break stays in its row', () => {
+  expect(table({ Event: fitted(), Level: 0 }, [['a\nb', 'OK']])).toBe('Event Level\na b   OK\n');
 });

@@ -1,7 +1,7 @@
 /** Formats cells, dates and sizes like Kapacitor 1.5.4 (command-lines.md#tables). */
 
 import { textOf, type JsonObject } from './shape.ts';
-import { printable } from '../../base/terminal-text.ts';
+import { onOneLine, printable } from '../../base/terminal-text.ts';
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (value: number): string => String(value).padStart(2, '0');
@@ -26,11 +26,11 @@ export function table(columns: Readonly<Record<string, Width>>, rows: readonly (
 
 /** Formats a row of left-aligned cells. Cells beyond `widths` are not padded. */
 export function row(cells: readonly string[], widths: readonly number[]): string {
-  return `${cells.map((cell, i) => cell + ' '.repeat(Math.max(0, (widths[i] ?? 0) - lengthOf(cell)))).join('')}\n`;
+  return `${cells.map((cell, i) => onOneLine(cell) + ' '.repeat(Math.max(0, (widths[i] ?? 0) - lengthOf(cell)))).join('')}\n`;
 }
 
 function lengthOf(text: string): number {
-  return Array.from(printable(text)).length;
+  return Array.from(printable(onOneLine(text))).length;
 }
 
 /** Formats a date like `23 Nov 26 06:41 UTC`, in this process's time zone. */

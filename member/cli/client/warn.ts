@@ -1,6 +1,6 @@
-import { print } from '../../base/terminal-text.ts';
+import { onOneLine, print } from '../../base/terminal-text.ts';
 
 /** Prints a warning on standard error. It doesn't change the exit status. */
 export function warn(text: string): void {
-  print(process.stderr, `warning: ${text}\n`);
+  print(process.stderr, `warning: ${onOneLine(text)}\n`);
 }

@@ -1,10 +1,12 @@
+import { slashCause } from '../../api/odd-entries.ts';
 import { handlerPath, topicPath, taskPath, templatePath } from '../../api/paths.ts';
 import type { TaskBody, TemplateBody } from '../../api/routes/tasks.ts';
 import type { TopicBody, HandlerBody } from '../../api/routes/topics.ts';
 import { option } from '../../base/command-help.ts';
 import { formatGoDuration } from '../../base/duration.ts';
+import { onOneLine } from '../../base/terminal-text.ts';
 import type { Command } from '../client/context.ts';
-import { badArguments } from '../client/failure.ts';
+import { badArguments, failed } from '../client/failure.ts';
 import { parseFlags } from '../client/flags.ts';
 import { dbrpList, fitted, localDate, sentDate, table } from '../client/format.ts';
 import {
@@ -17,7 +19,7 @@ import {
   type JsonObject,
   type Lenient,
 } from '../client/shape.ts';
-import { handlersOf } from './pages.ts';
+import { handlersOf, isHiddenTopic } from './pages.ts';
 
 export const show: Command = {
   words: '[-replay REPLAY-ID] ID',
@@ -56,7 +58,7 @@ function taskText(task: Lenient<TaskBody>): string {
 }
 
 function labelled(label: string, value: string): string {
-  return `${label}: ${value}\n`;
+  return `${label}: ${onOneLine(value)}\n`;
 }
 
 function sortedVars(taskOrTemplate: JsonObject): readonly (readonly [name: string, variable: JsonObject])[] {
@@ -147,6 +149,8 @@ export const showTopic: Command = {
   text: 'Prints a topic: its level, handlers and events.',
   async run(context, args) {
     const id = onlyWord(args, 'topic');
+    if (await isHiddenTopic(context, id)) throw failed(slashCause);
+
     const path = topicPath(id);
     const topic: Lenient<TopicBody> = await context.connection.json('GET', path);
     const events = await context.connection.list(`${path}/events`, 'events', { 'min-level': 'OK' });
