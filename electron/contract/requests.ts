@@ -34,6 +34,7 @@ import { stirRun, stirSeed } from './stir.ts';
 import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
 import { editTrialJob, trialResults } from '../../member/api/trial.ts';
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
+import { ruleRequests } from './rule-change.ts';
 import { windowRequests } from './window-requests.ts';
 import { raisedPiece, raisedQuestion } from './raised-alerts.ts';
 import { influxSections } from './influx-sections.ts';
@@ -552,6 +553,7 @@ export const requests = {
   'scenario.repeat': call(nothing, nothing, true),
   'scenario.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
+  ...ruleRequests,
   ...windowRequests,
 } as const;
 

@@ -21,6 +21,8 @@ export interface Step {
   readonly canReplace?: boolean;
   /** True if the definition is only saved again as it is, so that it becomes shared. */
   readonly isResave?: true;
+  /** The arguments of `kapacitor define` for this task, if it is not defined from a JSON file. */
+  readonly words?: readonly string[];
 }
 
 /** The one write that takes the place of the steps of these members, because they share the task or template. */

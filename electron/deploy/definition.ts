@@ -82,7 +82,7 @@ export function taskFields(task: TaskDefinition): TaskFields {
     vars: task.vars,
     members: task.members,
     script: hasOwnScript ? task.script : undefined,
-    type: hasOwnScript ? task.type : undefined,
+    type: hasOwnScript && task.type !== '' ? task.type : undefined,
     dbrps: declaresDatabases(task.script) ? undefined : task.dbrps,
   };
 }

@@ -1,5 +1,7 @@
 /** The host for one lab. It implements all the per-cluster calls and streams defined in electron/contract. */
 import type { ClusterCalls } from '../contract/requests.ts';
+import { unfinishedFile } from '../deploy/rules/unfinished-file.ts';
+import { labFiles } from '../lab/storage/lab-files.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
 import { alignCalls } from './calls/align-calls.ts';
@@ -12,6 +14,7 @@ import { faultCalls } from './calls/fault-calls.ts';
 import { labCalls } from './calls/lab-calls.ts';
 import { measureCalls } from './calls/measure-calls.ts';
 import { memberCalls } from './calls/member-calls.ts';
+import { ruleCalls } from './calls/rule-calls.ts';
 import { scenarioCalls } from './calls/scenario-calls.ts';
 import { serveContract, type Served, type ServeOptions } from './transport/serve-contract.ts';
 import { labStreams } from './streams.ts';
@@ -37,13 +40,16 @@ export interface Host extends Served {
 export function createHost(options: HostOptions): Host {
   const { lab, player } = options;
   const terminals = new Terminals();
+  const api = apiCalls(lab);
+  const record = unfinishedFile(() => labFiles.ruleChanges(lab.plan.dir), options.onTrouble);
   const calls: Omit<ClusterCalls, `${'connection' | 'rollout'}.${string}`> = {
     ...labCalls(lab, options.home),
     ...memberCalls(lab),
     ...faultCalls(lab),
     ...dataCalls(lab),
     ...troubleCalls(lab),
-    ...apiCalls(lab),
+    ...api,
+    ...ruleCalls({ state: () => lab.store.state, api, record }),
     ...configCalls(lab),
     ...measureCalls(lab),
     ...alignCalls(lab),

@@ -44,6 +44,8 @@ export interface SendOptions {
   readonly once?: boolean;
   /** Kept out of the audit, and out of the server's error message. */
   readonly hidden?: Hidden;
+  /** The arguments of the `kapacitor` commands that do the same as a change. The app shows and logs them. */
+  readonly commands?: readonly (readonly string[])[];
 }
 
 /** Delivers a request, and returns the response whatever its status. An error says why there is no response. */

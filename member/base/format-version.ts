@@ -37,6 +37,7 @@ export const formatVersions = {
   projectSettings: 6,
   environment: 1,
   drafts: 1,
+  ruleChanges: 1,
 } as const;
 
 /** The version of a project's settings from which `check` and `plan` warn for every way to write a rule. */

@@ -4,6 +4,7 @@
  */
 import type { Answer, LabBridge } from '../../electron/contract/bridge.ts';
 import {
+  hostError,
   requests,
   type ErrorCode,
   type HostCalls,
@@ -36,6 +37,7 @@ import { fakeTrouble } from './fake-trouble.ts';
 import { FakeInbox, withSwitch } from './fake-inbox.ts';
 import { dataAnswers } from './fake-data.ts';
 import { faultAnswers } from './fake-faults.ts';
+import { fakeRuleCalls, type RuleCalls } from './fake-rules.ts';
 import { FakeScenario } from './fake-scenario.ts';
 import { FakeShell } from './fake-shell.ts';
 import { fakeTests } from './fake-tests.ts';
@@ -79,6 +81,8 @@ export class FakeHost {
   readonly cluster: FakeCluster;
   readonly bridge: LabBridge;
   readonly asked: { readonly name: RequestName; readonly input: unknown }[] = [];
+  /** `renderLab` puts the real engine here. */
+  rules: RuleCalls | null = null;
   private readonly options: FakeHostOptions;
   private readonly stateListeners = new Set<(notice: StateNotice) => void>();
   private readonly observationListeners = new Set<(notices: ObservationNotice[]) => void>();
@@ -160,6 +164,10 @@ export class FakeHost {
     } catch (error) {
       if (error instanceof Refusal)
         return { ok: false, error: { code: error.code, message: error.message, details: null } };
+
+      // The real engine throws the real host's failures.
+      const failure = hostError.safeParse(error);
+      if (failure.success) return { ok: false, error: failure.data };
       throw error;
     }
   }
@@ -487,6 +495,12 @@ export class FakeHost {
       this.audit(command);
       return this.askApi(request);
     },
+    ...fakeRuleCalls(
+      () => this.rules,
+      (message) => {
+        throw new Refusal('refused', message);
+      },
+    ),
     ...fakeConfigCalls({
       audit: (line) => this.audit(line),
       refuse: (message) => {

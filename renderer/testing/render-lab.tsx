@@ -6,7 +6,10 @@ import { giveLayout, type WindowSize } from './layout-stand-in.ts';
 import { act, cleanup, configure, render } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';
 import { afterEach, vi } from 'vitest';
-import type { RequestName } from '../../electron/contract/requests.ts';
+import type { RequestInput, RequestName } from '../../electron/contract/requests.ts';
+import type { UnfinishedChange } from '../../electron/contract/rule-change.ts';
+import { ruleCalls } from '../../electron/host/calls/rule-calls.ts';
+import { HostFailure } from '../../electron/host/host-failure.ts';
 import { present } from '../../member/base/assert.ts';
 import { App } from '../frame/app.tsx';
 import { freshSession, session, type Session } from '../shared/app/session.ts';
@@ -27,6 +30,8 @@ const stepMs = 50;
 
 export interface RenderedLab {
   readonly host: FakeHost;
+  /** What the host would have on disk of the rules' changes, by the rule's ID. */
+  readonly unfinished: Map<string, UnfinishedChange>;
   readonly links: FakeLinks;
   readonly tabs: ClusterTabs;
   readonly feed: Feed;
@@ -38,7 +43,12 @@ export interface RenderedLab {
   readonly holdAnswers: (name: RequestName, member?: string) => () => void;
 }
 
-export async function renderLab(scene: string, part: Partial<Session> = {}, size?: WindowSize): Promise<RenderedLab> {
+export async function renderLab(
+  scene: string,
+  part: Partial<Session> = {},
+  size?: WindowSize,
+  interrupted: readonly UnfinishedChange[] = [],
+): Promise<RenderedLab> {
   giveLayout(size);
   // Testing Library looks for the `jest` global to advance fake timers between events.
   vi.stubGlobal('jest', { advanceTimersByTime: (ms: number) => vi.advanceTimersByTime(ms) });
@@ -46,6 +56,7 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
   vi.useFakeTimers({ now: new Date(2026, 10, 25, 14, 36, 4) });
   session.setState({ ...freshSession, theme: 'dark', ...part }, true);
   const host = openScene(scene, wallNow());
+  const unfinished = giveRuleEngine(host, interrupted);
   const links = new FakeLinks(new Map([[host.cluster.state.lab.plan.name, host]]), wallNow);
   const tabs = new ClusterTabs(links, wallNow);
   const feed = present(tabs.store.getState().tabs[0], 'the window has no tab').handle.feed;
@@ -66,6 +77,7 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
   await pass(stepMs);
   return {
     host,
+    unfinished,
     links,
     tabs,
     feed,
@@ -74,6 +86,27 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
     asked: () => host.asked.map((each) => each.name),
     holdAnswers: (name, member) => holdAnswers(host, name, member),
   };
+}
+
+/** The engine's requests go through the fake host's bridge, so a test sees them as it sees the page's. */
+function giveRuleEngine(host: FakeHost, interrupted: readonly UnfinishedChange[]): RenderedLab['unfinished'] {
+  const send = async <Name extends 'api.read' | 'api.change'>(name: Name, input: RequestInput<Name>) => {
+    const answer = await host.bridge.request(name, input);
+    if (!answer.ok) throw new HostFailure(answer.error.code, answer.error.message);
+    return answer.value;
+  };
+
+  const unfinished = new Map(interrupted.map((change) => [change.id, change]));
+  host.rules = ruleCalls({
+    state: () => host.cluster.state,
+    api: { 'api.read': (input) => send('api.read', input), 'api.change': (input) => send('api.change', input) },
+    record: {
+      list: () => [...unfinished.values()],
+      note: async (change) => void unfinished.set(change.id, change),
+      forget: async (id) => void unfinished.delete(id),
+    },
+  });
+  return unfinished;
 }
 
 /** The command lines that the Commands tab would show for the screen. */

@@ -13,12 +13,12 @@ interface OpenEvents {
   readonly hiddenTopics: readonly string[];
 }
 
-/** Lists all topics, and their alerts that are not OK. It fails unless every topic has been read. */
-export async function fetchOpenEvents(api: ApiClient): Promise<ApiResult<OpenEvents>> {
+/** Lists all topics, or only these, and their alerts that are not OK. It fails unless every topic has been read. */
+export async function fetchOpenEvents(api: ApiClient, only?: readonly string[]): Promise<ApiResult<OpenEvents>> {
   const fail = (path: string, error: ApiError) =>
     err({ ...error, message: didNotList(path, api, error), details: null });
 
-  const list = await api.send(listTopics);
+  const list = only === undefined ? await api.send(listTopics) : ok({ topics: only.map((id) => ({ id })) });
   if (!list.ok) return fail(listTopics.path, list.error);
 
   // A topic's level can't be trusted: an original may call it OK after one recovery.

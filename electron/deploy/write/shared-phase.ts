@@ -1,6 +1,6 @@
 /** The part of a rollout that changes all members at once, because they share their tasks. */
 import type { ApiClient } from '../../../member/api/client.ts';
-import { changeName } from '../../contract/connections.ts';
+import { changeName, type DefinitionName } from '../../contract/connections.ts';
 import { nameOfStep, type Change, type Step } from '../change.ts';
 import { isSameDefinition, isTask, type Definition } from '../definition.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
@@ -100,11 +100,10 @@ interface Waiting {
 /** Waits until the member has these versions. Returns why it has not, or null. */
 export async function awaitArrival(
   { name, api }: ReachedMember,
-  versions: readonly { readonly step: Step; readonly stored: Definition | null }[],
+  versions: readonly { readonly name: DefinitionName; readonly stored: Definition | null }[],
   { now, wait, isCancelled }: Waiting,
 ): Promise<string | null> {
-  for (const { step, stored } of versions) {
-    const definitionName = nameOfStep(step);
+  for (const { name: definitionName, stored } of versions) {
     const deadline = now() + arrivalLimitMs;
 
     while (!isCancelled()) {

@@ -40,6 +40,9 @@ import { serveContract, type Served } from '../transport/serve-contract.ts';
 import { clusterStreams } from '../streams.ts';
 import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
+import type { CallGroup } from '../calls/call-group.ts';
+import { ruleCalls } from '../calls/rule-calls.ts';
+import { unfinishedFile, unfinishedFileOf } from '../../deploy/rules/unfinished-file.ts';
 import { browse, exportFrom } from '../calls/project-calls.ts';
 import { RemoteTerminals } from './remote-terminals.ts';
 import { Rollouts } from './rollouts.ts';
@@ -210,8 +213,7 @@ export class ConnectionGateway implements WireServer {
       'project.browse': browse,
       'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
       'lab.past': async () => [],
-      'api.read': (order) => this.read(order),
-      'api.change': (change) => this.change(change),
+      ...this.apiCalls(),
       'data.recent': async ({ seconds, measurements }) => ({
         writes: await this.fromInflux((ask) => recentInInflux(ask, seconds, measurements)),
       }),
@@ -259,6 +261,18 @@ export class ConnectionGateway implements WireServer {
         return null;
       },
     };
+  }
+
+  /** The calls that reach the members' own API, by single requests or as the change of a rule. */
+  private apiCalls(): CallGroup<'api' | 'rule'> {
+    const { changesFile, settings, onTrouble } = this.options;
+    const api: CallGroup<'api'> = {
+      'api.read': (order) => this.read(order),
+      'api.change': (change) => this.change(change),
+    };
+    const record = unfinishedFile(() => unfinishedFileOf(dirname(changesFile), settings.name), onTrouble);
+
+    return { ...api, ...ruleCalls({ state: () => this.store.state, api, record }) };
   }
 
   /** A cancelled comparison is incomplete, so its result is never returned. */

@@ -22,6 +22,7 @@ export const labFiles = {
   /** Holds a profile that the user has opened, until it is applied when the lab first starts. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   exercise: (dir: string) => join(dir, 'exercise.json'),
+  ruleChanges: (dir: string) => join(dir, 'rule-changes.json'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
   bin: (dir: string) => join(dir, 'bin'),

@@ -1,0 +1,190 @@
+/**
+ * How the page changes a rule, which is its task, its handler `rule-NAME` and its open alerts. The page states an intent,
+ * and the host plans it. The page then asks its questions, and the host writes. Nothing is asked in the middle.
+ */
+import { z } from 'zod';
+import { handlerBody } from '../../member/api/routes/topics.ts';
+import { taskSchema, templateSchema } from '../../member/api/routes/definitions.ts';
+import { dbrp, taskBody } from '../../member/api/routes/tasks.ts';
+import { call, nothing } from './call.ts';
+import { memberName } from './configuration.ts';
+
+const name = z.string().min(1);
+const names = z.array(name).readonly();
+const members = z.array(memberName).readonly();
+
+const ruleHandler = handlerBody.extend({ topic: name, options: z.record(z.string(), z.unknown()).nullable() });
+
+/** What the app saves as a task or a template. */
+const taskContent = z.object({
+  id: name,
+  /** True for a template. Only `id` and `script` then count. Changing a template also changes its tasks. */
+  isTemplate: z.boolean().exactOptional(),
+  /** Ignored for a task with a template. */
+  script: z.string(),
+  /** Empty for a task with its own script. */
+  templateId: z.string(),
+  /** Empty if the script has `dbrp` statements. */
+  dbrps: z.array(dbrp).readonly(),
+  vars: taskBody.shape.vars,
+});
+
+const targets = z.object({
+  id: name,
+  /** The members that get the request for the task. If it is `isShared`, that is only one. */
+  members,
+  isShared: z.boolean(),
+  /** The members that keep the task as it is. Its alerts and its old handler then stay too. */
+  staying: members.optional(),
+  /** True if an earlier attempt may have done a part. */
+  isRetry: z.boolean().optional(),
+  /** True if handlers go even though they have something left to deliver. No alert is then cleared. */
+  isForced: z.boolean().optional(),
+  /** The members on which the task ran before an earlier attempt, which may have left it disabled. */
+  enabledOn: members.optional(),
+});
+
+/** The topics in which the rule may have a handler or open alerts, including those of its script's own handlers. */
+const topics = names;
+
+const saveIntent = targets.extend({
+  kind: z.literal('save'),
+  content: taskContent,
+  /** The status of a new task. An existing task keeps its own. */
+  status: taskBody.shape.status,
+  /** The tasks whose alerts the new version may leave behind. Without it, those are not read. */
+  affected: z.object({ tasks: names, topics }).optional(),
+  /** The rule's handler before and after. Both are missing if it stays as it is. */
+  oldHandler: ruleHandler.optional(),
+  newHandler: ruleHandler.optional(),
+});
+
+/** These intents have no script and no secret, so they may be stored. */
+const plainIntents = [
+  targets.extend({ kind: z.literal('rename'), newName: name, topics }),
+  targets.extend({ kind: z.literal('delete'), topics }),
+  targets.extend({ kind: z.literal('disable'), topics }),
+  targets.extend({ kind: z.literal('enable') }),
+  targets.extend({ kind: z.literal('reload') }),
+  targets.extend({ kind: z.literal('delete-template') }),
+  /** Removes the rule's earlier destinations. */
+  targets.extend({ kind: z.literal('retire'), topics }),
+] as const;
+
+/** Undoes a deletion. Each member gets back its own version. */
+const restoreIntent = targets.extend({
+  kind: z.literal('restore'),
+  definitions: z.array(z.object({ member: memberName, definition: z.union([taskSchema, templateSchema]) })).readonly(),
+  handlers: z.array(z.object({ member: memberName, handler: ruleHandler })).readonly(),
+});
+
+export const plainIntent = z.discriminatedUnion('kind', plainIntents);
+const ruleIntent = z.discriminatedUnion('kind', [saveIntent, restoreIntent, ...plainIntents]);
+
+const ruleAlert = z.object({
+  topic: z.string(),
+  id: z.string(),
+  level: z.enum(['INFO', 'WARNING', 'CRITICAL']),
+  /** An original says neither. */
+  task: z.string().optional(),
+  tags: z.record(z.string(), z.string()).optional(),
+  /** The members that list it. */
+  members,
+  /** False on an original, where the same request would wipe the whole topic, and if it vanishes with its task. */
+  canClear: z.boolean(),
+});
+
+/** A request that has failed, or a handler that has not delivered. */
+const ruleFailure = z.object({ member: memberName.nullable(), message: z.string() });
+
+const ruleCommand = z.object({
+  member: memberName,
+  line: z.string(),
+  /** Set if it is sent only for this answer about the open alerts. */
+  when: z.enum(['end', 'unless-kept']).optional(),
+  /** Set if it clears an alert. This is the alert's `firingKey`. */
+  alert: z.string().optional(),
+  /** True if it writes the task or the template. */
+  isDefinition: z.boolean().optional(),
+});
+
+const rulePlan = z.object({
+  /** Names this plan for `rule.run`, which takes it only once. */
+  fingerprint: z.string(),
+  commands: z.array(ruleCommand).readonly(),
+  /** The open alerts that the change leaves behind. For a save, the page must still pick those. */
+  alerts: z.array(ruleAlert).readonly(),
+  /** Why there may be more. Null if every member that responds has been read. */
+  unknown: ruleFailure.nullable(),
+  /** The members whose task could not be read. They will not be changed. */
+  unread: z.array(ruleFailure).readonly(),
+  /** The rule's own handlers that go, if nothing needs them. */
+  leaving: z.array(ruleHandler).readonly(),
+  /** The IDs of the handlers that match only the rule's old name. */
+  cutOff: names,
+});
+
+const ruleChoice = z.object({
+  /** The `firingKey` of each alert that the user was shown. No other is cleared. */
+  shown: names,
+  /** It is `none` if there was nothing that the app could end. */
+  alerts: z.enum(['end', 'keep', 'none']),
+});
+
+/** What a change was to do, and has not done. */
+const unfinishedChange = z.object({
+  id: name,
+  /** Such as `Renaming cpu_high to busy`. */
+  title: z.string(),
+  /** Sentences. */
+  left: z.array(z.string()).readonly(),
+  retry: plainIntent.nullable(),
+});
+
+const ruleOutcome = unfinishedChange.extend({
+  /** What has become of the task on each member. `text` is the server's error, or says what was done. */
+  members: z.array(z.object({ member: memberName, isOk: z.boolean(), text: z.string(), ms: z.number() })).readonly(),
+  /** The alerts that have opened since the plan, and that it leaves behind. For a save, the page must still pick those. */
+  opened: z.array(ruleAlert).readonly(),
+  /** Why something is left. */
+  failures: z.array(ruleFailure).readonly(),
+  /** What else the user should know. It needs no retry. */
+  notes: z.array(z.object({ text: z.string(), isBad: z.boolean() })).readonly(),
+  retry: ruleIntent.nullable(),
+  /** Set if only an undelivered alert, or a failed clear, is in the way. */
+  force: ruleIntent.nullable(),
+  undo: ruleIntent.nullable(),
+});
+
+/** The `text` for a member on which a new task has started. */
+export const definedAndEnabled = 'Saved and enabled';
+
+export const unfinishedChanges = z.array(unfinishedChange).readonly();
+
+export const ruleRequests = {
+  /** Reads what a change concerns, and says what it would send. It changes nothing. */
+  'rule.plan': call(ruleIntent, rulePlan, false),
+  /** Carries a plan out, as far as it gets. `confirmed` is as for `api.change`. */
+  'rule.run': call(
+    z.object({ fingerprint: z.string(), choice: ruleChoice, confirmed: z.string().optional() }),
+    ruleOutcome,
+    true,
+  ),
+  /** The changes whose end nobody has seen, because the app has quit. It waits for those that are running. */
+  'rule.unfinished': call(nothing, unfinishedChanges, false),
+  /** Says that the user knows what is left of this rule's change. */
+  'rule.dismiss': call(z.object({ id: name }), nothing, false),
+} as const;
+
+export type TaskContent = Readonly<z.infer<typeof taskContent>>;
+export type RuleHandler = z.infer<typeof ruleHandler>;
+export type RuleIntent = z.infer<typeof ruleIntent>;
+export type IntentOf<Kind extends RuleIntent['kind']> = Extract<RuleIntent, { kind: Kind }>;
+export type RuleTargets = z.infer<typeof targets>;
+export type RuleAlert = z.infer<typeof ruleAlert>;
+export type RuleFailure = z.infer<typeof ruleFailure>;
+export type RuleCommand = z.infer<typeof ruleCommand>;
+export type RulePlan = z.infer<typeof rulePlan>;
+export type RuleChoice = z.infer<typeof ruleChoice>;
+export type RuleOutcome = z.infer<typeof ruleOutcome>;
+export type UnfinishedChange = z.infer<typeof unfinishedChange>;

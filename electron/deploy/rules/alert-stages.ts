@@ -1,0 +1,207 @@
+/** Reads a rule's open alerts, clears those that the user has chosen, and hands the others to a new destination. */
+import type { ApiClient, ApiResult } from '../../../member/api/client.ts';
+import { firingKey } from '../../../member/api/firing-account.ts';
+import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
+import { clearEvent } from '../../../member/api/routes/topics.ts';
+import { ok } from '../../../member/base/result.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
+import { strandedBy, type OpenAlert } from '../../contract/stranded.ts';
+import { Outlines } from '../routes/outlines.ts';
+import type { TaskDefinition } from '../server/definitions.ts';
+import { fetchOpenEvents } from '../server/open-events.ts';
+import { failureCause } from '../server/read-failure.ts';
+import { fewOf, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
+
+export interface RuleAlerts {
+  readonly alerts: readonly RuleAlert[];
+  /** Why there may be more. */
+  readonly unknown: RuleFailure | null;
+}
+
+export const noAlerts: RuleAlerts = { alerts: [], unknown: null };
+export const nobodyAnswers: RuleFailure = { member: null, message: 'No member is responding' };
+
+interface AlertScope {
+  readonly tasks: readonly string[];
+  readonly topics: readonly string[];
+  /** An original doesn't say which task has raised an alert. Without these, all alerts in the topics count there. */
+  readonly versions?: readonly TaskDefinition[];
+}
+
+export async function fetchRuleAlerts(
+  cluster: RuleCluster,
+  scope: AlertScope,
+  asked = cluster.answering(),
+): Promise<RuleAlerts> {
+  const lists = await Promise.all(
+    asked.map(async (member) => ({ member, list: await fetchOpen(cluster.api(member), scope.topics) })),
+  );
+
+  const hasUnnamed = lists.some(({ list }) => list.ok && list.value.some(({ task }) => task === undefined));
+  const outlined = hasUnnamed && scope.versions !== undefined ? await new Outlines().compileAll(scope.versions) : null;
+  const taskIds = new Set(scope.tasks);
+  const isOfRule = (alert: OpenAlert): boolean => {
+    if (alert.task !== undefined) return taskIds.has(alert.task);
+    return outlined === null ? scope.topics.includes(alert.topic) : strandedBy(alert, outlined, []) !== undefined;
+  };
+
+  const alerts = new Map<string, RuleAlert>();
+  let unknown = lists.length === 0 ? nobodyAnswers : null;
+  for (const { member, list } of lists) {
+    if (!list.ok) unknown ??= { member, message: failureCause(list.error) };
+
+    for (const { topic, id, level, task, tags } of list.ok ? list.value.filter(isOfRule) : []) {
+      const key = firingKey({ topic, id });
+      const { members = [], canClear = true } = alerts.get(key) ?? {};
+      const found = { members: [...members, member], canClear: canClear && task !== undefined };
+      alerts.set(key, { topic, id, level, task, tags, ...found });
+    }
+  }
+  return { alerts: [...alerts.values()], unknown };
+}
+
+type ListedAlert = OpenAlert & Pick<RuleAlert, 'level'>;
+
+/** An original has no list of what is firing. */
+async function fetchOpen(api: ApiClient, topics: readonly string[]): Promise<ApiResult<readonly ListedAlert[]>> {
+  const firing = await api.send(listFiring);
+  if (firing.ok) return ok(firing.value.alerts);
+  if (firing.error.code !== 'not-found') return firing;
+
+  const events = await fetchOpenEvents(api, topics);
+  return events.ok ? ok(events.value.open) : events;
+}
+
+/** Whether a handler in the script has sent this alert. It vanishes when its task stops. */
+export const isOfScript = ({ topic }: Pick<OpenAlert, 'topic'>): boolean => taskOfTopic(topic) !== undefined;
+
+/** The same alerts for a change that stops their task before it can clear them. */
+export function afterStop({ alerts, unknown }: RuleAlerts): RuleAlerts {
+  return { alerts: alerts.map((alert) => (isOfScript(alert) ? { ...alert, canClear: false } : alert)), unknown };
+}
+
+/** The alerts that this answer ends. */
+export function chosenAlerts(
+  alerts: readonly RuleAlert[],
+  { shown, alerts: answer }: RuleChoice,
+): readonly RuleAlert[] {
+  const keys = new Set(answer === 'end' ? shown : []);
+  return alerts.filter((alert) => alert.canClear && keys.has(firingKey(alert)));
+}
+
+interface ClearOptions {
+  readonly reasonFor: (alert: RuleAlert) => string;
+  /** Runs first, and returns the alerts that can still be cleared. */
+  readonly prepare?: (run: RuleRun) => Promise<readonly RuleAlert[]>;
+}
+
+/** Sends OK for each alert. There is no stage if there is no alert. */
+export function clearStages(alerts: readonly RuleAlert[], { reasonFor, prepare }: ClearOptions): readonly Stage[] {
+  if (alerts.length === 0) return [];
+
+  const wordsFor = (alert: RuleAlert) => [['clear', '-reason', reasonFor(alert), ...operands(alert.topic, alert.id)]];
+  const commands = alerts.flatMap((alert) =>
+    alert.members.map((member) => ({ member, words: wordsFor(alert), when: 'end' as const, alert: firingKey(alert) })),
+  );
+
+  const stage: Stage = {
+    left: `These alerts may still be open: ${fewOf(alerts.map(({ id }) => id))}.`,
+    commands,
+    canForce: true,
+    async run(run) {
+      // Members that have not joined each have their own copy. Clearing one that has just been cleared does nothing.
+      for (const alert of (await prepare?.(run)) ?? alerts) {
+        const request = clearEvent(alert.topic, alert.id, { reason: reasonFor(alert) });
+
+        for (const member of alert.members) {
+          const answer = await run.cluster.api(member).send(request, { commands: wordsFor(alert) });
+          if (!answer.ok) return [{ member, message: failureCause(answer.error) }];
+        }
+      }
+      return [];
+    },
+  };
+  return [stage];
+}
+
+interface Recheck extends AlertScope {
+  /** The alerts that were open when the change was planned. */
+  readonly known: RuleAlerts;
+  /** True if the change stops the task. */
+  readonly stops: boolean;
+  readonly isLeftBehind?: (alert: RuleAlert) => boolean;
+}
+
+/**
+ * Adds the stages that find the alerts which have opened while the user was being asked. Those are named, and never
+ * cleared. A script's own alerts are read before `change`, because they vanish with their task.
+ */
+export function withRecheck(
+  change: readonly Stage[],
+  { known, isLeftBehind = () => true, ...scope }: Recheck,
+): readonly Stage[] {
+  const keys = new Set(known.alerts.map(firingKey));
+
+  const stage = (isMeant: (alert: RuleAlert) => boolean): Stage => ({
+    left: 'An alert that has opened meanwhile may stay open.',
+    commands: [],
+    async run({ cluster, opened, notes }) {
+      const { alerts, unknown } = await fetchRuleAlerts(cluster, scope, cluster.answering().slice(0, 1));
+      if (unknown !== null && known.unknown === null)
+        notes.push({ text: 'It is unknown whether an alert has opened meanwhile, and stays open.', isBad: true });
+
+      for (const alert of alerts.filter((one) => !keys.has(firingKey(one)) && isMeant(one) && isLeftBehind(one))) {
+        keys.add(firingKey(alert));
+        opened.push(alert);
+      }
+      return [];
+    },
+  });
+
+  const before = scope.topics.some((topic) => isOfScript({ topic })) && scope.stops ? [stage(isOfScript)] : [];
+  return [...before, ...change, stage(() => true)];
+}
+
+/** Keeps a command from taking a name for a flag. */
+const operands = (...names: string[]): readonly string[] =>
+  names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
+
+/** Gives a new destination the alerts that are open. One that is silenced or acknowledged is refused, and named. */
+export async function handOver(
+  { cluster, notes }: RuleRun,
+  open: RuleAlerts,
+  { topic, id: handler }: RuleHandler,
+): Promise<void> {
+  const sendable = open.alerts.filter((alert) => alert.canClear && alert.topic === topic);
+  const causes = new Set<string>();
+  const unsent: string[] = [];
+
+  for (const { id, members } of sendable) {
+    const member = members.find((name) => cluster.answering().includes(name)) ?? members[0] ?? '';
+    const commands = [['send-again', ...operands(topic, id, handler)]];
+    const answer = await cluster.api(member).send(sendAgain({ topic, id, handler }), { commands });
+    if (answer.ok) continue;
+
+    unsent.push(id);
+    causes.add(failureCause(answer.error));
+  }
+
+  const remedy = 'Alerts offers Send again.';
+  if (unsent.length > 0)
+    notes.push({
+      text: `The new destination has not got ${fewOf(unsent)}: ${[...causes].join('; ')}. ${remedy}`,
+      isBad: true,
+    });
+  else if (sendable.length > 0)
+    notes.push({
+      text: `The new destination gets ${sendable.length} open ${sendable.length === 1 ? 'alert' : 'alerts'}.`,
+      isBad: false,
+    });
+
+  if (open.unknown !== null)
+    notes.push({
+      text: `The new destination may lack alerts that are open, because they could not be read. ${remedy}`,
+      isBad: true,
+    });
+}

@@ -1,0 +1,175 @@
+/** Plans the deletion of a rule, of a template or of earlier destinations, and the undo of a deletion. */
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import type {
+  IntentOf,
+  RuleAlert,
+  RuleChoice,
+  RuleFailure,
+  RuleIntent,
+  RuleTargets,
+} from '../../contract/rule-change.ts';
+import { isFormerHandler } from '../../contract/rule-handler.ts';
+import { clearReasons } from '../../contract/stranded.ts';
+import { isSameDefinition, isTask, nameOfDefinition } from '../definition.ts';
+import type { TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
+import { awaitDelivery } from '../write/undelivered.ts';
+import { fetchDefinition } from '../write/writer.ts';
+import { chosenAlerts, clearStages, isOfScript, withRecheck } from './alert-stages.ts';
+import {
+  asFailure,
+  distinctHandlers,
+  fetchHandlers,
+  retireStages,
+  saveStages,
+  type MemberHandler,
+} from './handler-stages.ts';
+import type { RuleChange, RuleCluster, RuleRun, Stage } from './rule-run.ts';
+import { fetchSavedRule } from './saved-rule.ts';
+import { quietStages } from './silence-stages.ts';
+import { awaitSpread, fetchTask, nothingToWrite, planEdit, planWrites, stepWrite, taskStage } from './task-stages.ts';
+
+type Planned = Promise<Result<RuleChange, RuleFailure>>;
+
+/** Deletes the task, clears the chosen alerts, and retires the rule's handlers. */
+export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'>): Planned {
+  const { id } = intent;
+  const versions = new Map<string, TaskDefinition>();
+
+  const { writes, unread } = await planWrites(intent.members, async (member) => {
+    const held = await fetchTask(cluster.api(member), id);
+    if (!held.ok) return held;
+    if (held.value === null) return ok(nothingToWrite(member, 'Done'));
+
+    versions.set(member, held.value.task);
+    return ok(stepWrite(member, [{ member, had: held.value.task, wanted: null }]));
+  });
+
+  const rule = await fetchSavedRule(cluster, intent, [...versions.values()]);
+  if (!rule.ok) return rule;
+  const { open, handlers, topics } = rule.value;
+
+  const stages = (choice: RuleChoice): readonly Stage[] => {
+    const chosen = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+    const reasonFor = (): string => clearReasons.deleted(id);
+    const inTopics = chosen.filter((alert) => !isOfScript(alert));
+    const prepare = (run: RuleRun) => awaitSpread(run.cluster, intent).then(() => inTopics);
+
+    const deletion = withRecheck(
+      [taskStage({ targets: intent, writes, done: 'deleted' }), ...clearStages(inTopics, { reasonFor, prepare })],
+      { tasks: [id], topics, versions: [...versions.values()], known: open, stops: true },
+    );
+    const isUnknown = open.unknown !== null;
+    const retirement = retireStages(handlers, {
+      targets: intent,
+      choice,
+      isNeededBy: ({ task }) => task === id,
+      isUnknown,
+    });
+
+    const inScript = chosen.filter(isOfScript);
+    if (inScript.length === 0) return [...deletion, ...retirement];
+
+    // A script's handlers go with their task, so they must send their OKs while it still runs.
+    const quiet = quietStages(id, cluster.answering());
+    const ending = [quiet.begin, ...clearStages(inScript, { reasonFor }), deliveryStage(id, inScript)];
+    return [...ending, ...deletion, quiet.end, ...retirement];
+  };
+
+  return ok({
+    title: `Deleting ${id}`,
+    retry: { ...intent, topics, isRetry: true },
+    stages,
+    undo: (members) => restoreIntent(intent, members, versions, handlers),
+    unread,
+    ...open,
+    leaving: distinctHandlers(handlers),
+  });
+}
+
+/** Waits until the handlers in the script have delivered the OKs of these alerts. */
+function deliveryStage(id: string, cleared: readonly RuleAlert[]): Stage {
+  const topics = cleared.map(({ topic }) => topic);
+  const question = { leaving: [], clearedTopics: new Set(topics), outlets: [], whyNeeded: () => null };
+
+  const run: Stage['run'] = async ({ cluster }) => {
+    const members = cluster.answering().map((member) => ({ api: cluster.api(member), handlers: [] }));
+
+    const delivery = await awaitDelivery(members, question, cluster.clock);
+    if (!delivery.ok) return [{ member: null, message: `The app ${delivery.error}` }];
+    if (delivery.value === 'hidden')
+      return [{ member: null, message: 'It is unknown whether the OKs have been delivered' }];
+    return delivery.value.map(asFailure);
+  };
+  return { left: `${id} has not been deleted.`, commands: [], canForce: true, run };
+}
+
+function restoreIntent(
+  { id, isShared }: RuleTargets,
+  members: readonly string[],
+  versions: ReadonlyMap<string, TaskDefinition | TemplateDefinition>,
+  handlers: readonly MemberHandler[] = [],
+): RuleIntent {
+  const definitions = [...versions]
+    .filter(([member]) => members.includes(member))
+    .map(([member, definition]) => ({ member, definition }));
+  return { kind: 'restore', id, members: definitions.map(({ member }) => member), isShared, definitions, handlers };
+}
+
+/** The handler comes first, or it would miss an alert that fires at once. */
+export async function planRestore(cluster: RuleCluster, intent: IntentOf<'restore'>): Planned {
+  const definitions = new Map(intent.definitions.map(({ member, definition }) => [member, definition]));
+
+  const { writes, unread } = await planWrites(intent.members, async (member) => {
+    const wanted = definitions.get(member);
+    if (wanted === undefined) return err('its version is unknown');
+
+    const had = await fetchDefinition(cluster.api(member), nameOfDefinition(wanted));
+    if (!had.ok) return err(had.error.text);
+    if (isSameDefinition(had.value, wanted)) return ok(nothingToWrite(member, 'Done'));
+    if (had.value !== null) return err(`somebody has defined another ${wanted.id} since`);
+
+    return isTask(wanted)
+      ? planEdit(cluster, member, null, wanted)
+      : ok(stepWrite(member, [{ member, had: null, wanted }]));
+  });
+
+  const answering = intent.handlers.filter(({ member }) => cluster.answering().includes(member));
+  const stages = () => [...saveStages(answering).stages, taskStage({ targets: intent, writes, done: 'restored' })];
+  return ok({ title: `Restoring ${intent.id}`, retry: { ...intent, isRetry: true }, stages, unread });
+}
+
+export async function planTemplateDeletion(cluster: RuleCluster, intent: IntentOf<'delete-template'>): Planned {
+  const { id } = intent;
+  const versions = new Map<string, TemplateDefinition>();
+
+  const { writes, unread } = await planWrites(intent.members, async (member) => {
+    const had = await fetchDefinition(cluster.api(member), { kind: 'template', id, topic: null });
+    if (!had.ok) return err(had.error.text);
+    if (had.value === null || !('script' in had.value)) return ok(nothingToWrite(member, 'Done'));
+
+    versions.set(member, had.value);
+    return ok(stepWrite(member, [{ member, had: had.value, wanted: null }]));
+  });
+
+  return ok({
+    title: `Deleting the template ${id}`,
+    retry: { ...intent, isRetry: true },
+    stages: () => [taskStage({ targets: intent, writes, done: 'deleted' })],
+    undo: (members) => restoreIntent(intent, members, versions),
+    unread,
+  });
+}
+
+export async function planRetirement(cluster: RuleCluster, intent: IntentOf<'retire'>): Planned {
+  const { id } = intent;
+  const inTopics = await fetchHandlers(cluster, intent.topics);
+  if (!inTopics.ok) return inTopics;
+
+  const formers = inTopics.value.filter(({ handler }) => isFormerHandler(handler, id));
+  return ok({
+    title: `Removing the old destination of ${id}`,
+    retry: { ...intent, isRetry: true },
+    stages: () => retireStages(formers, { targets: intent, isNeededBy: () => false, isUnknown: false }),
+    leaving: distinctHandlers(formers),
+  });
+}

@@ -1,0 +1,290 @@
+/**
+ * Plans a save: new handlers, the task, the chosen clears, and then the old handler. If only the receiver changes, the
+ * old one stays for the OKs that it is owed, and the new one gets the open alerts.
+ */
+import { firingKey } from '../../../member/api/firing-account.ts';
+import { createTemplate, listTemplates, updateTemplate } from '../../../member/api/routes/tasks.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { topicsIn } from '../../../member/health/routes/outline.ts';
+import { defineWords } from '../../contract/kapacitor-command.ts';
+import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
+import { asFormerHandler, isFormerHandler, isSameReceiver } from '../../contract/rule-handler.ts';
+import { clearReasons } from '../../contract/stranded.ts';
+import { compileOutline } from '../../watch/outlines.ts';
+import { isSameDefinition } from '../definition.ts';
+import type { TaskDefinition } from '../server/definitions.ts';
+import { failureCause } from '../server/read-failure.ts';
+import {
+  chosenAlerts,
+  clearStages,
+  fetchRuleAlerts,
+  handOver,
+  isOfScript,
+  noAlerts,
+  withRecheck,
+  type RuleAlerts,
+} from './alert-stages.ts';
+import {
+  deleteStages,
+  fetchHandlers,
+  onAllMembers,
+  retireStages,
+  saveStages,
+  type MemberHandler,
+} from './handler-stages.ts';
+import { fewOf, type RuleChange, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
+import {
+  awaitSpread,
+  fetchTask,
+  nothingToWrite,
+  planEdit,
+  planWrites,
+  requestWrite,
+  taskStage,
+  type MemberWrite,
+} from './task-stages.ts';
+
+type Save = IntentOf<'save'>;
+
+export async function planSave(cluster: RuleCluster, intent: Save): Promise<Result<RuleChange, RuleFailure>> {
+  const { id, content, oldHandler, newHandler, affected } = intent;
+
+  const before = new Map<string, TaskDefinition>();
+  const { writes, unread } = await planWrites(intent.members, (member) =>
+    content.isTemplate === true ? planTemplate(cluster, member, intent) : planTask(cluster, member, intent, before),
+  );
+
+  const isRedirected = await staysInTopic(intent);
+  const topics = [oldHandler, newHandler].flatMap((handler) => handler?.topic ?? []);
+  const inTopics = await fetchHandlers(cluster, topics);
+  if (!inTopics.ok) return inTopics;
+
+  // An original can neither send its alerts to the new destination, nor be told to end them.
+  const listsRedirected = isRedirected && cluster.answering().some(cluster.isOriginal);
+  const scope = affected ?? (listsRedirected ? { tasks: [id], topics, versions: [...before.values()] } : null);
+  const open = scope === null ? noAlerts : await fetchRuleAlerts(cluster, scope);
+
+  const held = inTopics.value.filter(
+    ({ handler }) => handler.topic === oldHandler?.topic && handler.id === oldHandler.id,
+  );
+  const leaving = isRedirected ? [] : held;
+  const enabledOn = [...before].filter(([, { status }]) => status === 'enabled').map(([member]) => member);
+  const isNew = before.size === 0 && intent.isRetry !== true;
+
+  const stages = (choice: RuleChoice): readonly Stage[] => {
+    const destination = new Destination(cluster, intent, inTopics.value, choice);
+    const added = saveStages(isRedirected || newHandler === undefined ? [] : onAllMembers(cluster, newHandler));
+    // After an earlier attempt, some members may run the version that needs the new handler.
+    const onRefused = intent.isRetry === true ? undefined : added.takeBack;
+    const handsOver = !isRedirected && !isNew;
+
+    const clears = planClears(intent, open, choice);
+    const keepsOld = (intent.staying?.length ?? 0) > 0;
+
+    return [
+      ...added.stages,
+      ...(handsOver ? destination.readStages() : []),
+      taskStage({ targets: intent, writes, done: 'saved', onRefused }),
+      ...(isRedirected ? destination.redirectStages(held) : []),
+      ...(handsOver ? destination.handOverStages() : []),
+      ...(affected === undefined || keepsOld
+        ? clears
+        : withRecheck(clears, { ...affected, known: open, stops: false })),
+      ...retireStages(leaving, {
+        targets: intent,
+        choice,
+        isNeededBy: ({ task }) => task === id,
+        isUnknown: open.unknown !== null,
+      }),
+    ];
+  };
+
+  const retry = { ...intent, isRetry: true, enabledOn: [...(intent.enabledOn ?? []), ...enabledOn] };
+  return ok({
+    title: `Saving ${id}`,
+    retry,
+    stages,
+    unread,
+    ...open,
+    leaving: oldHandler === undefined ? [] : [oldHandler],
+  });
+}
+
+/** Whether the rule stays in the topic of its old handler, so that only its receiver changes. */
+async function staysInTopic({ content, oldHandler, newHandler }: Save): Promise<boolean> {
+  if (oldHandler === undefined) return false;
+  if (newHandler !== undefined) return newHandler.topic === oldHandler.topic;
+
+  const outline = await compileOutline({ id: content.id, script: content.script, vars: content.vars ?? {} });
+  return topicsIn(outline).includes(oldHandler.topic);
+}
+
+async function planTemplate(
+  cluster: RuleCluster,
+  member: string,
+  { content }: Save,
+): Promise<Result<MemberWrite, string>> {
+  const { id, script } = content;
+  const known = await cluster.api(member).send(listTemplates({ fields: ['id'] }));
+  if (!known.ok) return err(failureCause(known.error));
+
+  const isKnown = known.value.templates.some((template) => template.id === id);
+  const request = isKnown ? updateTemplate(id, { script }) : createTemplate({ id, script });
+  return ok(requestWrite(member, request, defineWords(content), 'Saved'));
+}
+
+/** Notes the member's present version in `before`. */
+async function planTask(
+  cluster: RuleCluster,
+  member: string,
+  intent: Save,
+  before: Map<string, TaskDefinition>,
+): Promise<Result<MemberWrite, string>> {
+  const held = await fetchTask(cluster.api(member), intent.id);
+  if (!held.ok) return held;
+
+  const had = held.value?.task ?? null;
+  if (had !== null) before.set(member, had);
+  const wanted = wantedTask(intent, member, had);
+
+  // A reload would empty the windows, so only a plain save of the same script makes one.
+  const mayStay = intent.isRetry === true || intent.oldHandler !== undefined || intent.newHandler !== undefined;
+  const isAsWanted = had !== null && held.value?.isInForce === true && isSameDefinition({ ...had, type: '' }, wanted);
+  return isAsWanted && mayStay ? ok(nothingToWrite(member, 'Saved')) : planEdit(cluster, member, had, wanted);
+}
+
+function wantedTask(
+  { content, status, enabledOn = [] }: Save,
+  member: string,
+  had: TaskDefinition | null,
+): TaskDefinition {
+  const { id, script, templateId, dbrps, vars } = content;
+  return {
+    id,
+    'template-id': templateId,
+    type: '',
+    script,
+    dbrps: [...dbrps],
+    vars: vars ?? {},
+    status: enabledOn.includes(member) ? 'enabled' : (had?.status ?? status),
+    members: had?.members,
+  };
+}
+
+/** Runs once every member has the new script, so that none raises the ended alerts again. */
+function planClears(intent: Save, open: RuleAlerts, choice: RuleChoice): readonly Stage[] {
+  const { id, content, affected, staying = [] } = intent;
+  const chosen = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+
+  const prepare = async (run: RuleRun): Promise<readonly RuleAlert[]> => {
+    if (staying.length > 0) {
+      run.notes.push({
+        text: `The open alerts stay, because the old version still runs on ${fewOf(staying)}.`,
+        isBad: false,
+      });
+      return [];
+    }
+
+    await awaitSpread(run.cluster, intent, content.isTemplate === true ? 'template' : 'task');
+    if (affected === undefined || !chosen.some(isOfScript)) return chosen;
+
+    const now = await fetchRuleAlerts(run.cluster, affected);
+    const keys = new Set(now.alerts.map(firingKey));
+    const vanished =
+      now.unknown === null ? chosen.filter((alert) => isOfScript(alert) && !keys.has(firingKey(alert))) : [];
+    if (vanished.length > 0) {
+      const ids = fewOf(vanished.map((alert) => alert.id));
+      run.notes.push({
+        text: `No OK could be sent for ${ids}. Its handler has gone with the old script, so end it at its receiver.`,
+        isBad: true,
+      });
+    }
+    return chosen.filter((alert) => !vanished.includes(alert));
+  };
+  return clearStages(chosen, { reasonFor: ({ task = id }) => clearReasons.edited(task), prepare });
+}
+
+/** The stages that give a rule another receiver. */
+class Destination {
+  readonly #cluster: RuleCluster;
+  readonly #intent: Save;
+  readonly #inTopics: readonly MemberHandler[];
+  /** The keys of the alerts that the new version leaves behind. It could not end them at a new destination. */
+  readonly #leftBehind: ReadonlySet<string>;
+  #open = noAlerts;
+
+  constructor(cluster: RuleCluster, intent: Save, inTopics: readonly MemberHandler[], { shown }: RuleChoice) {
+    this.#cluster = cluster;
+    this.#intent = intent;
+    this.#inTopics = inTopics;
+    this.#leftBehind = new Set(shown);
+  }
+
+  /** Reads the alerts that the new handler has missed. It comes right after that handler, which sends all later ones. */
+  readStages(): readonly Stage[] {
+    const { id, newHandler } = this.#intent;
+    if (newHandler === undefined) return [];
+
+    const run: Stage['run'] = async ({ cluster }) => {
+      const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [id], topics: [newHandler.topic] });
+      this.#open = { alerts: alerts.filter((alert) => !this.#leftBehind.has(firingKey(alert))), unknown };
+      return [];
+    };
+    return [{ left: mayLackAlerts, commands: [], run }];
+  }
+
+  handOverStages(): readonly Stage[] {
+    const { newHandler, oldHandler } = this.#intent;
+    if (newHandler === undefined) return [];
+
+    const run: Stage['run'] = async (current) => {
+      await handOver(current, this.#open, newHandler);
+
+      // A retry must not page the new destination again.
+      const stillLeaving = oldHandler?.topic === newHandler.topic ? undefined : oldHandler;
+      if (current.retry.kind === 'save')
+        current.retry = { ...current.retry, newHandler: undefined, oldHandler: stillLeaving };
+      return [];
+    };
+    return [{ left: mayLackAlerts, commands: [], needs: 'some-task', run }];
+  }
+
+  /**
+   * The old destination is kept before it is replaced, because an alert may open at any moment. It goes again if it turns
+   * out that none is open.
+   */
+  redirectStages(held: readonly MemberHandler[]): readonly Stage[] {
+    const { id, oldHandler, newHandler } = this.#intent;
+    if (oldHandler === undefined) return [];
+
+    const formers = this.#inTopics.filter(({ handler }) => isFormerHandler(handler, id));
+    const kept = this.#keptCopies(oldHandler, formers);
+    // A destination that is chosen again would otherwise get each OK twice.
+    const chosenAgain = formers.filter(({ handler }) => isSameReceiver(handler, newHandler));
+    const replacement =
+      newHandler === undefined ? deleteStages(held) : saveStages(onAllMembers(this.#cluster, newHandler)).stages;
+
+    const targets = { ...this.#intent, staying: [] };
+    const stages = [
+      ...saveStages(kept).stages,
+      ...replacement,
+      ...this.readStages(),
+      ...this.handOverStages(),
+      ...deleteStages(chosenAgain),
+      ...retireStages(kept, { targets, isNeededBy: ({ task }) => task === id, isUnknown: false, isOptional: true }),
+    ];
+    return stages.map((stage) => ({ ...stage, needs: 'some-task' }));
+  }
+
+  #keptCopies(oldHandler: RuleHandler, formers: readonly MemberHandler[]): readonly MemberHandler[] {
+    const { id, newHandler } = this.#intent;
+    if (isSameReceiver(oldHandler, newHandler)) return [];
+
+    const takenIds = this.#inTopics.map(({ handler }) => handler.id);
+    const copy = formers.find(({ handler }) => isSameReceiver(handler, oldHandler))?.handler;
+    const former = copy ?? asFormerHandler(oldHandler, id, takenIds);
+    return onAllMembers(this.#cluster, former).filter(({ member }) => !this.#cluster.isOriginal(member));
+  }
+}
+
+const mayLackAlerts = 'The new destination may lack the alerts that are open. Alerts offers Send again.';

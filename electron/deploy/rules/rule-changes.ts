@@ -1,0 +1,110 @@
+/** The one engine behind the app's changes of a rule. It keeps each plan until the user has answered its questions. */
+import { randomUUID } from 'node:crypto';
+import { firingKey } from '../../../member/api/firing-account.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
+import {
+  plainIntent,
+  type RuleChoice,
+  type RuleFailure,
+  type RuleIntent,
+  type RuleOutcome,
+  type RulePlan,
+  type UnfinishedChange,
+} from '../../contract/rule-change.ts';
+import { planDelete, planRestore, planRetirement, planTemplateDeletion } from './plan-delete.ts';
+import { planRename } from './plan-rename.ts';
+import { planSave } from './plan-save.ts';
+import { planDisable, planEnable, planReload } from './plan-switch.ts';
+import { runRuleChange, type RuleChange, type RuleCluster, type StageCommand } from './rule-run.ts';
+
+/** Keeps what is left of each running change, in case the app quits. */
+export interface UnfinishedRecord {
+  readonly list: () => readonly UnfinishedChange[];
+  readonly note: (change: UnfinishedChange) => Promise<void>;
+  readonly forget: (id: string) => Promise<void>;
+}
+
+/** A plan whose question was cancelled is never run. */
+const mostKeptPlans = 20;
+
+export class RuleChanges {
+  readonly #record: UnfinishedRecord;
+  readonly #plans = new Map<string, RuleChange>();
+  readonly #running = new Set<Promise<unknown>>();
+
+  constructor(record: UnfinishedRecord) {
+    this.#record = record;
+  }
+
+  /** Sends only GET requests. `lineOf` makes the command line that the user is shown. */
+  async plan(
+    cluster: RuleCluster,
+    intent: RuleIntent,
+    lineOf: (member: string, words: StageCommand['words']) => string,
+  ): Promise<Result<RulePlan, RuleFailure>> {
+    const planned = await planRuleChange(cluster, intent);
+    if (!planned.ok) return planned;
+
+    const fingerprint = randomUUID();
+    this.#plans.set(fingerprint, planned.value);
+    const [oldest = ''] = this.#plans.keys();
+    if (this.#plans.size > mostKeptPlans) this.#plans.delete(oldest);
+
+    const { alerts = [], unknown = null, unread = [], leaving = [], cutOff = [] } = planned.value;
+    const stages = planned.value.stages({ shown: alerts.map(firingKey), alerts: 'end' });
+    const commands = stages
+      .flatMap((stage) => stage.commands)
+      .map(({ words, ...command }) => ({ ...command, line: lineOf(command.member, words) }));
+    return ok({ fingerprint, commands, alerts, unknown, unread, leaving, cutOff });
+  }
+
+  /** Null if there is no such plan, or if it has been run already. */
+  async run(cluster: RuleCluster, fingerprint: string, choice: RuleChoice): Promise<RuleOutcome | null> {
+    const change = this.#plans.get(fingerprint);
+    if (change === undefined) return null;
+    this.#plans.delete(fingerprint);
+
+    const running = this.#runRecorded(cluster, change, choice);
+    this.#running.add(running);
+    return running.finally(() => this.#running.delete(running));
+  }
+
+  async unfinished(): Promise<readonly UnfinishedChange[]> {
+    await Promise.allSettled(this.#running);
+    return this.#record.list();
+  }
+
+  /** What is left stays on record until the page has shown it, because the page may be gone by now. */
+  async #runRecorded(cluster: RuleCluster, change: RuleChange, choice: RuleChoice): Promise<RuleOutcome> {
+    const { title, retry } = change;
+    const storable = plainIntent.safeParse(retry).data ?? null;
+    const note = (left: readonly string[]) => this.#record.note({ id: retry.id, title, left, retry: storable });
+
+    const outcome = await runRuleChange(change, choice, cluster, note);
+    await (outcome.left.length === 0 ? this.#record.forget(retry.id) : note(outcome.left));
+    return outcome;
+  }
+}
+
+function planRuleChange(cluster: RuleCluster, intent: RuleIntent): Promise<Result<RuleChange, RuleFailure>> {
+  switch (intent.kind) {
+    case 'save':
+      return planSave(cluster, intent);
+    case 'rename':
+      return planRename(cluster, intent);
+    case 'delete':
+      return planDelete(cluster, intent);
+    case 'restore':
+      return planRestore(cluster, intent);
+    case 'delete-template':
+      return planTemplateDeletion(cluster, intent);
+    case 'retire':
+      return planRetirement(cluster, intent);
+    case 'enable':
+      return planEnable(intent);
+    case 'disable':
+      return planDisable(cluster, intent);
+    case 'reload':
+      return planReload(cluster, intent);
+  }
+}

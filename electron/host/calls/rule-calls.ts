@@ -1,0 +1,73 @@
+/**
+ * Changes rules for the page, in a lab or on a connection. Each request takes the way of `api.read` and `api.change`, so
+ * it is confirmed, logged and shown like any other.
+ */
+import { ApiClient, type Transport } from '../../../member/api/client.ts';
+import { err, ok } from '../../../member/base/result.ts';
+import { kapacitorCommand } from '../../contract/kapacitor-command.ts';
+import { areOriginals } from '../../contract/originals.ts';
+import { inSequence } from '../../contract/shell-word.ts';
+import type { HostState } from '../../contract/state.ts';
+import { RuleChanges, type UnfinishedRecord } from '../../deploy/rules/rule-changes.ts';
+import type { RuleCluster } from '../../deploy/rules/rule-run.ts';
+import { HostFailure } from '../host-failure.ts';
+import type { CallGroup } from './call-group.ts';
+
+interface RuleCallsOptions {
+  readonly state: () => HostState;
+  readonly api: CallGroup<'api'>;
+  readonly record: UnfinishedRecord;
+}
+
+export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'rule'> {
+  const changes = new RuleChanges(record);
+  const memberNamed = (name: string) => state().members.find((member) => member.name === name);
+
+  const lineOf = (member: string, commands: readonly (readonly string[])[]): string =>
+    inSequence(commands.map((words) => kapacitorCommand(memberNamed(member), ...words)));
+
+  const transportTo =
+    (member: string, confirmed: string | undefined): Transport =>
+    async (request, { commands = [] }) => {
+      try {
+        if (request.method === 'GET') return ok(await api['api.read']({ member, path: request.path }));
+
+        const { method, path, json } = request;
+        const body = json === undefined ? null : JSON.stringify(json);
+        return ok(
+          await api['api.change']({ member, method, path, body, command: lineOf(member, commands), confirmed }),
+        );
+      } catch (error) {
+        if (error instanceof HostFailure) return err(error.message);
+        throw error;
+      }
+    };
+
+  const clusterFor = (confirmed?: string): RuleCluster => ({
+    answering: () => state().members.flatMap(({ name, process }) => (process === 'running' ? name : [])),
+    api: (member) => new ApiClient(member, transportTo(member, confirmed)),
+    isOriginal(member) {
+      const host = state();
+      if (host.connection === null) return !host.lab.plan.isBundled;
+      return areOriginals(host) || memberNamed(member)?.survey?.isOriginal === true;
+    },
+    clock: { now: () => Date.now(), wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms)) },
+  });
+
+  return {
+    async 'rule.plan'(intent) {
+      const plan = await changes.plan(clusterFor(), intent, lineOf);
+      if (plan.ok) return plan.value;
+
+      // The page names the member, which it finds in the details.
+      throw new HostFailure('unreachable', plan.error.message, plan.error.member);
+    },
+    async 'rule.run'({ fingerprint, choice, confirmed }) {
+      const outcome = await changes.run(clusterFor(confirmed), fingerprint, choice);
+      if (outcome === null) throw new HostFailure('not-found', 'this change is no longer planned, so begin it again');
+      return outcome;
+    },
+    'rule.unfinished': () => changes.unfinished(),
+    'rule.dismiss': ({ id }) => record.forget(id).then(() => null),
+  };
+}
