@@ -74,15 +74,12 @@ test('a rule is made, narrowed, renamed, sent elsewhere and deleted, and only ch
   await page.getByLabel('Webhook address').selectOption('New address');
   await page.getByLabel('Address', { exact: true }).fill(`${address}/b`);
   await tasks.save.click();
-  await answer(page, 'End it', 'Save');
+  await expectSent('/b pay:/pay is CRITICAL');
   await expect(tasks.discard).toBeHidden();
   await expect(tasks.save).toBeEnabled();
-  await write(900);
-  await expectSent('/a pay:/pay is OK', '/b pay:/pay is CRITICAL');
 
   await page.getByLabel('Webhook address').selectOption('The default address');
   await tasks.save.click();
-  await answer(page, 'Keep it open', 'Save');
   await expectSent('/a pay:/pay is CRITICAL');
   await expect(tasks.save).toBeEnabled();
 

@@ -7,6 +7,7 @@ import { HomeScreen } from '../features/home/home-screen.tsx';
 import { StartingScreen } from '../features/home/starting-screen.tsx';
 import { Manual } from '../features/manual/manual.tsx';
 import { OpenQuestion } from '../features/tasks/life/questions.tsx';
+import { UnfinishedChanges } from '../features/tasks/life/unfinished-changes.tsx';
 import { followAppearance } from '../shared/app/appearance.ts';
 import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import {
@@ -147,6 +148,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       <Manual />
       <RemoveDialog />
       <StopDialog />
+      {isLabOpen && <UnfinishedChanges />}
       <OpenQuestion />
       <ConfirmDialog />
     </div>

@@ -170,6 +170,13 @@ export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'
   const templates = new Map<string, ListedTemplate & { modified?: string }>([[hostThreshold.id, hostThreshold]]);
   const changeTemplate = ({ id = '', ...part }: Partial<ListedTemplate>): void =>
     void templates.set(id, { ...hostThreshold, ...templates.get(id), ...part, id, modified: nextModified() });
+  const changeTask = (request: FakeRequest) => {
+    const task = { ...known(of(request), request), ...(request.json as Partial<ListedTask>) };
+    const next = { ...task, executing: task.status === 'enabled', modified: nextModified() };
+    if (task.id !== idOf(request)) of(request).delete(idOf(request));
+    of(request).set(task.id, next);
+    return detail(next);
+  };
   return {
     'GET /tasks': (request) => ({
       tasks: Array.from(of(request).values(), (task) =>
@@ -189,12 +196,9 @@ export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'
       of(request).set(task.id, task);
       return detail(task);
     },
-    'PATCH /tasks/*': (request) => {
-      const task = { ...known(of(request), request), ...(request.json as Partial<ListedTask>) };
-      const next = { ...task, executing: task.status === 'enabled', modified: nextModified() };
-      of(request).set(task.id, next);
-      return detail(next);
-    },
+    'PATCH /tasks/*': changeTask,
+    'GET /cluster/tasks/*': (request) => detail(known(of(request), request)),
+    'PUT /cluster/tasks/*': changeTask,
     'DELETE /tasks/*': (request) => void of(request).delete(idOf(request)),
   };
 }

@@ -75,9 +75,13 @@ test('Reload, and Undo after Disable, leave the task disabled where it was disab
   await act(lab, 'cpu_high', 'Disable');
   click('Undo');
   await lab.pass(200);
-  expect(commands(lab).filter((line) => line.includes(' enable '))).toEqual(
-    [19_092, 19_095, 19_092, 19_095].map((port) => `kapacitor -url http://127.0.0.1:${port} enable cpu_high`),
-  );
+  const starts = commands(lab).filter((line) => / enable | -replace$/.test(line));
+  expect(starts.map((line) => line.replace(/^kapacitor -url \S+:(\d+) (\w+).*/, '$1 $2'))).toEqual([
+    '19092 define',
+    '19095 define',
+    '19092 enable',
+    '19095 enable',
+  ]);
 });
 
 test('production asks once for all commands of a reload, and asks again for the next reload', async () => {
@@ -88,12 +92,12 @@ test('production asks once for all commands of a reload, and asks again for the 
   fireEvent.change(screen.getByLabelText('Type prod-eu to continue'), { target: { value: 'prod-eu' } });
   click('Change 3 members');
   await lab.pass(200);
-  expect(sent()).toBe(6);
+  expect(sent()).toBe(3);
   await act(lab, 'cpu_high', 'Reload');
   click('Cancel');
   await lab.pass(200);
-  expect(sent()).toBe(6);
-  expect(screen.queryByText(/Could not reload/)).toBeNull();
+  expect(sent()).toBe(3);
+  expect(screen.queryByText(/is not finished/)).toBeNull();
 });
 
 test('says so if the only member does not accept a script', async () => {
@@ -264,7 +268,7 @@ test('shows a shared task once, writes it to one member, and gives the reason fo
       .map((line) => line.replace(/^kapacitor -url \S+:(\d+) (\w+).*/, '$1 $2'));
   };
   await open(lab, 'cpu_high');
-  expect(await sentBy(() => click('Save on all'))).toEqual(['19092 define', '19092 disable', '19092 enable']);
+  expect(await sentBy(() => click('Save on all'))).toEqual(['19092 define']);
   screen.getByText('cpu_high is saved on all members.');
   expect(await sentBy(() => act(lab, 'cpu_high', 'Disable'))).toEqual(['19092 disable']);
   expect(await sentBy(() => click('Undo'))).toEqual(['19092 enable']);

@@ -10,7 +10,7 @@ import { connectTo, openNewHandler, openTask, session } from '../app/session.ts'
 import { useActions } from '../app/use-actions.tsx';
 import { openNewTask } from '../rules/new-task.ts';
 import { useRuleNames } from '../tasks/rule-names.tsx';
-import { useTaskChanges } from '../tasks/task-changes.ts';
+import { nothingChosen, useRuleChanges } from '../tasks/task-changes.ts';
 import { useTaskSharing } from '../tasks/task-sharing.ts';
 
 interface Offer {
@@ -19,16 +19,23 @@ interface Offer {
 }
 
 function useOffer(remedy: Remedy | null | undefined): Offer | null {
-  const [actions, changes] = [useActions(), useTaskChanges()];
+  const [actions, changes] = [useActions(), useRuleChanges()];
   const [canChange, isPast] = [useCanChange(), useIsPast()];
   const named = useRuleNames(remedy?.cause === 'task' && isFromChronograf(remedy.task.id));
   const sharing = useTaskSharing(remedy?.cause === 'task' && canChange && !isPast);
   const enable = async ({ id, disabledOn }: LabTask): Promise<void> => {
-    for (const member of sharing.writersOf({ id }, disabledOn)) {
-      const done = await changes.setStatus(member, id, 'enabled');
-      if (!done.ok)
-        showNote({ title: `Could not enable ${named(id)} on ${member}.`, original: done.error.message, tone: 'bad' });
-    }
+    const members = sharing.writersOf({ id }, disabledOn);
+    const plan = await changes.plan({ kind: 'enable', id, members, isShared: sharing.isSavedOnce({ id }) });
+    const run = plan.ok ? await changes.confirm(plan.value, nothingChosen) : () => Promise.resolve(plan);
+    const outcome = await run?.();
+    if (outcome === undefined) return;
+
+    for (const { member, message } of outcome.ok ? outcome.value.failures : [outcome.error])
+      showNote({
+        title: `Could not enable ${named(id)}${member ? ` on ${member}` : ''}.`,
+        original: message,
+        tone: 'bad',
+      });
   };
   const leading = (label: string, open: () => void): Offer => ({
     label,

@@ -30,19 +30,4 @@ export type Dbrp = TaskBody['dbrps'][number];
 /** Durations are in nanoseconds. A variable of type `star` has no value. */
 export type ScriptVar = NonNullable<TaskBody['vars']>[string];
 
-/** What the app saves as a task or a template. */
-export interface TaskContent {
-  readonly id: string;
-  /**
-   * True for a template. The other fields, apart from `id` and `script`, are then ignored. Changing a template also
-   * changes its tasks.
-   */
-  readonly isTemplate?: boolean;
-  /** Ignored for a task with a template. */
-  readonly script: string;
-  /** Empty for a task with its own script. */
-  readonly templateId: string;
-  /** Empty if the script has `dbrp` statements. */
-  readonly dbrps: readonly Dbrp[];
-  readonly vars: ListedTask['vars'];
-}
+export type { TaskContent } from '../../../electron/contract/rule-change.ts';

@@ -5,25 +5,33 @@
  */
 import { Check, CircleX, Play, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { defineWords } from '../../../electron/contract/kapacitor-command.ts';
+import {
+  definedAndEnabled,
+  type IntentOf,
+  type RuleChoice,
+  type RuleOutcome,
+  type RulePlan,
+  type TaskContent,
+} from '../../../electron/contract/rule-change.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { capital, duration, inWords, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { wallNow } from '../../ui/clock.ts';
 import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
-import { isCancelled, useMemberApi } from '../api/member-api.ts';
+import { useMemberApi } from '../api/member-api.ts';
 import { plainFailure } from '../api/plain-failure.ts';
-import type { ListedTask, TaskContent } from '../api/tasks.ts';
+import type { ListedTask } from '../api/tasks.ts';
 import { useHost, useIsLab, useMemberNames } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
 import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
-import { definedAndEnabled, defineWords, useTaskChanges } from './task-changes.ts';
-import { useTaskSharing } from './task-sharing.ts';
+import { failureSentence, nothingChosen, showNotes, useRuleChanges } from './task-changes.ts';
+import { useTaskSharing, type TaskSharing } from './task-sharing.ts';
 
 export interface Order {
   readonly content: TaskContent;
@@ -31,10 +39,16 @@ export interface Order {
   readonly status: ListedTask['status'];
   /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
   readonly base?: string | undefined;
-  /** Runs before the first attempt. If it returns false, nothing is sent. */
+  /** What changes beside the task. */
+  readonly rule?: Pick<IntentOf<'save'>, 'affected' | 'oldHandler' | 'newHandler'>;
+  /** The members that have the task now. While one of them keeps the old version, its alerts and its handler stay. */
+  readonly holders?: readonly string[];
+  /** Asks what the plan gives reason to ask. If it returns null, nothing is sent. */
+  readonly ask?: (plan: RulePlan) => Promise<RuleChoice | null>;
+  /** Runs before the first attempt, once the user has confirmed it. If it returns false, nothing is sent. */
   readonly prepare?: () => Promise<boolean>;
   /** Runs once all the chosen members have the task, even if that takes several attempts. */
-  readonly finish?: (members: readonly string[]) => Promise<void>;
+  readonly finish?: (outcome: RuleOutcome) => Promise<void>;
   /** Called after each attempt. `members` lists those that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
 }
@@ -47,10 +61,17 @@ interface Outcome {
 
 type Outcomes = ReadonlyMap<string, Outcome>;
 
-interface Shown {
+/** How far the earlier attempts have got. */
+interface Progress {
+  readonly outcomes: Outcomes;
+  readonly last: RuleOutcome | null;
+}
+
+const notBegun: Progress = { outcomes: new Map(), last: null };
+
+interface Shown extends Progress {
   readonly order: Order;
   readonly chosen: ReadonlySet<string>;
-  readonly outcomes: Outcomes;
 }
 
 export interface Define {
@@ -65,11 +86,13 @@ export interface Define {
 }
 
 export function useDefine(): Define {
-  const [changes, sharing, all] = [useTaskChanges(), useTaskSharing(), useMemberNames()];
+  const sharing = useTaskSharing();
+  const attempt = useAttempt(sharing);
+  const all = useMemberNames();
   const [shown, setShown] = useState<Shown | null>(null);
   const api = useMemberApi();
   const [question, setQuestion] = useState<ReactElement | null>(null);
-  const run = async (order: Order, members: readonly string[], before: Outcomes = new Map()): Promise<void> => {
+  const run = async (order: Order, members: readonly string[], before = notBegun): Promise<void> => {
     const { content, base } = order;
     const others = base === undefined ? new Map() : await otherScripts(api, content, members, [base, content.script]);
     if (base === undefined || others.size === 0) return send(order, members, before);
@@ -79,51 +102,39 @@ export function useDefine(): Define {
       <OverwriteDialog id={content.id} base={base} others={others} onOverwrite={overwrite} onClose={close} />,
     );
   };
-  const send = async (order: Order, members: readonly string[], before: Outcomes): Promise<void> => {
-    const { content, status, onDefined } = order;
-    if (before.size === 0 && (await order.prepare?.()) === false) return setShown(null);
-    if (sharing.isSavedOnce(content)) return sendOnce(order, members);
-    const from = wallNow();
-    const results = await Promise.all(
-      members.map(async (member) => {
-        const answer = await changes.define(member, content, status);
-        return { member, answer, ms: wallNow() - from };
-      }),
-    );
-    if (results.some(({ answer }) => isCancelled(answer))) return;
-    const answers = results.map(({ member, answer, ms }): readonly [string, Outcome] => [
+  const send = async (order: Order, members: readonly string[], before: Progress): Promise<void> => {
+    const { content, onDefined } = order;
+    const last = await attempt(order, members, before);
+    if (last === null) return before.last === null ? setShown(null) : undefined;
+
+    const isShared = sharing.isSavedOnce(content);
+    const answers = last.members.map(({ member, isOk, text, ms }): readonly [string, Outcome] => [
       member,
-      { isOk: answer.ok, text: answer.ok ? answer.value : plainFailure(answer.error.message), ms },
+      { isOk, text: isOk ? text : plainFailure(text), ms },
     ]);
-    const outcomes = new Map([...before, ...answers]);
+    const outcomes = new Map([...before.outcomes, ...answers]);
     const defined = answers.filter(([, { isOk }]) => isOk).map(([member]) => member);
-    if (defined.length > 0) onDefined?.(defined);
     const failed = [...outcomes].filter(([, { isOk }]) => !isOk).map(([member]) => member);
-    if (failed.length > 0) return setShown({ order, chosen: new Set(failed), outcomes });
-    setShown(null);
-    const place = outcomes.size === 1 ? (members[0] ?? '') : `${inWords(outcomes.size)} members`;
-    const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
-    showSaved(content.id, isEnabled, place);
-    await order.finish?.([...outcomes.keys()]);
-  };
-  const sendOnce = async (order: Order, members: readonly string[]): Promise<void> => {
-    const { content, status, onDefined } = order;
-    const [writer = ''] = sharing.writersOf(content, members.length > 0 ? members : all);
-    const answer = await changes.define(writer, content, status);
-    setShown(null);
-    if (answer.ok) {
-      onDefined?.(all);
-      showSaved(content.id, answer.value === definedAndEnabled, sharing.placeOf(writer));
-      await order.finish?.(all);
-    } else if (!isCancelled(answer)) {
-      const title = `${writer} did not save ${content.id}.`;
-      showNote({ title, original: plainFailure(answer.error.message), icon: CircleX, tone: 'bad', durationMs: 20_000 });
-    }
+
+    if (defined.length > 0) onDefined?.(isShared ? all : defined);
+    const remark = showNotes(last.notes);
+    setShown(failed.length > 0 && !isShared ? { order, chosen: new Set(failed), outcomes, last } : null);
+
+    const [writer = '', { text = '' } = {}] = answers[0] ?? [];
+    if (answers.length === 0)
+      showUnsaved(`${content.id} was not saved.`, last.failures.map(failureSentence).join('\n'));
+    else if (isShared && failed.length > 0) showUnsaved(`${writer} did not save ${content.id}.`, text);
+    if (answers.length === 0 || failed.length > 0) return;
+
+    const place = outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`;
+    const isEnabled = [...outcomes.values()].every((outcome) => outcome.text === definedAndEnabled);
+    showSaved(content.id, isEnabled, isShared ? sharing.placeOf(writer) : place, remark);
+    await order.finish?.(last);
   };
   return {
     run,
     isSavedOnce: sharing.isSavedOnce,
-    choose: (order, members) => setShown({ order, chosen: new Set(members), outcomes: new Map() }),
+    choose: (order, members) => setShown({ order, chosen: new Set(members), ...notBegun }),
     dialog:
       question ??
       (shown && (
@@ -131,15 +142,51 @@ export function useDefine(): Define {
           shown={shown}
           sharers={sharing.sharers}
           onChoose={(chosen) => setShown({ ...shown, chosen })}
-          onRun={(members) => run(shown.order, members, shown.outcomes)}
+          onRun={(members) => run(shown.order, members, shown)}
           onClose={() => setShown(null)}
         />
       )),
   };
 }
 
-function showSaved(id: string, isEnabled: boolean, place: string): void {
-  showNote({ title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`, icon: Check, durationMs: 4_000 });
+/** Returns a function that plans a save, asks its questions and runs it. That returns null if nothing was sent. */
+function useAttempt(sharing: TaskSharing) {
+  const changes = useRuleChanges();
+  const all = useMemberNames();
+
+  return async (order: Order, chosen: readonly string[], { outcomes, last }: Progress): Promise<RuleOutcome | null> => {
+    const { content, status, rule, holders = [] } = order;
+    const isShared = sharing.isSavedOnce(content);
+    const members = isShared ? sharing.writersOf(content, chosen.length > 0 ? chosen : all) : chosen;
+    const keepsOld = (member: string): boolean =>
+      !isShared && !members.includes(member) && outcomes.get(member)?.isOk !== true;
+
+    const first = { kind: 'save', id: content.id, content, status, ...rule } as const;
+    const intent = { ...(last?.retry ?? first), members, isShared, staying: holders.filter(keepsOld) };
+    const plan = await changes.plan(intent);
+    if (!plan.ok) return showUnsaved(`${content.id} was not saved.`, failureSentence(plan.error));
+
+    const choice = order.ask === undefined ? nothingChosen : await order.ask(plan.value);
+    const run = choice && (await changes.confirm(plan.value, choice, { saves: content }));
+    if (run === null || (last === null && (await order.prepare?.()) === false)) return null;
+
+    const outcome = await run();
+    return outcome.ok ? outcome.value : showUnsaved(`${content.id} was not saved.`, outcome.error.message);
+  };
+}
+
+function showUnsaved(title: string, original: string): null {
+  showNote({ title, original, icon: CircleX, tone: 'bad', durationMs: 20_000 });
+  return null;
+}
+
+function showSaved(id: string, isEnabled: boolean, place: string, text: string | undefined): void {
+  showNote({
+    title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,
+    text,
+    icon: Check,
+    durationMs: text === undefined ? 4_000 : 10_000,
+  });
 }
 
 interface DefineDialogProps {
@@ -152,7 +199,9 @@ interface DefineDialogProps {
 }
 
 function DefineDialog({ shown, sharers, onChoose, onRun, onClose }: DefineDialogProps): ReactElement {
-  const { order, chosen, outcomes } = shown;
+  const { order, chosen, outcomes, last } = shown;
+  // The rows say enough about the task itself.
+  const rest = last?.left.filter((text) => !text.startsWith(`${order.content.id} may not be`)) ?? [];
   const members = useHost((host) => host.members);
   const actions = useActions();
   const canStart = useIsLab();
@@ -211,6 +260,7 @@ function DefineDialog({ shown, sharers, onChoose, onRun, onClose }: DefineDialog
             />
           ))}
         </div>
+        {rest.length > 0 && <p className="mb-3 text-ink-2">{rest.join(' ')}</p>}
         {first !== undefined && <CopyCommand line={kapacitorCommand(first, ...defineWords(order.content))} />}
       </div>
     </Dialog>

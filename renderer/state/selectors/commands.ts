@@ -1,28 +1,17 @@
 /** The equivalent command line for each button. The Commands tab shows it, and menus and the palette copy it. */
+import { kapacitorCommand, withoutSecret } from '../../../electron/contract/kapacitor-command.ts';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../../electron/contract/state.ts';
 import { basePath } from '../../../member/api/paths.ts';
 import type { ChangeRequest } from '../../../member/api/routes/route.ts';
+
+export { kapacitorCommand, withoutSecret };
 
 export const healAllCommand = 'kapacitor-lab fault heal';
 
 export function removeCommand(member: LabMember, through: LabMember | undefined): string {
   const url = through === undefined ? [] : ['-url', withoutSecret(through.api)];
   return commandLine('kapacitorctl', 'member', 'remove', member.id ?? member.name, ...url);
-}
-
-/**
- * Removes the lab's secret (`//user:secret@`) from an address that is displayed. The copy button beside an address
- * still copies it with the secret.
- */
-export function withoutSecret(address: string): string {
-  return address.replace(/\/\/[^/]*@/, '//');
-}
-
-/** A `kapacitor` command for one member, for example `kapacitor -url http://127.0.0.1:9092 enable cpu_high`. */
-export function kapacitorCommand(member: Pick<LabMember, 'api'> | undefined, ...words: readonly string[]): string {
-  const url = member === undefined ? [] : ['-url', withoutSecret(member.api)];
-  return commandLine('kapacitor', ...url, ...words);
 }
 
 /** The URL of a request to one member, without its login. */

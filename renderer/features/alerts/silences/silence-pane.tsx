@@ -5,7 +5,7 @@ import type { Firing } from '../../../../member/api/firing-account.ts';
 import { createSilence, endSilence } from '../../../../member/api/routes/alerts.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
-import { commandWords } from '../../../shared/alerts/silence-command.ts';
+import { commandWords } from '../../../../electron/contract/silence-command.ts';
 import { isCancelled, useMemberApi, type ApiChange } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../../shared/app/keys.ts';

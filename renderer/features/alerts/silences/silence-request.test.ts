@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { matchFor } from './silence-draft.ts';
-import { commandWords } from '../../../shared/alerts/silence-command.ts';
+import { commandWords } from '../../../../electron/contract/silence-command.ts';
 import { formOf, requestOf } from './silence-request.ts';
 
 const empty = formOf({}, 'Europe/Berlin');

@@ -2,6 +2,7 @@
  * A rule's destination is a handler on its topic that matches only this rule, so choosing one changes no other rule.
  * This module has no side effects.
  */
+import { handlerIdOf, handlerPrefix, isFormerHandler, matchFor } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { Destination } from '../../../shared/rules/new-task.ts';
 
@@ -54,42 +55,6 @@ export const destinationFields: Readonly<Record<string, readonly DestinationFiel
   post: [{ of: 'handler', key: 'url', label: 'Address', placeholder: 'https://…', isWide: true }],
 };
 
-const prefix = 'rule-';
-const matchFor = (task: string): string => `taskName() == '${task}'`;
-export const handlerIdOf = (task: string): string => prefix + task;
-
-const recoveriesMatch = (task: string): string => `${matchFor(task)} AND level() == OK`;
-
-/** Whether this is an earlier destination of the rule, which was kept for the OKs of its open alerts. */
-export function isFormerHandler({ id, match }: HandlerSpec, task: string): boolean {
-  return id.startsWith(`${handlerIdOf(task)}.old`) && match === recoveriesMatch(task);
-}
-
-export function asFormerHandler(handler: HandlerSpec, task: string, taken: readonly string[]): HandlerSpec {
-  return { ...handler, id: freeName(`${handlerIdOf(task)}.old`, taken), match: recoveriesMatch(task) };
-}
-
-export function renamedHandler(handler: HandlerSpec, from: string, to: string): HandlerSpec {
-  const match = handler.match.replace(/taskName\(\)\s*==\s*'([^']*)'/g, (whole, task) =>
-    task === from ? matchFor(to) : whole,
-  );
-  return { ...handler, id: handlerIdOf(to), match };
-}
-
-export function freeName(wanted: string, taken: readonly string[]): string {
-  let name = wanted;
-  for (let number = 2; taken.includes(name); number++) name = `${wanted}-${number}`;
-  return name;
-}
-
-export function isSameReceiver(a: HandlerSpec | null | undefined, b: HandlerSpec | null | undefined): boolean {
-  const describe = (handler: typeof a): string => {
-    const options = Object.entries(handler?.options ?? {}).toSorted(([x], [y]) => x.localeCompare(y));
-    return JSON.stringify([handler?.kind, options]);
-  };
-  return describe(a) === describe(b);
-}
-
 export function topicProblem(topic: string): string | null {
   return /^[-:._\p{L}0-9]*$/u.test(topic) ? null : 'Use only letters, digits, hyphens, dots, colons and underscores.';
 }
@@ -105,7 +70,7 @@ const inboxUrl = (port: number, topic: string): string => `http://127.0.0.1:${po
 /** The handlers that may get this task's alerts too. The destinations of other rules don't. */
 export function otherHandlers(handlers: readonly HandlerSpec[], task: string): readonly HandlerSpec[] {
   return handlers.filter((handler) => {
-    const owner = handler.id.slice(prefix.length);
+    const owner = handler.id.slice(handlerPrefix.length);
     const isOfRule = handler.match === matchFor(owner) || isFormerHandler(handler, owner.replace(/\.old(-\d+)?$/, ''));
     return handler.id !== handlerIdOf(task) && !isOfRule;
   });

@@ -340,7 +340,7 @@ test('a typed address counts as unsaved, and belongs to its own draft', async ()
   await lab.pass(300);
   enter('Critical at', '5');
   await press('Save');
-  expect(new Set(changes(lab).slice(before))).toEqual(new Set(['PATCH /tasks/idle']));
+  expect(new Set(changes(lab).slice(before))).toEqual(new Set(['PUT /cluster/tasks/idle']));
   act(() => discardNewTask());
   expect(unsaved).toBe(0);
 });
@@ -388,6 +388,7 @@ test('masks the key in a saved address, and moves the handler with the rule to a
   click('Message and more');
   enter('Topic', 'night');
   await save();
+  await lab.pass(600);
   const sent = lab.host.asked.filter(({ input }) => input?.method && input.path.startsWith('/alerts'));
   expect(sent.map(({ input }) => [input.method, input.path, JSON.parse(input.body)?.options.url])).toEqual([
     ['POST', '/alerts/topics/cpu-alerts/handlers', 'http://localhost:9/in?token=t0p5ecret'],

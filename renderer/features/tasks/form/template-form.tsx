@@ -11,7 +11,7 @@ import { useHost } from '../../../shared/app/lab-context.tsx';
 import { openTask, templateKey } from '../../../shared/app/session.ts';
 import { changeNewTask, type NewTask } from '../../../shared/rules/new-task.ts';
 import { exampleOf, type TemplateRow } from './template-vars.ts';
-import { defineWords } from '../../../shared/tasks/task-changes.ts';
+import { defineWords } from '../../../../electron/contract/kapacitor-command.ts';
 import { Sentence } from '../../../shared/text/sentence.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import type { StoryPart } from '../../../state/selectors/story-parts.ts';

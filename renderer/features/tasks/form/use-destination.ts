@@ -1,5 +1,6 @@
 /** A rule's destination: what the members have, and what the user has entered. */
 import { useMemo } from 'react';
+import { handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
 import { textOf } from '../../../../member/handlers/json-parts.ts';
@@ -20,9 +21,7 @@ import {
   destinationFields,
   destinationOf,
   handlerFor,
-  handlerIdOf,
   isLocal,
-  isSameReceiver,
   otherHandlers,
   topicProblem,
   type DestinationField,

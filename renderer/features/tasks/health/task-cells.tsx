@@ -11,7 +11,7 @@ import { ruleOf } from '../../../shared/rules/rule-script.ts';
 import { shortCondition } from '../../../shared/rules/rule-words.ts';
 import { freshRule } from '../../../shared/rules/rule.ts';
 import { Cell } from '../../../shared/screen/row-grid.tsx';
-import { hasVars } from '../../../shared/tasks/task-changes.ts';
+import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import { capital, coarseAge, counted, figure, listed } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';

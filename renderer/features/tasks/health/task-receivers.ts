@@ -8,7 +8,7 @@ import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes
 import { topicsIn, type Outline } from '../../../../member/health/routes/outline.ts';
 import { isSending, roleRank } from '../../../../member/health/routes/route.ts';
 import { kindTitle, receiverWords } from '../../../shared/alerts/receiver-words.ts';
-import { isFormerHandler } from '../form/destination.ts';
+import { isFormerHandler } from '../../../../electron/contract/rule-handler.ts';
 
 export interface TaskReceiver {
   readonly handler: HandlerSpec;

@@ -1,6 +1,7 @@
 /** The questions that a change to a rule asks. They outlast its page, and the palette asks them too. */
 import { Fragment, useState, type ReactElement } from 'react';
 import { create } from 'zustand';
+import type { RuleAlert, RuleChoice } from '../../../../electron/contract/rule-change.ts';
 import { firingKey } from '../../../../member/api/firing-account.ts';
 import { useIsLab } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
@@ -8,7 +9,6 @@ import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { VisibleRows } from '../../../ui/visible-rows.tsx';
-import type { RuleAlert, RuleAlerts } from './rule-alerts.ts';
 
 /** For each cluster, the questions in the order in which they were asked. */
 const useQuestions = create<Readonly<Record<string, readonly ReactElement[]>>>(() => ({}));
@@ -32,9 +32,12 @@ export function ask<T>(cluster: string, render: (answer: (value: T) => void) => 
 }
 
 /** What becomes of open alerts. It is `none` if there is none that the app could end. */
-export type AlertsChoice = 'end' | 'keep' | 'none';
+type AlertsChoice = RuleChoice['alerts'];
 
-export interface AlertsQuestion extends RuleAlerts {
+export interface AlertsQuestion {
+  readonly alerts: readonly RuleAlert[];
+  /** Why there may be more. */
+  readonly unknown: string | null;
   readonly title: string;
   readonly text: string;
   /** The main button. */
@@ -130,56 +133,88 @@ function AlertList({ label, alerts }: { readonly label: string; readonly alerts:
   );
 }
 
-export interface RetryQuestion {
+interface RetryQuestion {
   readonly title: string;
+  readonly failures: readonly string[];
   /** How things stand if the user stops here. */
-  readonly state: string;
-  /** The button that goes on in spite of the failure, such as `Delete anyway`. */
-  readonly skip?: string;
+  readonly left: readonly string[];
+  /** The button that goes on in spite of the failures, such as `Delete anyway`. */
+  readonly skip: string | undefined;
 }
 
-export type StepOutcome = 'done' | 'skipped' | 'stopped';
-
-/** Repeats a step until it has no failures, or the user gives up. */
-export async function withRetry(
-  cluster: string,
-  question: RetryQuestion,
-  step: () => Promise<readonly string[]>,
-): Promise<StepOutcome> {
-  for (;;) {
-    const failures = await step();
-    if (failures.length === 0) return 'done';
-
-    const choice = await ask<StepOutcome | 'retry'>(cluster, (answer) => (
-      <Dialog
-        role="alertdialog"
-        label={question.title}
-        isOpen
-        onClose={() => answer('stopped')}
-        foot={
-          <>
-            <Button look="ghost" className="ml-auto" onClick={() => answer('stopped')}>
-              Stop here
+export function askToRetry(cluster: string, { title, failures, left, skip }: RetryQuestion) {
+  return ask<'retry' | 'skip' | 'stop'>(cluster, (answer) => (
+    <Dialog
+      role="alertdialog"
+      label={title}
+      isOpen
+      width={560}
+      className="wrap-anywhere"
+      onClose={() => answer('stop')}
+      foot={
+        <>
+          <Button look="ghost" className="ml-auto" onClick={() => answer('stop')}>
+            Stop here
+          </Button>
+          {skip !== undefined && (
+            <Button look="danger" onClick={() => answer('skip')}>
+              {skip}
             </Button>
-            {question.skip !== undefined && (
-              <Button look="danger" onClick={() => answer('skipped')}>
-                {question.skip}
-              </Button>
-            )}
-            <Button look="primary" onClick={() => answer('retry')}>
-              Retry
+          )}
+          <Button look="primary" onClick={() => answer('retry')}>
+            Retry
+          </Button>
+        </>
+      }
+    >
+      <Sentences first={failures} rest={left} />
+    </Dialog>
+  ));
+}
+
+interface FinishQuestion {
+  readonly title: string;
+  readonly left: readonly string[];
+  /** False if the app has not kept enough to repeat the change, as with a script. */
+  readonly canFinish: boolean;
+}
+
+/** Returns whether the user wants the change finished. */
+export function askToFinish(cluster: string, { title, left, canFinish }: FinishQuestion): Promise<boolean> {
+  const advice = canFinish ? 'You can finish it now.' : 'Open the rule to check it, and save it again if needed.';
+  return ask(cluster, (answer) => (
+    <Dialog
+      role="alertdialog"
+      label={title}
+      isOpen
+      width={560}
+      className="wrap-anywhere"
+      onClose={() => answer(false)}
+      foot={
+        <span className="ml-auto flex gap-2">
+          <Button look={canFinish ? 'ghost' : 'primary'} onClick={() => answer(false)}>
+            {canFinish ? 'Leave it' : 'Close'}
+          </Button>
+          {canFinish && (
+            <Button look="primary" onClick={() => answer(true)}>
+              Finish
             </Button>
-          </>
-        }
-      >
-        <div className="grid min-h-0 gap-2 overflow-y-auto px-[22px] pb-4 wrap-anywhere">
-          {Array.from(new Set(failures), (failure) => (
-            <p key={failure}>{failure}</p>
-          ))}
-          <p className="text-ink-2">{question.state}</p>
-        </div>
-      </Dialog>
-    ));
-    if (choice !== 'retry') return choice;
-  }
+          )}
+        </span>
+      }
+    >
+      <Sentences first={left} rest={[advice]} />
+    </Dialog>
+  ));
+}
+
+function Sentences({ first, rest }: Readonly<Record<'first' | 'rest', readonly string[]>>): ReactElement {
+  return (
+    <div className="grid min-h-0 gap-2 overflow-y-auto px-[22px] pb-4">
+      {Array.from(new Set(first), (sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      <p className="text-ink-2">{rest.join(' ')}</p>
+    </div>
+  );
 }

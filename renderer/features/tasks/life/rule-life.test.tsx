@@ -1,12 +1,10 @@
 import { act, fireEvent, screen } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
-import { err, ok } from '../../../../member/base/result.ts';
+import { expect, test } from 'vitest';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { FakeApiError } from '../../../testing/fake-api.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import '../tasks-screen.tsx';
-import { writeDestination } from './edit-rule.ts';
 
 const topic = '/alerts/topics/cpu-alerts';
 const id = 'cpu_high:web-03';
@@ -55,7 +53,7 @@ async function firingRule(scene = 'topology', answers = {}) {
   act(readAgain);
   await lab.pass(200);
 
-  const press = async (text: string, ms = 400): Promise<void> => {
+  const press = async (text: string, ms = 700): Promise<void> => {
     fireEvent.click(screen.getAllByText(text).at(-1));
     await lab.pass(ms);
   };
@@ -86,16 +84,16 @@ test('production preselects no answer, and asks for its name once for all steps'
   expect(steps()).toEqual([]);
   fireEvent.change(screen.getByLabelText('Type prod-eu to continue'), { target: { value: 'prod-eu' } });
   await press('Change 3 members');
-  expect(steps()).toEqual(['PATCH tasks', 'DELETE events', 'DELETE tasks', 'DELETE handlers']);
+  expect(steps()).toEqual(['DELETE tasks', 'DELETE events', 'DELETE handlers']);
 });
 
-test('deletes nothing while the OK is undelivered, and Undo restores task and handler', async () => {
+test('keeps the handler while the OK is undelivered, and Undo restores task and handler', async () => {
   const { state, press, askToDelete, changes, steps } = await firingRule();
   state.backlogs = [backlog];
   await askToDelete();
-  await press('Delete', 16_000);
-  expect(question()).toContain('kapacitor-1 is still trying to send through rule-cpu_high: status 503.');
-  expect(steps()).toEqual(['PATCH tasks', 'DELETE events']);
+  await press('Delete', 31_000);
+  expect(question()).toContain('The handler rule-cpu_high is needed, because it is still trying to send: status 503.');
+  expect(steps()).toEqual(['DELETE tasks', 'DELETE events']);
 
   await press('Delete anyway');
   expect(state.handlers).toEqual([]);
@@ -105,11 +103,15 @@ test('deletes nothing while the OK is undelivered, and Undo restores task and ha
 });
 
 test('keeps the handler of a rule that has recovered, while its OK is undelivered', async () => {
-  const { state, press, askToDelete, steps } = await firingRule();
+  const { state, press, pass, askToDelete, steps } = await firingRule();
   Object.assign(state, { alerts: [], backlogs: [backlog] });
   await askToDelete();
-  await press('Delete');
+  await press('Delete', 1_000);
   expect(steps()).toEqual(['DELETE tasks']);
+
+  state.backlogs = [];
+  await pass(1_000);
+  expect(steps()).toEqual(['DELETE tasks', 'DELETE handlers']);
 });
 
 test('says that a rule’s own webhook address outlasts it', async () => {
@@ -176,7 +178,7 @@ test('a rename copies the silences that name the rule, before the new task can f
 
 test.each([
   ['has heard of it from another one meanwhile', true, 'cpu_high is now busy.'],
-  ['still lacks it', false, 'Could not save the rule’s handler'],
+  ['still lacks it', false, 'Renaming cpu_high to busy is not finished'],
 ])('if a member refuses the new handler, and %s, a rename says so', async (_name, hasArrived, text) => {
   const { state, press, rename } = await firingRule('topology', {
     'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
@@ -200,7 +202,7 @@ test('keeps the handler if an ended alert has been raised again', async () => {
   expect(state.alerts).toEqual([]);
 
   state.alerts = [alert];
-  await pass(400);
+  await pass(700);
   expect(screen.getByText('The handler rule-cpu_high stays, because an alert is still open.')).toBeTruthy();
 });
 
@@ -219,28 +221,27 @@ test.each([
   await press('Cancel');
 });
 
-test.each([
-  ['none is open', ok({ alerts: [] }), ['rule-cpu_high']],
-  ['one has opened since the question', ok({ alerts: [alert] }), ['rule-cpu_high.old', 'rule-cpu_high']],
-  ['they can’t be read', err({ code: 'unreachable', message: 'no' }), ['rule-cpu_high.old', 'rule-cpu_high']],
-])('a new destination keeps the old one only for alerts that may be open: %s', async (_name, firing, savedIds) => {
-  const change = vi.fn(() => Promise.resolve(ok(null)));
-  const read = (_member, { path }) => Promise.resolve(path.includes('firing') ? firing : ok({ handlers: [handler] }));
-  const model = { id: 'cpu_high', script: "stream|from()|alert().topic('cpu-alerts')" };
-  const oldHandler = { ...handler, topic: 'cpu-alerts' };
+test('says what an interrupted rename has left, and finishes it', async () => {
+  const retry = {
+    kind: 'rename',
+    id: 'cpu_high',
+    newName: 'busy',
+    members: ['kapacitor-1'],
+    isShared: true,
+    topics: [],
+  };
+  const left = ['cpu_high may not be renamed to busy.'];
+  const lab = await renderLab('topology', {}, undefined, [
+    { id: 'cpu_high', title: 'Renaming cpu_high to busy', left, retry: { ...retry, isRetry: true } },
+  ]);
+  lab.host.options.api['GET /alerts/firing'] = () => ({ alerts: [] });
+  await lab.pass(200);
+  expect(question()).toContain('Renaming cpu_high to busy was interrupted');
+  expect(question()).toContain(left[0]);
 
-  await writeDestination({
-    cluster: { api: { read, change }, answering: () => ['a'], address: () => undefined },
-    id: model.id,
-    row: { model },
-    versions: [{ before: model, after: model }],
-    oldHandler,
-    newHandler: { ...oldHandler, kind: 'teams' },
-    choice: 'none',
-    stranded: [],
-    redirected: [],
-  });
-
-  const saves = change.mock.calls.filter(([, { path }]) => path.includes('/handlers'));
-  expect(saves.map(([, { json }]) => json.id)).toEqual(savedIds);
+  fireEvent.click(screen.getByText('Finish'));
+  await lab.pass(700);
+  const changes = lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => input);
+  expect(changes).toMatchObject([{ method: 'PATCH', path: '/tasks/cpu_high', body: '{"id":"busy"}' }]);
+  expect(lab.unfinished.size).toBe(0);
 });

@@ -20,10 +20,9 @@ import type { TaskReceiver } from '../health/task-receivers.ts';
 import { lookOf, quietState, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
 import type { HealthRow } from '../health/use-health.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
-import { handlerNames } from '../life/delete-rule.ts';
+import { changeRule, handlerNames } from '../life/change-rule.ts';
 import { judgeEdit } from '../life/left-behind.ts';
 import { useRuleCluster } from '../life/rule-cluster.ts';
-import { deleteHandlers, deleteHandlerWords, onAllMembers } from '../life/rule-handlers.ts';
 
 interface StatusLineProps {
   readonly row: HealthRow;
@@ -75,7 +74,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
           )}
         </StatusLink>
       )}
-      {row.firing?.length === 0 && isQuiet && <FormerDestination handlers={sending.former} />}
+      {row.firing?.length === 0 && isQuiet && <FormerDestination id={row.id} handlers={sending.former} />}
       <EditWarning row={row} content={content} destination={destination} />
     </div>
   );
@@ -132,17 +131,25 @@ function useDeliveryText({ id, firing }: HealthRow): string | null {
 }
 
 /** Offered once the alerts have ended for which an earlier destination was kept. */
-function FormerDestination({ handlers }: { readonly handlers: readonly HandlerSpec[] }): ReactElement | null {
+function FormerDestination({
+  id,
+  handlers,
+}: {
+  readonly id: string;
+  readonly handlers: readonly HandlerSpec[];
+}): ReactElement | null {
   const cluster = useRuleCluster();
   if (!useCanChange() || handlers.length === 0) return null;
 
   const remove = async (): Promise<void> => {
-    const confirmed = await cluster.confirm(cluster.answering(), handlers.map(deleteHandlerWords), true);
-    if (confirmed !== null)
-      await deleteHandlers(
-        confirmed,
-        handlers.flatMap((handler) => onAllMembers(cluster, handler)),
-      );
+    const intent = {
+      kind: 'retire',
+      id,
+      members: [],
+      isShared: false,
+      topics: handlers.map(({ topic }) => topic),
+    } as const;
+    await changeRule(cluster, intent, { isDestructive: () => true });
   };
   return (
     <Button needs="change" title={`${handlerNames(handlers)} still gets this rule’s OKs.`} onClick={remove}>
@@ -151,14 +158,13 @@ function FormerDestination({ handlers }: { readonly handlers: readonly HandlerSp
   );
 }
 
-function EditWarning({ row: { model, firing }, content, destination }: StatusLineProps): ReactElement | null {
+function EditWarning({ row: { model, firing }, content }: StatusLineProps): ReactElement | null {
   const edited = useDeferredValue(content);
   const hasAlerts = firing !== null && firing.length > 0;
   const judge = useMemo(() => (hasAlerts ? judgeEdit(model, edited) : null), [hasAlerts, model, edited]);
   const reasons = useMemo(() => (firing ?? []).flatMap((alert) => judge?.(alert) ?? []), [firing, judge]);
 
-  const oldTopic = destination.changesHandler ? destination.saved?.topic : undefined;
-  const count = reasons.length || (firing ?? []).filter(({ topic }) => topic === oldTopic).length;
+  const count = reasons.length;
   if (count === 0) return null;
 
   const verb = reasons.every(({ isCertain }) => isCertain) ? 'leaves' : 'may leave';
@@ -172,7 +178,7 @@ function EditWarning({ row: { model, firing }, content, destination }: StatusLin
         <b className="font-semibold">
           Saving {verb} {count === 1 ? 'an alert' : counted(count, 'alert')} behind:
         </b>{' '}
-        {reasons[0]?.why ?? 'the destination changes'}.
+        {reasons[0]?.why}.
       </span>
     </p>
   );

@@ -7,7 +7,8 @@ import { missingIn, type Rule } from '../../../shared/rules/rule.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
 import { templateRows, textOf, varsToSend, type TemplateRow } from '../form/template-vars.ts';
 import { followedDbrps } from '../../../shared/tasks/script-sources.ts';
-import { hasOwnDbrps, hasVars } from '../../../shared/tasks/task-changes.ts';
+import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
+import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
 import { filledScript, shippedRows } from '../form/shipped-draft.ts';
 
 export interface EnteredTask {

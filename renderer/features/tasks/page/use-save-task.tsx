@@ -1,16 +1,16 @@
-/** A task's one Save. It asks its questions first, and then writes the service, the handler and the task. */
+/** A task's one Save. It asks its questions first, then writes the service, and has the host write the rule. */
 import { useEffect, useRef, useState, type ReactElement } from 'react';
+import type { RuleOutcome } from '../../../../electron/contract/rule-change.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useDefine, type Order } from '../../../shared/tasks/use-define.tsx';
-import { listed } from '../../../state/selectors/words.ts';
-import { showNote } from '../../../ui/toasts.tsx';
 import { receiverOf } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
-import { agreeOnEdit, settleEdit, writeDestination, type AgreedEdit, type RuleEdit } from '../life/edit-rule.ts';
+import { askAboutRest, changeRule, showOpened } from '../life/change-rule.ts';
+import { judgeRuleEdit, type RuleEdit } from '../life/edit-rule.ts';
 import { ask } from '../life/questions.tsx';
 import { useRuleCluster } from '../life/rule-cluster.ts';
 import type { TaskRow } from '../task-rows.ts';
@@ -55,30 +55,36 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
   const isSaving = useRef(false);
 
   const orderFor = (content: TaskContent, next?: () => Promise<void>): Order => {
-    let agreed: AgreedEdit | null = null;
+    const { rule, ...dialogue } = judgeRuleEdit(cluster, describeEdit(content, draft, destination, rows));
 
     const prepare = async (): Promise<boolean> => {
-      setError(null);
-      agreed = await agreeOnEdit(cluster, describeEdit(content, draft, destination, rows));
-      if (agreed === null) return false;
-
       const service = await saveService(cluster.name, content.id, destination, canOffer);
-      if (!service.ok) setError(service.error);
-      return service.ok && writeDestination(agreed);
+      setError(service.ok ? null : service.error);
+      return service.ok;
     };
 
-    const finish = async (defined: readonly string[]): Promise<void> => {
+    const finish = async (outcome: RuleOutcome): Promise<void> => {
       marks.onFinished();
-      // A member with the old script still needs the old handler, and would raise the alerts again.
-      const skipped = draft.holders.filter((member) => !defined.includes(member));
-      if (agreed !== null && skipped.length === 0) await settleEdit(agreed);
-      else if (agreed?.stranded.length)
-        showNote({ title: `The open alerts stay, because the old version still runs on ${listed(skipped)}.` });
+      showOpened(outcome.opened.filter(dialogue.isLeftBehind));
+
+      const rest = await askAboutRest(cluster, outcome);
+      if (rest !== null) await changeRule(cluster, rest, dialogue);
       await next?.();
     };
 
     const base = draft.start === null ? draft.text.base : undefined;
-    return { content, base, prepare, finish, status: draft.saved?.status ?? 'enabled', onDefined: marks.onDefined };
+    const status = draft.saved?.status ?? 'enabled';
+    return {
+      content,
+      status,
+      base,
+      rule,
+      holders: draft.holders,
+      ask: dialogue.ask,
+      prepare,
+      finish,
+      onDefined: marks.onDefined,
+    };
   };
 
   const run = async (order: Order): Promise<void> => {
@@ -138,10 +144,9 @@ function describeEdit(
   const { changesHandler, saved, handler } = destination;
   return {
     id: content.id,
-    row: content.isTemplate === true ? undefined : rows.find(({ id }) => id === content.id),
     versions: changedVersions(content, rows, draft.text.base),
-    oldHandler: changesHandler ? (saved ?? null) : null,
-    newHandler: changesHandler ? handler : null,
+    oldHandler: changesHandler ? saved : undefined,
+    newHandler: changesHandler ? (handler ?? undefined) : undefined,
   };
 }
 

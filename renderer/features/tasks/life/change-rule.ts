@@ -1,0 +1,185 @@
+/** Takes the user through the change of a rule: the questions before it, and afterwards what is left. */
+import { Hourglass } from 'lucide-react';
+import { firingKey } from '../../../../member/api/firing-account.ts';
+import type {
+  RuleAlert,
+  RuleChoice,
+  RuleIntent,
+  RuleOutcome,
+  RulePlan,
+} from '../../../../electron/contract/rule-change.ts';
+import { failureSentence, nothingChosen, showNotes } from '../../../shared/tasks/task-changes.ts';
+import { listed } from '../../../state/selectors/words.ts';
+import { showNote } from '../../../ui/toasts.tsx';
+import { askAboutAlerts, askToRetry, type AlertsQuestion } from './questions.tsx';
+import type { RuleCluster } from './rule-cluster.ts';
+
+type Cluster = Pick<RuleCluster, 'name' | 'changes'>;
+
+export interface Dialogue {
+  /** Asks what the plan gives reason to ask. Null if the user cancels. */
+  readonly ask?: (plan: RulePlan, intent: RuleIntent) => Promise<RuleChoice | null>;
+  /** Whether a lab asks for a confirmation too. */
+  readonly isDestructive?: (plan: RulePlan) => boolean;
+  /** Picks from the alerts that have opened during the change. By default, all are left behind. */
+  readonly isLeftBehind?: (alert: RuleAlert) => boolean;
+  /** Called after each attempt. */
+  readonly onOutcome?: (outcome: RuleOutcome) => void;
+}
+
+/** What all attempts have achieved. */
+export interface Changed {
+  /** The members that have taken the task's change. */
+  readonly members: readonly string[];
+  /** True if no member has failed or was left out. */
+  readonly isEverywhere: boolean;
+  /** The intents that take it back. */
+  readonly undo: readonly RuleIntent[];
+  /** What else the user should know, such as that a handler stays. */
+  readonly remark: string | undefined;
+}
+
+/** Makes a change, and offers to retry until nothing is left or the user stops. */
+export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: Dialogue = {}): Promise<Changed> {
+  const done = new Set<string>();
+  const undo: RuleIntent[] = [];
+  let remark: string | undefined;
+
+  for (let intent: RuleIntent | null = first; intent !== null;) {
+    const outcome = await attempt(cluster, intent, dialogue);
+    if (outcome === null) break;
+
+    for (const { member, isOk } of outcome.members) if (isOk) done.add(member);
+    if (outcome.undo !== null && outcome.undo.members.length > 0) undo.push(outcome.undo);
+    dialogue.onOutcome?.(outcome);
+    remark = showNotes(outcome.notes);
+    showOpened(outcome.opened.filter(dialogue.isLeftBehind ?? (() => true)));
+
+    intent = await askAboutRest(cluster, outcome);
+  }
+
+  return { members: [...done], isEverywhere: first.members.every((member) => done.has(member)), undo, remark };
+}
+
+/** Names the alerts that nobody was asked about. */
+export function showOpened(alerts: readonly RuleAlert[]): void {
+  if (alerts.length === 0) return;
+
+  const ids = [...new Set(alerts.map(({ id }) => id))];
+  const names = ids.length > 3 ? `${ids.slice(0, 3).join(', ')} and ${ids.length - 3} more` : listed(ids);
+  showNote({
+    title: `${names} opened during the change, and no rule will send the OK.`,
+    text: 'Use Clear in Alerts. If Alerts doesn’t offer that, end it at the receiver.',
+    tone: 'bad',
+    durationMs: 20_000,
+  });
+}
+
+/** Says what is left, if anything is. Returns the intent with which the user wants to go on, or null. */
+export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Promise<RuleIntent | null> {
+  const { title, failures, left, retry, force } = outcome;
+  if (retry === null) return null;
+
+  const skip = force === null ? undefined : forceLabels[force.kind];
+  const warning = skip === undefined ? [] : ['If you go on anyway, a receiver may show an alert as open for good.'];
+  const question = {
+    title: `${title} is not finished`,
+    failures: failures.map(failureSentence),
+    left: [...left, ...warning],
+    skip,
+  };
+
+  const answer = await askToRetry(cluster.name, question);
+  return { retry, skip: force, stop: null }[answer];
+}
+
+const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
+  delete: 'Delete anyway',
+  rename: 'Rename anyway',
+  save: 'Delete the handler anyway',
+  retire: 'Remove it anyway',
+};
+
+/** A change that has not ended by then is probably waiting for a receiver. */
+const patienceMs = 2_000;
+
+/** Null if the user has cancelled, or if nothing could be sent. */
+async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue): Promise<RuleOutcome | null> {
+  const planned = await planWithRetries(cluster, wanted);
+  if (planned === null) return null;
+  const { intent, plan } = planned;
+
+  const choice =
+    intent.isForced === true || dialogue.ask === undefined ? nothingChosen : await dialogue.ask(plan, intent);
+  if (choice === null) return null;
+
+  const isDestructive = intent.isRetry !== true && dialogue.isDestructive?.(plan) === true;
+  const run = await cluster.changes.confirm(plan, choice, { isDestructive });
+  if (run === null) return null;
+
+  const mayWait = choice.alerts === 'end' || plan.leaving.length > 0;
+  const sayWaiting = () =>
+    showNote({ title: 'Waiting until the alerts are delivered.', icon: Hourglass, durationMs: 5_000 });
+  const timer = mayWait ? setTimeout(sayWaiting, patienceMs) : undefined;
+  const outcome = await run().finally(() => clearTimeout(timer));
+  if (outcome.ok) return outcome.value;
+
+  showNote({ title: `Could not change ${intent.id}.`, original: outcome.error.message, tone: 'bad' });
+  return null;
+}
+
+/** Plans until all has been read. A deletion may go on without the members that can't be. Null if the user gives up. */
+async function planWithRetries(
+  cluster: Cluster,
+  wanted: RuleIntent,
+): Promise<{ readonly intent: RuleIntent; readonly plan: RulePlan } | null> {
+  for (let intent = wanted; ;) {
+    const plan = await cluster.changes.plan(intent);
+    const failures = plan.ok ? plan.value.unread : [plan.error];
+    const needsAll = intent.kind === 'delete' || intent.kind === 'rename';
+    if (plan.ok && (failures.length === 0 || !needsAll)) return { intent, plan: plan.value };
+
+    const unread = intent.members.filter((name) => failures.some(({ member }) => member === name));
+    const others = intent.members.filter((name) => !unread.includes(name));
+    const skip = plan.ok && intent.kind === 'delete' && others.length > 0 ? 'Delete on the others' : undefined;
+    const left = [intent.isRetry === true ? 'Nothing more has been changed.' : 'The rule has not been changed.'];
+
+    const question = { title: `Could not read ${intent.id}`, failures: failures.map(failureSentence), left, skip };
+    const answer = await askToRetry(cluster.name, question);
+    if (answer === 'stop') return null;
+    if (answer === 'skip') intent = { ...intent, members: others, staying: [...(intent.staying ?? []), ...unread] };
+  }
+}
+
+/** Asks what becomes of the plan's alerts. Null if the user cancels. */
+export async function chooseAboutAlerts(
+  cluster: Cluster,
+  { alerts, unknown }: Pick<RulePlan, 'alerts' | 'unknown'>,
+  words: Omit<AlertsQuestion, 'alerts' | 'unknown'>,
+): Promise<RuleChoice | null> {
+  const answer = await askAboutAlerts(cluster.name, { ...words, alerts, unknown: unknown && failureSentence(unknown) });
+  return answer && { shown: alerts.filter(({ canClear }) => canClear).map(firingKey), alerts: answer };
+}
+
+/** Whether the plan has found no open alert, and has been able to tell. */
+export const isQuiet = ({ alerts, unknown }: Pick<RulePlan, 'alerts' | 'unknown'>): boolean =>
+  alerts.length === 0 && unknown === null;
+
+export const handlerNames = (handlers: readonly { readonly id: string }[]): string =>
+  listed([...new Set(handlers.map(({ id }) => id))]);
+
+export const endEffect = 'The receivers get OK now, even if the problem still exists.';
+
+export function keepEffect(handlers: readonly { readonly id: string }[]): string {
+  const stays =
+    handlers.length === 0 ? '' : ` The handler ${handlerNames(handlers)} stays, so that its receiver gets that OK.`;
+  return `No OK is sent until you press Clear in Alerts.${stays}`;
+}
+
+/** The button of a note that takes a change back. */
+export function undoActions(cluster: Cluster, { undo }: Changed) {
+  const run = async (): Promise<void> => {
+    for (const intent of undo) await changeRule(cluster, intent);
+  };
+  return undo.length === 0 ? [] : [{ label: 'Undo', run: () => void run() }];
+}
