@@ -20,6 +20,7 @@ import { ok } from '../../member/base/result.ts';
 import { Connection, type Call } from '../../member/cli/client/connection.ts';
 import { failed, Failure } from '../../member/cli/client/failure.ts';
 import { define } from '../../member/cli/kapacitor-commands/define.ts';
+import { app } from './app-client.ts';
 import { definitionsOf, taskOf, type ChangeName, type Version, type Wiring } from './rules.ts';
 import type { Site } from './site.ts';
 
@@ -183,6 +184,6 @@ const chronograf: Client = {
   },
 };
 
-export const clients = { apply, rollout, define: defineCommand, Chronograf: chronograf };
+export const clients = { intent: app, apply, rollout, define: defineCommand, Chronograf: chronograf };
 
 export type ClientName = keyof typeof clients;

@@ -29,6 +29,15 @@ test.each(
     ['delete', 'apply', { pager: 'is down' }],
     ['delete', 'apply', { route: 'group' }],
     ['topic', 'apply', { isShared: false }, 'kill the member', 2],
+    // The app's engine.
+    ['limit', 'intent', { isShared: false }, 'lose the response', 1],
+    ['alert ID', 'intent', {}],
+    ['destination', 'intent', {}, 'kill the client', 2],
+    ['topic', 'intent', { pager: 'refuses' }],
+    ['rename', 'intent', { isSilenced: true }, 'lose the response', 2],
+    ['rename back', 'intent', { route: 'script', isShared: false }],
+    ['delete', 'intent', { route: 'script' }, 'kill the client', 2],
+    ['undo', 'intent', {}, 'begin an outage', 2],
     // A forwarded alert is judged by its source.
     ['limit', 'apply', { route: 'publish' }],
     ['alert ID', 'apply', { route: 'aggregate' }],

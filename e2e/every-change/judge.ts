@@ -1,4 +1,5 @@
 /** Judges a change at the pagers, and by what the members store and run. Each result is a sentence about a violation. */
+import { isDeepStrictEqual } from 'node:util';
 import { grouped } from '../../member/base/grouped.ts';
 import { clients } from './clients.ts';
 import type { Cell } from './play.ts';
@@ -34,7 +35,7 @@ export function* judgeTasks({ cell, site, from, to }: Course, isRepeated: boolea
 
     for (const task of stored) {
       const running = service.view.runner.isExecuting(task.id) ? started.get(task.id) : undefined;
-      const isAsStored = running?.script === task.script && String([...running.vars]) === String([...task.vars]);
+      const isAsStored = running?.script === task.script && isDeepStrictEqual(running.vars, task.vars);
       if (task.status === 'enabled' && !isAsStored) yield `${name} stores another version of ${task.id} than it runs`;
     }
 
@@ -138,9 +139,16 @@ function isBeyondClient(course: Course, host: string): boolean {
   const { change, client, wiring } = course.cell;
   const { knows } = clients[client];
   if (knows === 'nothing' || wiring.hasTwin) return isLeftBehind(course, host) || change === 'destination';
-  if (knows === 'filters') return false;
 
-  const hasOpenedMeanwhile = wiring.route === 'script' && host.startsWith('job') && isLeftBehind(course, host);
+  // A script's alert vanishes with its task, so nobody sees one that opens just before that.
+  const isUnseen = wiring.route === 'script' || course.said.some((text) => text.includes('has opened meanwhile may'));
+  const hasOpenedMeanwhile = isUnseen && host.startsWith('job') && isLeftBehind(course, host);
+
+  // The handlers of a rule's two names retry separately, so an OK can overtake its page.
+  const hasTwoHandlers = wiring.route === 'by task name' && course.from.id !== course.to.id;
+  if (hasTwoHandlers && wiring.pager === 'is down' && host.startsWith('job')) return true;
+  if (knows === 'filters') return hasOpenedMeanwhile;
+
   return change === 'destination' || (change === 'filter' && host === 'dropped') || hasOpenedMeanwhile;
 }
 
