@@ -104,7 +104,7 @@ test('a firing rule is edited, redirected, renamed and deleted, and the app quit
     await page.getByLabel('Critical at').fill('600');
     await tasks.save.click();
   });
-  await expect(question()).toContainText('slow may not be saved');
+  await expect(question()).toContainText('slow might not have been saved');
   await press('Close');
 
   await interrupt('slow', /^PUT .*handlers/, async ({ page, tasks }) => {

@@ -111,7 +111,7 @@ export interface SavingStages {
 export function saveStages(handlers: readonly MemberHandler[]): SavingStages {
   const written: Step[] = [];
   const stage: Stage = {
-    left: `The handler ${namesOf(handlers)} may not be saved.`,
+    left: `These handlers might not have been saved: ${namesOf(handlers)}.`,
     commands: commandsFor(handlers, 'saved'),
     run: ({ cluster }) => changeHandlers(cluster, handlers, 'saved', written),
   };
@@ -131,7 +131,7 @@ export function saveStages(handlers: readonly MemberHandler[]): SavingStages {
 export function deleteStages(handlers: readonly MemberHandler[]): readonly Stage[] {
   if (handlers.length === 0) return [];
 
-  const left = `The handler ${namesOf(handlers)} may still be there.`;
+  const left = `These handlers may still be there: ${namesOf(handlers)}.`;
   return [
     {
       left,
@@ -187,7 +187,7 @@ export function retireStages(handlers: readonly MemberHandler[], options: Retire
 
   const when = choice === undefined ? {} : { when: 'unless-kept' as const };
   const commands = commandsFor(handlers, 'deleted').map((command) => ({ ...command, ...when }));
-  return [{ left: `The handler ${namesOf(handlers)} is still there.`, commands, canForce: true, run }];
+  return [{ left: `These handlers are still there: ${namesOf(handlers)}.`, commands, canForce: true, run }];
 }
 
 async function fetchFindings(
@@ -220,9 +220,10 @@ async function fetchFindings(
 }
 
 export function asFailure({ handler, topic, reason, answer }: Undelivered): RuleFailure {
+  const quote = answer === undefined ? '' : `: ${answer}`;
   const subject = handler === '' ? `A handler of ${topic}` : `The handler ${handler}`;
   return {
     member: null,
-    message: `${subject} is needed, because ${reason}${answer === undefined ? '' : `: ${answer}`}`,
+    message: `${subject} is needed, because ${reason}${quote}`,
   };
 }

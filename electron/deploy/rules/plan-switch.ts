@@ -74,6 +74,6 @@ export async function planReload(cluster: RuleCluster, intent: IntentOf<'reload'
     return planEdit(cluster, member, held.value.task, { ...held.value.task, status: 'enabled' });
   });
 
-  const stages = () => [taskStage({ targets: intent, writes, done: 'running again' })];
+  const stages = () => [taskStage({ targets: intent, writes, done: 'started again' })];
   return ok({ title: `Reloading ${id}`, retry: intent, stages, unread });
 }

@@ -202,7 +202,7 @@ async function takeBack(api: ApiClient, step: Step, cause: string): Promise<bool
 interface TaskStageOptions {
   readonly targets: RuleTargets;
   readonly writes: readonly MemberWrite[];
-  /** Continues "It may not be", as in `saved`. */
+  /** Continues "It might not have been", as in `saved`. */
   readonly done: string;
   /** Runs if every member has refused its write. */
   readonly onRefused?: ((run: RuleRun) => Promise<void>) | undefined;
@@ -216,7 +216,7 @@ export function taskStage({ targets, writes, done, onRefused }: TaskStageOptions
   const place = targets.isShared ? '' : ` on ${writes.length > 1 ? 'all of ' : ''}${fewOf(targets.members)}`;
 
   return {
-    left: `${targets.id} may not be ${done}${place}.`,
+    left: `${targets.id} might not have been ${done}${place}.`,
     commands,
     async run(run) {
       const { api, clock } = run.cluster;

@@ -201,7 +201,7 @@ interface DefineDialogProps {
 function DefineDialog({ shown, sharers, onChoose, onRun, onClose }: DefineDialogProps): ReactElement {
   const { order, chosen, outcomes, last } = shown;
   // The rows say enough about the task itself.
-  const rest = last?.left.filter((text) => !text.startsWith(`${order.content.id} may not be`)) ?? [];
+  const rest = last?.left.filter((text) => !text.startsWith(`${order.content.id} might not have been`)) ?? [];
   const members = useHost((host) => host.members);
   const actions = useActions();
   const canStart = useIsLab();

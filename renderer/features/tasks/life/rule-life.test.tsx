@@ -230,7 +230,7 @@ test('says what an interrupted rename has left, and finishes it', async () => {
     isShared: true,
     topics: [],
   };
-  const left = ['cpu_high may not be renamed to busy.'];
+  const left = ['cpu_high might not have been renamed to busy.'];
   const lab = await renderLab('topology', {}, undefined, [
     { id: 'cpu_high', title: 'Renaming cpu_high to busy', left, retry: { ...retry, isRetry: true } },
   ]);
