@@ -21,8 +21,8 @@ export function quickFinding({ source, flags }: Pattern): string | null {
 export async function thoroughFinding({ source, flags }: Pattern): Promise<string | null> {
   if (!/[*+]|,\}/.test(source)) return null;
 
-  // Without time limits and with a fixed seed, the result is the same on every machine.
-  const limits = { timeout: null, attackTimeout: null, incubationTimeout: null, seedingTimeout: null };
+  // A fixed seed and no time limits for the steps give the same result on every machine. Only a hang reaches the last limit.
+  const limits = { attackTimeout: null, incubationTimeout: null, seedingTimeout: null, timeout: 120_000 };
   const result = await check(source, flags.replace('d', ''), { ...limits, randomSeed: 1 });
   if (result.status === 'safe') return null;
 

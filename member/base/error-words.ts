@@ -31,7 +31,7 @@ const patterns = {
     /UDF exited before|process exited unexpectedly|keepalive timedout|dial unix |write error: (?:write [|u]|broken pipe|(?:read|write) E[A-Z]+)/,
   /** A node has skipped a point that lacks a field or a tag. */
   'missing-value':
-    /" is missing value|missing value: "|missing from point|arguments? .* (?:is|are) missing|^expected field .* not found/,
+    /" is missing value|missing value: "|missing from point|arguments? (?:(?!arguments? ).)* (?:is|are) missing|^expected field .* not found/,
   'unset-var': /^missing value for var /,
   'reference-as-string': /^(?=.*\*ast\.ReferenceNode).*type string/s,
   /** A lambda that no value can satisfy. */
