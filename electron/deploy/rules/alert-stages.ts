@@ -1,9 +1,10 @@
 /** Reads a rule's open alerts, clears those that the user has chosen, and hands the others to a new destination. */
 import type { ApiClient, ApiResult } from '../../../member/api/client.ts';
 import { firingKey } from '../../../member/api/firing-account.ts';
+import { slashCause } from '../../../member/api/odd-entries.ts';
 import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../../member/api/routes/topics.ts';
-import { ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { strandedBy, type OpenAlert } from '../../contract/stranded.ts';
@@ -70,7 +71,12 @@ async function fetchOpen(api: ApiClient, topics: readonly string[]): Promise<Api
   if (firing.error.code !== 'not-found') return firing;
 
   const events = await fetchOpenEvents(api, topics);
-  return events.ok ? ok(events.value.open) : events;
+  if (!events.ok) return events;
+
+  const { open, hiddenTopics } = events.value;
+  return hiddenTopics.length === 0
+    ? ok(open)
+    : err({ code: 'refused', message: slashCause, status: null, details: null });
 }
 
 /** Whether a handler in the script has sent this alert. It vanishes when its task stops. */

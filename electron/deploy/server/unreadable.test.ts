@@ -3,6 +3,7 @@ import { compareContents } from '../align.ts';
 import { OpenAlerts } from '../checks/open-alerts.ts';
 import { isUnreadable } from '../compare.ts';
 import { findExtras } from '../folder/extras.ts';
+import { fetchRuleAlerts } from '../rules/alert-stages.ts';
 import { oddOriginal } from '../testing/odd-original.ts';
 import { carriedText, carryAlerts } from '../write/import-alerts.ts';
 import { readDefinitions } from './definitions.ts';
@@ -64,4 +65,12 @@ test('a plan goes on, and does not take the open alerts for complete', async () 
   const firing = await new OpenAlerts([{ api: oddOriginal() }], '').read();
 
   expect(firing).toMatchObject({ alerts: [{ topic: 'team', id: 'web' }], isComplete: false, failure: null });
+});
+
+test('a change of a rule does not take its topic with a slash for one without alerts', async () => {
+  const cluster = { answering: () => ['a'], api: oddOriginal };
+
+  const { unknown } = await fetchRuleAlerts(cluster, { tasks: ['disk'], topics: ['team/db'] });
+
+  expect(unknown.message).toContain('slash');
 });
