@@ -23,6 +23,8 @@ test.each(
     ['limit', 'Chronograf', {}, 'kill the member', 0],
     // A rename has no gap, and the new task takes the alerts over.
     ['rename', 'apply', {}],
+    ['rename', 'apply', { route: 'direct' }, 'kill the member', 2],
+    ['rename', 'apply', {}, 'lose the response', 6],
     ['rename', 'apply', { route: 'publish', isSilenced: true }],
     ['rename back', 'rollout', { route: 'direct', hasTwin: true }, 'kill the client', 1],
     // A handler stays until it has delivered.
