@@ -56,6 +56,7 @@ it.each([
   ['had taken it over from another one', open('cpu:web'), task('b'), [], 'b'],
   ['is edited, and a handler has forwarded the alert', open('cpu:web', 'u'), task('a'), [task('a')], undefined],
   ['is deleted, and a handler has forwarded the alert', open('cpu:web', 'u'), task('a'), [], 'a'],
+  ['returns to its topic', open('cpu:web'), task('a', `${byHost}.topic('u')`), [task('a')], undefined],
   ['makes other IDs', open('mem:web'), task('b'), [], undefined],
   ['is deleted from an original', { topic: 't', id: 'cpu:web' }, task('a'), [], 'a'],
   ['is deleted from an original, and makes other IDs', { topic: 't', id: 'mem:web' }, task('a'), [], undefined],

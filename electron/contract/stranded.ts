@@ -44,14 +44,7 @@ export function strandedBy(
   const [raiser] = raisers;
   if (raiser === undefined) return undefined;
 
-  // A handler has forwarded it, so it ends when the alert in the rule's own topic does.
   const oldIds = raisers.flatMap(idsInTopic);
-  const ownTopics = raisers.flatMap(({ outline }) => topicsIn(outline));
-  if (oldIds.length === 0 && ownTopics.length > 0 && taskOfTopic(alert.topic) === undefined) {
-    const isLeft = ownTopics.some((topic) => strandedBy({ ...alert, topic }, gone, running) !== undefined);
-    return isLeft ? raiser.id : undefined;
-  }
-
   const raisingIds = oldIds.some(fits) ? oldIds.filter(fits) : oldIds;
 
   const canEnd = (task: Outlined): boolean => {
@@ -67,7 +60,15 @@ export function strandedBy(
     });
   };
 
-  return running.some(canEnd) ? undefined : raiser.id;
+  if (running.some(canEnd)) return undefined;
+
+  // An alert that a handler has forwarded ends when the one in the rule's own topic does.
+  const ownTopics = raisers.flatMap(({ outline }) => topicsIn(outline));
+  const isForwarded = oldIds.length === 0 && ownTopics.length > 0 && taskOfTopic(alert.topic) === undefined;
+  if (!isForwarded) return raiser.id;
+
+  const isLeft = ownTopics.some((topic) => strandedBy({ ...alert, topic }, gone, running) !== undefined);
+  return isLeft ? raiser.id : undefined;
 }
 
 /** Returns a function that lists the ID templates with which a task raises alerts in this topic. */
