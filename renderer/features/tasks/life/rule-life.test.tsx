@@ -68,7 +68,7 @@ async function firingRule(scene = 'topology', answers = {}) {
     fireEvent.change(screen.getByLabelText('New name'), { target: { value: name } });
     return press('Rename');
   };
-  return { state, pass: lab.pass, press, rename, askToDelete, changes, steps };
+  return { state, api: lab.host.options.api, pass: lab.pass, press, rename, askToDelete, changes, steps };
 }
 
 const question = () => document.querySelector('[role=alertdialog]').textContent;
@@ -100,6 +100,20 @@ test('keeps the handler while the OK is undelivered, and Undo restores task and 
   await press('Undo');
   expect(state.handlers).toEqual([handler]);
   expect(JSON.parse(changes().at(-1).body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+});
+
+test('Undo keeps the members to which a task is limited', async () => {
+  const { api, press, askToDelete, changes } = await firingRule();
+  const members = ['kapacitor-1', 'kapacitor-3'];
+  for (const member of ['kapacitor-2', ...members])
+    api['PATCH /tasks/*']({ member, path: '/tasks/cpu_high', json: { members } });
+
+  await askToDelete();
+  await press('Delete', 1_500);
+  await press('Undo');
+
+  const created = changes().filter(({ method, path }) => method === 'POST' && path === '/tasks');
+  expect(created.map(({ body }) => JSON.parse(body).members)).toEqual([members, members, members]);
 });
 
 test('keeps the handler of a rule that has recovered, while its OK is undelivered', async () => {
