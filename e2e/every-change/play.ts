@@ -34,7 +34,7 @@ export async function play(cell: Cell): Promise<Played> {
   await loadCompiler();
 
   // Long work gives way after 10 ms of real time. That would make the order of events depend on the machine.
-  const { now } = performance;
+  const now = performance.now.bind(performance);
   performance.now = () => 0;
   try {
     return await new Play(cell, await openSite(cell.wiring)).run();

@@ -164,8 +164,11 @@ export class Site {
     return {
       attempt: ({ options }, event, done) =>
         process.later(10, () => {
+          const url = options?.['url'];
+          if (typeof url !== 'string') throw new Error('a handler of the site has no URL');
+
           const failure = failures[this.pager];
-          if (failure === null) this.pages.push({ atMs: this.now(), url: String(options?.['url']), event });
+          if (failure === null) this.pages.push({ atMs: this.now(), url, event });
           done({ failure, durationMs: 10 });
         }),
     };
