@@ -58,7 +58,10 @@ export function tagKeysIn(version: InfluxVersion, answer: readonly Series[]): Re
 
 /** InfluxDB 3 has databases named `DB/RP` instead of retention policies. */
 function clausesFor(version: InfluxVersion, { db, rp }: Place, sources: readonly string[]): string {
-  if (version !== 3) return `ON ${quoteName(db)} FROM ${sources.map((one) => `${quoteName(rp)}.${one}`).join(', ')}`;
+  if (version !== 3) {
+    const qualified = sources.map((source) => `${quoteName(rp)}.${source}`);
+    return `ON ${quoteName(db)} FROM ${qualified.join(', ')}`;
+  }
 
   const database = rp === 'autogen' || rp === 'default' ? db : `${db}/${rp}`;
   return `ON ${quoteName(database)} FROM ${sources.join(', ')}`;

@@ -67,11 +67,11 @@ function check(): number {
   );
   for (const finding of found) {
     const { file, line, column, severity, rule, message, fix } = finding;
+    const advice = fix === null ? '' : ` Fix: ${fix}`;
+    const ruleName = rule === 'error' ? '' : ` [${rule}]`;
+
     if (values['json'] === true) say(JSON.stringify({ event: 'finding', ...finding }));
-    else
-      say(
-        `${file}:${line}:${column}: ${severity}: ${onOneLine(message)}${fix === null ? '' : ` Fix: ${fix}`}${rule === 'error' ? '' : ` [${rule}]`}`,
-      );
+    else say(`${file}:${line}:${column}: ${severity}: ${onOneLine(message)}${advice}${ruleName}`);
   }
   const count = (wanted: string): number => found.filter(({ severity }) => severity === wanted).length;
   const counts = ['error', 'warning', ...(count('note') > 0 ? ['note'] : [])].map((kind) => amount(count(kind), kind));

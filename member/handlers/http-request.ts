@@ -39,7 +39,9 @@ export function withLogin(
 export function withPath(url: string, elements: readonly string[], query?: string): string {
   const [, base = url, held = ''] = /^([^?#]*)(.*)/s.exec(url) ?? [];
   const path = elements.filter((element) => element !== '').map((element) => `/${encodeURIComponent(element)}`);
-  return `${base.replace(/(?<!\/)\/+$/, '')}${path.join('')}${query === undefined ? held : `?${query}`}`;
+  const ending = query === undefined ? held : `?${query}`;
+
+  return `${base.replace(/(?<!\/)\/+$/, '')}${path.join('')}${ending}`;
 }
 
 /** Reads the TLS options from a configuration section. */

@@ -149,7 +149,9 @@ async function recentLines(
       const fields = columns.flatMap((column, index) => {
         const value = row[index];
         if (column === 'time' || value === null || value === undefined) return [];
-        return [`${escaped(column, /[, =]/g)}=${valueText(value, integers.has(`${name}\n${column}`))}`];
+
+        const isInteger = integers.has(`${name}\n${column}`);
+        return [`${escaped(column, /[, =]/g)}=${valueText(value, isInteger)}`];
       });
       points.push({ timeNs, line: `${key} ${fields.join(',')} ${timeNs}\n` });
     }

@@ -19,8 +19,10 @@ interface Offer {
 }
 
 function useOffer(remedy: Remedy | null | undefined): Offer | null {
-  const [actions, changes] = [useActions(), useRuleChanges()];
-  const [canChange, isPast] = [useCanChange(), useIsPast()];
+  const actions = useActions();
+  const changes = useRuleChanges();
+  const canChange = useCanChange();
+  const isPast = useIsPast();
   const named = useRuleNames(remedy?.cause === 'task' && isFromChronograf(remedy.task.id));
   const sharing = useTaskSharing(remedy?.cause === 'task' && canChange && !isPast);
   const enable = async ({ id, disabledOn }: LabTask): Promise<void> => {
@@ -30,12 +32,10 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
     const outcome = await run?.();
     if (outcome === undefined) return;
 
-    for (const { member, message } of outcome.ok ? outcome.value.failures : [outcome.error])
-      showNote({
-        title: `Could not enable ${named(id)}${member ? ` on ${member}` : ''}.`,
-        original: message,
-        tone: 'bad',
-      });
+    for (const { member, message } of outcome.ok ? outcome.value.failures : [outcome.error]) {
+      const where = member ? ` on ${member}` : '';
+      showNote({ title: `Could not enable ${named(id)}${where}.`, original: message, tone: 'bad' });
+    }
   };
   const leading = (label: string, open: () => void): Offer => ({
     label,
