@@ -9,8 +9,8 @@ import type { AlertsLink } from './alerts-link.ts';
 import { wallTime } from './firing.ts';
 import type { HistoryApi } from './history-api.ts';
 import { completeFrom, searchPage } from './history-search.ts';
-import type { OperationError } from './member.ts';
 import type { ClockPort, Timer } from './ports.ts';
+import type { OperationError } from './operation-error.ts';
 
 /** The pause between two pages leaves most of the time to the alerts. */
 const pauseMs = 10;

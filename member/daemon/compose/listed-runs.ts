@@ -1,7 +1,25 @@
 /** What the judge asks about all running tasks each second, and what changes only when one of them starts or stops. */
 import { remembered } from '../../base/remembered.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import type { AttachedRun } from '../../pipeline/live-task.ts';
+import type { AttachedAlert, AttachedRun } from '../../pipeline/live-task.ts';
+import type { SourceState } from './data-gaps.ts';
+
+/** What the status needs of an alert node in a running task. */
+export type RunningAlertNode = Pick<
+  AttachedAlert,
+  'name' | 'globals' | 'topic' | 'scriptTopic' | 'tagNames' | 'known' | 'isCritical'
+>;
+
+/** The running tasks with alerts. */
+export interface RunningRules {
+  /** The topics that they feed, and the databases that they read. */
+  readonly topics: ReadonlySet<string>;
+  readonly sources: readonly SourceState[];
+  /** The databases that a task reads. Empty for a batch task. Tasks with the same databases get the same list. */
+  sourcesOf(task: string): readonly SourceState[];
+  /** A task's alert nodes. */
+  alertNodesOf(task: string): readonly RunningAlertNode[];
+}
 
 export interface ListedRuns {
   readonly sources: readonly Dbrp[];

@@ -1,6 +1,19 @@
 import type { Observation, StampedObservation } from '../../base/observation.ts';
 import { isScriptTopic, shownTopic, withoutHandlersHash } from '../../base/script-topic.ts';
-import type { ObservationsApi } from './member.ts';
+
+export interface ObservationsApi {
+  /** The stored observations with a sequence number greater than `seq`. */
+  after(seq: number): readonly StampedObservation[];
+  /** Calls `listener` for every new observation, until the returned function is called. */
+  subscribe(listener: (observation: StampedObservation) => void): () => void;
+  /**
+   * Like `subscribe`, but without sequence numbers or timestamps, because adding them to every observation is too
+   * expensive.
+   */
+  watch(listener: (observation: Observation) => void): () => void;
+  /** Adds an observation from the daemon itself, for example about tasks or received data. */
+  add(observation: Observation): void;
+}
 
 /** How many past observations are kept for clients that connect later. */
 const kept = 10_000;

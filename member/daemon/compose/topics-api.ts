@@ -1,4 +1,4 @@
-import { handlerBacklogs } from '../../alerts/delivery/handler-backlogs.ts';
+import { handlerBacklogs, type HandlerBacklog } from '../../alerts/delivery/handler-backlogs.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import {
   backlog,
@@ -12,23 +12,62 @@ import {
   topics,
   waiting,
   type TopicSummary,
+  type Backlog,
+  type Waiting,
 } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { isAbandoned } from '../../alerts/step/owners.ts';
 import type { ClusterTopics } from '../../api/cluster-routes.ts';
 import { grouped } from '../../base/grouped.ts';
-import { ok } from '../../base/result.ts';
+import { ok, type Result } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { isScriptTopic, shownTopic, taskOfTopic } from '../../base/script-topic.ts';
 import type { AlertsLink } from './alerts-link.ts';
-import { nobody } from '../../alerts/model/notes.ts';
+import { nobody, type Person } from '../../alerts/model/notes.ts';
 import { actOnAlert } from './acts.ts';
 import { firingAlerts, refusedRecoveries, withWaiting } from './firing.ts';
 import type { LiveTasks } from './live-tasks.ts';
-import type { TopicsApi } from './member.ts';
 import type { ClockPort } from './ports.ts';
 import { topicsBehind, worstOfEach } from './shown-topics.ts';
+import type { SeenState } from '../../alerts/ownership/seen.ts';
+import type { EventState } from '../../alerts/model/register.ts';
+import type { Level } from '../../alerts/model/publication.ts';
+import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
+import type { GroupOutlook } from '../../api/silences.ts';
+
+export interface TopicsApi {
+  /**
+   * Lists the topics, sorted by ID. This includes the inline topics that are currently open. (An inline topic holds the
+   * handlers written in a task's script.) An invalid pattern returns the same error as in Kapacitor 1.5.4.
+   */
+  list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
+  get(topic: string): TopicSummary | undefined;
+  /** Undefined for an unknown topic. */
+  events(topic: string, minLevel: Level): readonly (ShownEvent & { readonly id: string })[] | undefined;
+  event(topic: string, event: string): ShownEvent | undefined;
+  /** The alerts of all topics that are not OK. */
+  firing(): readonly FiringAlert[];
+  /** What the groups of these alerts will still send. */
+  groupsOf(alerts: readonly { readonly topic: string; readonly id: string }[]): readonly GroupOutlook[];
+  refusedRecoveries(): readonly RefusedRecoveries[];
+  /** The last event that was published with this ID. An alert node starts on its level. */
+  published(topic: string, event: string): SeenState | undefined;
+  /** Ends one alert, and makes its task forget the group (rule D35). */
+  clear(topic: string, event: string, person?: Person, reason?: string): Promise<void>;
+  updateEvent(topic: string, event: string, state: EventState): void;
+  delete(topic: string): void;
+  /** The response to `GET /cluster/topics`. */
+  owners(): ClusterTopics;
+  /** Reports the alerts that are still in this member's queues. */
+  backlog(): Backlog;
+  waiting(): Waiting;
+  /** The handlers that have events waiting, or have had a failure, unless all are asked for. */
+  handlerBacklogs(which?: 'all'): readonly HandlerBacklog[];
+}
+
+/** An event's state as people see it. A stale alert is open, and nothing can end it any more (rule D35). */
+export type ShownEvent = SeenState & { readonly isStale: boolean };
 
 /** Whether the member is away, and will take a change of this shared task when it returns. */
 type AwaitsChange = (member: MemberId, task: string) => boolean;

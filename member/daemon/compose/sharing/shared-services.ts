@@ -25,14 +25,14 @@ import {
 } from '../../../config/overrides/shared-overrides.ts';
 import { sections, type SectionName } from '../../../config/schema.ts';
 import type { Warning } from '../../../health/warnings/warning.ts';
-import type { Member } from '../member.ts';
+import type { SharingMember } from './sharing-member.ts';
 import { overrideDigest } from './plan-service-taking.ts';
 import { ServiceFollower, type ConfigPort, type ServiceRemoval } from './service-follower.ts';
 import { oldMemberWarning, serviceWarnings } from './service-warnings.ts';
 import { addAncestor, bareSave } from './versions.ts';
 
 interface SharedServicesOptions {
-  readonly member: Pick<Member, 'taskTable' | 'clusterId' | 'clusterVersion' | 'clusterView'>;
+  readonly member: Pick<SharingMember, 'taskTable' | 'clusterId' | 'clusterVersion' | 'clusterView'>;
   readonly config: ConfigPort;
   /** The rows of `takenServicesTable`. */
   readonly rows: StoreRows;

@@ -6,13 +6,7 @@ import type { AlertsState } from '../../../alerts/state.ts';
 import type { Route, RouteStep } from '../../../health/routes/route.ts';
 import { shownTopic } from '../../../base/script-topic.ts';
 import { silencings, type Receiver, type Silencing } from '../../../health/tasks/record.ts';
-import type { AttachedAlert } from '../../../pipeline/live-task.ts';
-
-/** What is needed here of an alert node in a running task. */
-export type RunningAlertNode = Pick<
-  AttachedAlert,
-  'name' | 'globals' | 'topic' | 'scriptTopic' | 'tagNames' | 'known' | 'isCritical'
->;
+import type { RunningAlertNode } from '../listed-runs.ts';
 
 /** Whatever publishes alerts to a topic, as silences see it. */
 type Sender = Pick<RunningAlertNode, 'tagNames' | 'known'> & { readonly task: string };

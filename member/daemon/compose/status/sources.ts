@@ -4,15 +4,7 @@ import { isObject } from '../../../base/shape.ts';
 import type { SourceLack } from '../../../health/tasks/record.ts';
 import { steadyPauseMs } from '../../../health/tasks/arrival-stats.ts';
 import { Pace } from './pace.ts';
-
-/** A database that tasks read, and when it was last written. */
-export interface SourceState {
-  readonly name: string;
-  /** Null if nobody outside has written there. */
-  readonly writtenMs: Millis | null;
-  /** Only the other members get its data. */
-  readonly isBlind: boolean;
-}
+import type { SourceState } from '../data-gaps.ts';
 
 /**
  * How a database has been written in the long run. Its field names are a stored format. Its times count only while a

@@ -15,9 +15,11 @@ import { receiverStatus, unknownReceivers, type ReceiverStatus } from '../../../
 import type { OpinionPeers } from '../opinion-peers.ts';
 import type { StoreLink } from '../store-link.ts';
 import { PeerInputs } from './peer-inputs.ts';
-import { handlerKeyOf, stateOfRoute, type DeliverySnapshot, type RunningAlertNode } from './receivers.ts';
-import { Sources, type SourceState } from './sources.ts';
+import { handlerKeyOf, stateOfRoute, type DeliverySnapshot } from './receivers.ts';
+import { Sources } from './sources.ts';
 import type { TaskRoutes } from './task-routes.ts';
+import type { SourceState } from '../data-gaps.ts';
+import type { RunningAlertNode, RunningRules } from '../listed-runs.ts';
 
 /** A task of this member, whether it runs or not. */
 export interface DefinedTask {
@@ -32,17 +34,6 @@ export interface DefinedTask {
   readonly counters: TaskCounters | null;
   /** The same object until the task changes. */
   outline(): Outline;
-}
-
-/** The running tasks with alerts. */
-export interface RunningRules {
-  /** The topics that they feed, and the databases that they read. */
-  readonly topics: ReadonlySet<string>;
-  readonly sources: readonly SourceState[];
-  /** The databases that a task reads. Empty for a batch task. Tasks with the same databases get the same list. */
-  sourcesOf(task: string): readonly SourceState[];
-  /** A task's alert nodes. */
-  alertNodesOf(task: string): readonly RunningAlertNode[];
 }
 
 export interface TaskWatchOptions {
