@@ -49,6 +49,8 @@ const change = z.object({
   /** The same as `level` for a group's update or reminder. */
   'previous-level': level,
   message: z.string(),
+  /** Up to four values that the rule has tested, the most telling first. Only a login with `KapacitorAPI` gets them. */
+  tested: z.array(z.object({ name: z.string(), value: z.union([z.number(), z.boolean()]) })).optional(),
   /** For a recovery, how long the alert had been open. Missing if 0.3.0 has recorded it. */
   'duration-ms': z.number().optional(),
   /** Set if this member keeps the alert for itself, as with an inline handler. */

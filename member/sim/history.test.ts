@@ -38,6 +38,17 @@ function lineOf(entry) {
 }
 
 describe.for([1, 3])('with %i members', (count) => {
+  test('every member knows the value with which an alert fired and recovered', async () => {
+    const { bench, entries } = await open(count);
+    await bench.write(1, { a: 9.5 }, undefined, 2_000);
+    await bench.write(2, { a: 1 }, undefined, 10_000);
+
+    for (let index = 0; index < count; index++) {
+      const tested = (await entries(index)).map((entry) => entry.tested);
+      expect(tested).toEqual([[{ name: 'v', value: 1 }], [{ name: 'v', value: 9.5 }]]);
+    }
+  });
+
   test('each handler has its own outcome, and a refusal beside a working chat is the worst', async () => {
     const { bench, cluster, addHandler, story, firing } = await open(count, threshold, {
       redundancy: Math.min(2, count),

@@ -2,7 +2,7 @@
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { Reported } from '../model/roster.ts';
 import type { Level } from '../model/publication.ts';
-import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount } from '../model/notes.ts';
+import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount, TestedValue } from '../model/notes.ts';
 
 export type StoredBlock = {
   readonly members: readonly string[];
@@ -28,8 +28,14 @@ type StoredChange = readonly [
   results: readonly StoredResult[],
   counts: readonly RepeatCount[],
   /** Missing in the blocks of 0.3.0. */
-  ...added: [] | [lastedMs: number | null] | [lastedMs: number | null, reported: readonly Reported[]],
+  ...added:
+    | []
+    | [lastedMs: number | null]
+    | [lastedMs: number | null, reported: readonly Reported[]]
+    | [lastedMs: number | null, reported: readonly Reported[] | null, tested: readonly StoredValue[]],
 ];
+
+type StoredValue = readonly [name: string, value: number | boolean];
 
 type StoredResult = readonly [
   handler: string,
@@ -75,7 +81,9 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
       // oxfmt-ignore
       const stored = [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message,
         member, isHeld, handlerCount, results, counts, change.lastedMs ?? null] as const;
-      return change.reported?.length ? [...stored, change.reported] : stored;
+      const reported = change.reported?.length ? change.reported : null;
+      if (change.tested?.length) return [...stored, reported, change.tested.map(toStoredValue)];
+      return reported === null ? stored : [...stored, reported];
     });
   return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
 }
@@ -84,7 +92,7 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
   const changeOf = (stored: StoredChange): Change => {
     // oxfmt-ignore
     const [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message,
-      member, isHeld, handlerCount, results, counts, lastedMs = null, reported] = stored;
+      member, isHeld, handlerCount, results, counts, lastedMs = null, reported, tested] = stored;
     return {
       kind: 'change',
       ms,
@@ -116,7 +124,16 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
       ),
       counts,
       ...(reported && { reported }),
+      ...(tested && { tested: tested.map(fromStoredValue) }),
     };
   };
   return [...changes.map(changeOf), ...acts];
+}
+
+function toStoredValue({ name, value, isBoolean }: TestedValue): StoredValue {
+  return [name, isBoolean ? value !== 0 : value];
+}
+
+function fromStoredValue([name, value]: StoredValue): TestedValue {
+  return { name, value: Number(value), isBoolean: typeof value === 'boolean' };
 }

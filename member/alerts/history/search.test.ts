@@ -69,7 +69,11 @@ test('a stored block gives back every field', () => {
     results,
     counts: [{ member: 'm1', passed: 1, held: 2 }],
   };
-  const notes = [change, other, silenced(matchOf('host=a'))];
+  const tested = [
+    { name: 'used', value: 93.4, isBoolean: false },
+    { name: 'up', value: 0, isBoolean: true },
+  ];
+  const notes = [change, other, { ...change, tested }, { ...other, tested }, silenced(matchOf('host=a'))];
   expect(fromStoredBlock(JSON.parse(JSON.stringify(toStoredBlock(notes))))).toEqual(notes);
 });
 

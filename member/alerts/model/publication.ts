@@ -78,6 +78,8 @@ export interface Publication {
   readonly group: string;
   readonly tags: Readonly<Record<string, string>>;
   readonly fields: Readonly<Record<string, DataValue>>;
+  /** The names of the fields that the node's conditions test. The history keeps their values. */
+  readonly tested?: readonly string[];
   readonly task: string;
   /** Tells apart the task's alert nodes that publish to the same topic. The first one is 0. */
   readonly node: number;

@@ -61,6 +61,7 @@ export function toWirePublication(publication: Publication): WirePublication {
     series: publication.series.map(toWireSeries),
     fields: mapValues(publication.fields, toWireValue),
   };
+  if (publication.tested !== undefined) return Object.assign(wire, { tested: publication.tested });
   return publication.roster ? { ...wire, roster: publication.roster } : wire;
 }
 
@@ -96,6 +97,7 @@ export function fromWirePublication(wire: WirePublication, trail?: Trail): Publi
     series: wire.series.map(fromWireSeries),
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
+  if (wire.tested?.length) return Object.assign(publication, { tested: wire.tested });
   return wire.roster ? { ...publication, roster: wire.roster } : publication;
 }
 

@@ -31,7 +31,7 @@ test('a limited login sees what is firing and failing, but no key from a script,
     return text;
   };
   const url = `${receiver.url}/hook/${secret}`;
-  const script = `var url = '${url}'\nstream|from().groupBy(*)|httpPost(url).captureResponse()|alert().id('a').crit(lambda: TRUE).topic('t')`;
+  const script = `var url = '${url}'\nstream|from().groupBy(*)|httpPost(url).captureResponse()|alert().id('a').crit(lambda: "v" > 0).topic('t')`;
   for (const name of ['read', 'silence', 'plan']) await post('users', { name, password: 'pw', permissions: [name] });
   for (const name of ['write_points', 'config_api']) await post('users', { name, password: 'pw', permissions: [name] });
   await post('alerts/topics/t/handlers', { id: 'h', kind: 'post', options: { url } });
@@ -62,6 +62,8 @@ test('a limited login sees what is firing and failing, but no key from a script,
     );
     for (const name of ['read', 'silence', 'plan']) expect(await read(name, path)).not.toContain(secret);
   }
+  for (const name of ['read', 'silence', 'plan']) expect(await read(name, 'alerts/history')).not.toContain('"tested"');
+  expect(await read('root', 'alerts/history')).toContain('"tested"');
   for (const name of ['write_points', 'config_api']) {
     const metrics = await read(name, '/metrics');
     expect(metrics).toContain('kapacitor_handler_last_error_timestamp_seconds{');

@@ -6,6 +6,7 @@ import type { Level } from '../../../alerts/model/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';
 import { ancestorsOf } from '../../graph/walk.ts';
 import type { AlertNode } from './alert.ts';
+import { namesIn } from './terms.ts';
 
 export interface AlertLimit {
   readonly level: Level;
@@ -78,22 +79,4 @@ function numberOf(node: Node): number | undefined {
   if (node.kind !== 'unary' || node.operator !== '-') return undefined;
   const value = numberOf(node.operand);
   return value === undefined ? undefined : -value;
-}
-
-/** The fields and tags that an expression reads. */
-export function namesIn(node: Node | undefined): readonly string[] {
-  switch (node?.kind) {
-    case 'reference':
-      return [node.name];
-    case 'lambda':
-      return namesIn(node.expression);
-    case 'unary':
-      return namesIn(node.operand);
-    case 'binary':
-      return [...namesIn(node.left), ...namesIn(node.right)];
-    case 'call':
-      return node.args.flatMap(namesIn);
-    default:
-      return [];
-  }
 }
