@@ -29,7 +29,7 @@ const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
 /** The text of a new project's `kapacitor-lab.yaml`. */
-export const initSettings = (id: string): string => `version: 6
+export const initSettings = (id: string): string => `version: 7
 # Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.
 id: ${id}
 ${usualSettings}`;

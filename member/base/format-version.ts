@@ -34,7 +34,7 @@ export const formatVersions = {
   scenario: 1,
   scriptTest: 1,
   project: 1,
-  projectSettings: 6,
+  projectSettings: 7,
   environment: 1,
   drafts: 1,
   ruleChanges: 1,
@@ -45,6 +45,9 @@ export const everyWayVersion = 5;
 
 /** The version of a project's settings from which `check` and `plan` warn of a rule that has no error, but can't page. */
 export const evidenceVersion = 6;
+
+/** The version of a project's settings from which a warning about a task counts for the change of its template. */
+export const templateWarningsVersion = 7;
 
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */
 export function newerFile(format: keyof typeof formatVersions, content: unknown, key = 'version'): string | undefined {

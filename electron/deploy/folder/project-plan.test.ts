@@ -114,3 +114,18 @@ it.each([
   const [change] = plan(2, { 'handlers/pager.yaml': handlerFile('pager') }, [deployed]).changes;
   expect(change.checks.filter(({ text }) => text.includes('stays, and goes on sending'))).toHaveLength(count);
 });
+
+it.each([
+  [6, 0],
+  [7, 1],
+])('in version %i, a template that loses its groupBy has %i warnings of its own', (version, count) => {
+  const ungrouped = `dbrp "d"."r"\nvar crit float\nstream|from()|alert().id('{{ index .Tags "host" }}').crit(lambda: "v" > crit).stateChangesOnly().topic('t')\n`;
+  const files = {
+    'templates/high.tick': ungrouped,
+    'tasks/a.yaml': 'template-id: high\nvars: { crit: { type: float, value: 90 } }',
+    'handlers/pager.yaml': handlerFile('pager'),
+  };
+  const { checks = [] } = plan(version, files, []).changes.find(({ kind }) => kind === 'template');
+
+  expect(checks.filter(({ isWarning }) => isWarning)).toHaveLength(count);
+});

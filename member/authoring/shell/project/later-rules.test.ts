@@ -44,7 +44,7 @@ test.each([
 });
 
 test.each([
-  [5, 'note', ['2 notes of check would be warnings with version: 6 in kapacitor-lab.yaml.']],
+  [5, 'note', ['2 notes of check would be warnings with version: 7 in kapacitor-lab.yaml.']],
   [6, 'warning', []],
 ])('in version %i, a missing or repeated condition is a %s', (version, severity, lines) => {
   const dir = projectFolder({

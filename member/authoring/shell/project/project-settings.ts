@@ -28,7 +28,7 @@ export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
   /** Each version changes what some files mean (deploy.md). */
-  version: z.literal([1, 2, 3, 4, 5, 6], 'must be the number 1, 2, 3, 4, 5 or 6, or be left out').default(1),
+  version: z.literal([1, 2, 3, 4, 5, 6, 7], 'must be the number 1, 2, 3, 4, 5, 6 or 7, or be left out').default(1),
   /** Marks the project's maintenance windows as its own. */
   id: z
     .string('must be a text')

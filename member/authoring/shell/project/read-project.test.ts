@@ -285,7 +285,7 @@ it("tests with the project's sideload files, or says that it has none", async ()
 it('takes a project without a version for version 1, and refuses a newer one', () => {
   const read = (text) => readProject(project({ 'kapacitor-lab.yaml': text }));
   expect(['', 'version: 1', 'version: 2'].map((text) => read(text).version)).toEqual([1, 1, 2]);
-  expect(read('version: 7').files[0].error).toContain('written by a newer version');
+  expect(read('version: 8').files[0].error).toContain('written by a newer version');
 });
 
 const overlaid = (version, headers) =>
