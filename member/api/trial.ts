@@ -36,7 +36,7 @@ export const skippedTrial = z.object({
 /** What one alert node does (deployment.md#evidence). */
 const alertEvidence = z.object({
   node: z.string(),
-  /** `changed` is shown to work, but watches fewer groups than before, or misses the old version's incident. */
+  /** `changed` is shown to work, but watches fewer groups than before, misses the old version's incident, or needs several series. */
   grade: z.enum(['shown', 'changed', 'not-shown']),
   /** It continues the alert's name, as in "watches 3 groups, …". */
   text: z.string(),

@@ -19,6 +19,8 @@ export interface ObservedRun {
   readonly series: readonly RealSeries[];
   /** Why they could not be read. */
   readonly readError?: string;
+  /** Set if a batch script's query, run as its schedule would now, gets no rows. */
+  readonly emptyQuery?: string | undefined;
   /** The series that a node has passed on. Empty if that is unknown. */
   readonly passedBy: (node: PipelineNode) => readonly Tags[];
 }
@@ -32,6 +34,7 @@ export interface AlertFacts {
   /** One of them that no series has, if several series share a group. `isTotal` if all do. */
   readonly absent: { readonly tag: string; readonly series: number; readonly isTotal: boolean } | undefined;
   readonly drill: DrillResult;
+  readonly emptyQuery: string | undefined;
   /** The same alert in the deployed version. */
   readonly old: AlertFacts | undefined;
 }
@@ -42,7 +45,7 @@ export function gatherFacts(
   budget: Bounds,
   deployed: readonly AlertFacts[] = [],
 ): readonly AlertFacts[] {
-  const { run, readError } = observed;
+  const { run, readError, emptyQuery } = observed;
   const counted = run.shown().nodes;
   const alerts = run.definition.nodes.filter((node) => node instanceof AlertNode);
   const pairs = pairAlerts(alerts, deployed);
@@ -59,6 +62,7 @@ export function gatherFacts(
       groupTags: path.nodes.flatMap(groupingTags),
       absent: findAbsentTag(path, observed),
       drill: readError === undefined ? runDrill(order) : { kind: 'unplayable', error: readError },
+      emptyQuery,
       old,
     };
   });

@@ -8,6 +8,8 @@ import type { PreparedScript } from '../backtest/script-run.ts';
 import { PreviewEnded, type Bounds } from '../preview/bounds.ts';
 import { callsAny, type AlertPath } from './alert-path.ts';
 import { proposeIncidents, type Incident } from './incidents.ts';
+import { findMixedGroup, type MixedGroup } from './mixed-group.ts';
+import { nearestIncident } from './nearest-incident.ts';
 import { Player, type Played } from './player.ts';
 import type { RealSeries } from './real-series.ts';
 import { nodeDelaySeconds } from './timing.ts';
@@ -19,6 +21,8 @@ export interface FiredDrill {
   readonly level: number;
   /** True if one series is not enough, as behind the mean of a fleet. */
   readonly needsAll: boolean;
+  /** Set if the group that has fired has several series. */
+  readonly mixed: MixedGroup | undefined;
   /** True if it has fired only because the values before were perfectly steady. */
   readonly isOutlier: boolean;
   /** True if the old version's incident no longer reaches its level. */
@@ -153,7 +157,7 @@ function drillWith(player: Player, order: DrillOrder): DrillResult {
         return level < (earlier?.level ?? 0);
       });
 
-      const whole = playWithNeighbours(player, sources, leads, found);
+      const whole = playWithNeighbours(player, sources, leads, nearestIncident(player, series, found));
       return whole.kind === 'fired' ? { ...whole, hasMoved } : whole;
     }
 
@@ -210,11 +214,19 @@ function playWithNeighbours(
   if (together.oks >= 3 && alone.oks <= 1) ending = 'undone';
 
   const { endsAt } = leads.calm.flow;
+  const mixed = findMixedGroup(player, {
+    lead: leads.lead,
+    candidates: sources[0] ?? [],
+    found,
+    needsAll,
+    withPartners: (series) => withPartners(series, sources),
+  });
   return {
     kind: 'fired',
     incident,
     level: together.level,
     needsAll,
+    mixed,
     ending,
     endsAt,
     isOutlier: false,

@@ -26,15 +26,21 @@ export function judgeAlert(facts: AlertFacts): Evidence {
   };
   if (drill.kind !== 'fired') return notShown(silenceReason(drill));
 
+  if (facts.emptyQuery !== undefined)
+    return { grade: 'not-shown', text: `was not seen to get data, because ${facts.emptyQuery}.` };
+
   const flaw = findFlaw(facts, drill);
   if (flaw !== undefined) return notShown(flaw);
 
   const reach = facts.flow.points > 0 && facts.flow.groups > 0 ? `${reachText(facts)}, ` : '';
   const ending = facts.path.alert.hasNoRecoveries ? 'is set to send no OK' : 'recovers';
-  const text = `${reach}${firingText(drill)}, and ${ending}.`;
+  const text = `${reach}${firingText(drill)}, and ${ending}.${mixingText(drill)}`;
 
   if (drill.hasMoved) return { grade: 'changed', text: `${text} ${oldBehaviour}, and this one doesn't.` };
-  return { grade: hasFewerGroups(facts) ? 'changed' : 'shown', text };
+
+  // A rule that waits for all data to stop does so on purpose.
+  const hidesOne = drill.needsAll && drill.incident.changes.length > 0;
+  return { grade: hasFewerGroups(facts) || hidesOne ? 'changed' : 'shown', text };
 }
 
 /** What the edit has broken, as the real points show. */
@@ -126,6 +132,20 @@ function firingText({ incident, level, needsAll, isOutlier }: FiredDrill): strin
 
   const what = incident.changes.map(changeText).join(' and ');
   return `${goes} ${what} for ${who}${isOutlier ? ' after steady values' : ''}`;
+}
+
+function mixingText({ mixed }: FiredDrill): string {
+  if (mixed === undefined) return '';
+
+  const { series, tags, firesAlone, value } = mixed;
+  const names = tags.map((tag) => `"${tag}"`).join(' and ');
+  const mixes = ` A group mixes ${series} series by ${names}`;
+  if (firesAlone === undefined) return `${mixes}; whether one alone fires it is not known.`;
+  if (firesAlone)
+    return value === undefined ? `${mixes}, and one alone fires it.` : `${mixes}, and one alone fires it at ${value}.`;
+  return value === undefined
+    ? `${mixes}, and one alone doesn't fire it.`
+    : `${mixes}, and one alone doesn't fire it, even at ${value}.`;
 }
 
 function changeText(change: FieldChange): string {

@@ -108,7 +108,8 @@ const idle = {
     meaning: "No points have reached a task's alert lately.",
     impact: 'none',
     effect: 'It raises no alerts meanwhile.',
-    remedy: 'If you expect data, check its measurement and its conditions.',
+    remedy:
+      'If you expect data, check its measurement and its conditions. A query gets no rows if its points arrive after its period; .offset() waits for them.',
     ...listed,
   },
   wording({ source, supply }: TaskRecord): Wording {

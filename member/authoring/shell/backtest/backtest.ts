@@ -15,7 +15,9 @@ import { ScriptRun } from '../../backtest/script-run.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
 import { BatchQueries, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './data-pieces.ts';
+import { emptyQueryReason } from './empty-query.ts';
 import type { InfluxReader } from './influx-reader.ts';
+import { RecentPoints } from './recent-points.ts';
 
 const hourMs = 3_600_000;
 /** A shorter silence is not reported as a gap in the data. */
@@ -98,7 +100,21 @@ export async function* backtest(job: BacktestJob, influx: InfluxReader): AsyncGe
   const troubles = versions.flatMap(({ version, run }) => run.troubles().map((text) => `In the ${version}, ${text}`));
   const unread = new Set(versions.flatMap(({ version }) => sideloadOf(job, version).warnings));
   const empty = points === 0 ? ['InfluxDB has no points for this script in this time.'] : [];
-  yield { kind: 'done', warnings: [...empty, ...unread, ...troubles] };
+  const late = points === 0 ? [] : await lateDataWarnings(runs[0], job, influx);
+  yield { kind: 'done', warnings: [...empty, ...late, ...unread, ...troubles] };
+}
+
+/** The history also has the points that arrived after their query had run. Only a backtest up to now can tell. */
+async function lateDataWarnings(
+  run: ScriptRun | undefined,
+  job: BacktestJob,
+  influx: InfluxReader,
+): Promise<readonly string[]> {
+  const nowMs = Date.now();
+  if (run?.definition.type !== 'batch' || nowMs - job.toMs > hourMs) return [];
+
+  const reason = await emptyQueryReason(run, new RecentPoints(influx, nowMs, 0));
+  return reason === undefined ? [] : [`The running task may see less than this backtest, because ${reason}.`];
 }
 
 export function* hours({

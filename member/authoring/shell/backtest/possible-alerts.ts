@@ -30,7 +30,7 @@ import { goStruct, stringMap } from '../../../template/value.ts';
 import type { LambdaNode } from '../../../tick/syntax/node.ts';
 import { parseLambda } from '../../../tick/syntax/parser.ts';
 import { namesIn, passingSeries } from './empty-filter.ts';
-import { plainQueries, tagLambda } from './query-trial.ts';
+import { plainQueries, tagLambda } from './plain-queries.ts';
 import { seriesText, type Tags } from '../../drill/real-series.ts';
 import type { RecentPoints } from './recent-points.ts';
 

@@ -4,25 +4,23 @@ import type { TaskTrial, TrialResult } from '../../../api/trial.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
 import { errorText } from '../../../base/error-text.ts';
 import { nearest } from '../../../config/nearest.ts';
-import { parseSelect } from '../../../influx/influxql/parse.ts';
-import { printExpression } from '../../../influx/influxql/print.ts';
-import { isSubquery, operandsOf, type Expression, type SelectStatement } from '../../../influx/influxql/tree.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
 import type { PipelineNode } from '../../../pipeline/graph/node.ts';
-import { isRead, readBy } from '../../../pipeline/task-data.ts';
 import { QueryNode } from '../../../pipeline/nodes/query/query.ts';
-import type { ScriptRun } from '../../backtest/script-run.ts';
-import { namesField, quoted } from '../../backtest/stream-query.ts';
-import type { ObservedRun } from '../../drill/alert-facts.ts';
-import { failingNode } from '../../preview/failing-node.ts';
+import { isRead, readBy } from '../../../pipeline/task-data.ts';
 import { parseLambda } from '../../../tick/syntax/parser.ts';
+import type { ScriptRun } from '../../backtest/script-run.ts';
+import { namesField } from '../../backtest/stream-query.ts';
+import type { ObservedRun } from '../../drill/alert-facts.ts';
+import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import { failingNode } from '../../preview/failing-node.ts';
 import { BatchQueries } from './data-pieces.ts';
 import { emptyFilterReason, passingSeries } from './empty-filter.ts';
-import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import { emptyQueryReason } from './empty-query.ts';
 import { QueryRejected } from './influx-reader.ts';
+import { namesInQuery, plainQueries, selectedFields, tagLambda } from './plain-queries.ts';
 import type { RecentPoints } from './recent-points.ts';
-import { doubt, hasAlerts, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 import type { StartRun } from './stream-trial.ts';
+import { doubt, hasAlerts, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 
 export async function tryQueries(
   { draft, deployed, template }: TaskTrial,
@@ -52,7 +50,7 @@ export async function tryQueries(
   return {
     result: isRegression && 'text' in result ? { ...result, history: 'regression' } : result,
     fetchRuns: async () => ({
-      draft: await observe(fresh, recent),
+      draft: { ...(await observe(fresh, recent)), emptyQuery: await findEmptyQuery(fresh, recent) },
       deployed: before && (await observe(before, recent)),
     }),
   };
@@ -62,6 +60,15 @@ type Tried = Awaited<ReturnType<typeof tried>>;
 
 const fails = ({ run }: Tried): boolean => failingNode(run.shown())?.node.isBesideAlerts === false;
 const works = (version: Tried): boolean => version.points > 0 && !fails(version);
+
+async function findEmptyQuery({ run }: Tried, recent: RecentPoints): Promise<string | undefined> {
+  if (!hasAlerts(run)) return undefined;
+
+  // The trial itself has worked, and a drill must block nothing.
+  return emptyQueryReason(run, recent).catch(
+    (error: unknown) => `its query could not be run now (${errorText(error)})`,
+  );
+}
 
 /** Reads the series behind the queries, which a drill continues. */
 async function observe({ run, day }: Tried, recent: RecentPoints): Promise<ObservedRun> {
@@ -162,27 +169,6 @@ const mostQueries = 20;
 /** A drill reads only this many of the measurements that fit a pattern. */
 const mostMeasurements = 3;
 
-interface PlainQuery {
-  readonly node: QueryNode;
-  readonly select: SelectStatement;
-  readonly place: Dbrp;
-  readonly name: string;
-}
-
-/** The queries that read one measurement, which they name. */
-export function plainQueries({ definition, dbrps }: Pick<ScriptRun, 'definition' | 'dbrps'>): readonly PlainQuery[] {
-  return definition.nodes
-    .filter((one) => one instanceof QueryNode)
-    .flatMap((node) => {
-      const select = parseSelect(node.query);
-      const [source, ...others] = select.ok ? select.value.sources : [];
-      if (!select.ok || source === undefined || others.length > 0 || isSubquery(source) || source.name === '')
-        return [];
-      const place = { db: source.database || (dbrps[0]?.db ?? ''), rp: source.retentionPolicy || (dbrps[0]?.rp ?? '') };
-      return [{ node, select: select.value, place, name: source.name }];
-    });
-}
-
 /** InfluxDB answers a query for a field that doesn't exist with nothing, and without an error. */
 async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string | undefined> {
   for (const { node, select, place, name: measurement } of plainQueries(run)) {
@@ -191,7 +177,7 @@ async function unknownName(run: ScriptRun, recent: RecentPoints): Promise<string
     const { fields, condition } = select;
     const known = [...stored.fields.keys(), ...stored.tags, 'time'];
     const name = [
-      ...[...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])].flatMap(namesIn),
+      ...[...fields.map(({ expression }) => expression), ...(condition ? [condition] : [])].flatMap(namesInQuery),
       ...node.dimensions.flatMap((one) => (one.type === 'string' ? [one.value] : [])),
     ].find((one) => !known.includes(one));
     if (name === undefined) continue;
@@ -221,13 +207,10 @@ async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
   const day: Day = { selected: new Map(), series: arePlain ? new Set() : undefined, asksForValues: false };
   for (const { node, select, place, name } of queries)
     for (const stored of await recent.described(place, name)) {
-      const named = select.fields
-        .flatMap(({ expression }) => namesIn(expression))
-        .filter((one) => stored.fields.has(one));
-      const fields = named.length === 0 ? undefined : [...new Set(named)];
+      const fields = selectedFields(select, stored);
       const { seconds, length } = await recent.newest(stored, fields);
       if (length > 0) day.newestMs = Math.max(day.newestMs ?? 0, ((seconds[length - 1] ?? 0) + 1) * 1_000);
-      day.asksForValues ||= (select.condition ? namesIn(select.condition) : []).some(
+      day.asksForValues ||= (select.condition ? namesInQuery(select.condition) : []).some(
         (one) => !stored.tags.includes(one),
       );
       // In a query, a tag that a series lacks is empty.
@@ -249,25 +232,3 @@ async function dayOf(run: ScriptRun, recent: RecentPoints): Promise<Day> {
 
 const withoutEmptyTags = (tags: Tags): Tags =>
   Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== ''));
-
-/** What a query's condition demands of the tags, in TICKscript. */
-export function tagLambda(condition: Expression, tags: readonly string[]): string | undefined {
-  if (condition.kind === 'paren') return tagLambda(condition.inner, tags);
-  if (condition.kind !== 'binary') return undefined;
-  const { operator, left, right } = condition;
-  if (operator === 'AND' || operator === 'OR') {
-    const sides = [left, right].flatMap((side) => tagLambda(side, tags) ?? []);
-    if (operator === 'AND') return sides.join(' AND ') || undefined;
-    return sides.length === 2 ? `(${sides.join(' OR ')})` : undefined;
-  }
-  const isPlain = right.kind === 'regex' || (right.kind === 'string' && !right.value.includes('\\'));
-  return left.kind === 'reference' && tags.includes(left.name) && isPlain
-    ? `${quoted(left.name)} ${operator === '=' ? '==' : operator} ${printExpression(right)}`
-    : undefined;
-}
-
-function namesIn(expression: Expression): readonly string[] {
-  return operandsOf(expression).flatMap((one) =>
-    one.kind === 'call' ? one.args.flatMap(namesIn) : one.kind === 'reference' ? [one.name] : [],
-  );
-}

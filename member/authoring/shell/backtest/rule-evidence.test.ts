@@ -16,6 +16,8 @@ for (let ago = 1_800; ago > 0; ago -= 10) {
   if (ago % 60 === 0)
     points.push('job,name=backup,result=ok took=5', `pod,app=shop,pod=p${Math.floor(ago / 600)} v=20`);
   points.push(ago % 20 === 0 ? 'split,host=a x=1' : 'split,host=a y=1');
+  if (ago > 300) points.push('late,host=a v=1');
+  for (const path of ['/', '/var', '/data']) points.push(`fs,host=a,path=${path} used_percent=40`);
   if (ago === 900) points.push('daily,host=a v=1');
   if (ago <= 30) points.push(...Array.from({ length: 30 }, (_, index) => `m${index},host=a v=1`));
 
@@ -57,7 +59,24 @@ test.for([
   [`${from('disk')}|window().period(1h).every(1m)|max('used_percent').as('v')${high}`, /^shown: .* is 91 /],
   [from('room', "'host'") + high, /^shown: .* for host=b/],
   [`${hosts}|deadman(0.0, 1m)`, /^shown: .*the points of dc=x,host=a stop/],
-  [`${from('load')}${minute}|mean('v').as('v')${high}`, /^shown: .*91 for every series/],
+  [
+    `${from('load')}${minute}|mean('v').as('v')${high}`,
+    /^changed: .*91 for every series.* mixes 3 series by "host", and one alone fires it at 254/,
+  ],
+  [
+    `${from('fs', "'host'")}${minute}|mean('used_percent').as('v')${high}`,
+    /^changed: .* mixes 3 series by "path", and one alone doesn't fire it, even at 100/,
+  ],
+  [
+    `${from('fs', "'host'")}${minute}|max('used_percent').as('v')${high}`,
+    /^shown: .* mixes 3 series by "path", and one alone fires it\./,
+  ],
+  [hosts + alert('"v" / 1000.0 > 50.0'), /^shown: .*"v" is 5[0-4]\d{3} for/],
+  [
+    query('mean(v)', '.period(1m).every(1m)').replace('load', 'late') + high,
+    /^not-shown: .*no rows now: the newest point is 5 min old.*\.offset\(6m\)/,
+  ],
+  [query('mean(v)', '.period(1m).every(1m).offset(6m)').replace('load', 'late') + high, /^shown/],
   [hosts + alert('sigma("v") > 3.0'), /^shown: .*after steady values/],
   [from('load') + high, /^not-shown: .*other series end that alert/],
   [from('load', "'hostname'") + high, /^not-shown: mixes 3 series/],
@@ -136,7 +155,7 @@ test.for(
 )('does not block a correct rule that looks wrong: %s', async ([, script]) => {
   for (const { result, said } of [await tried(script), await tried(`${script}.message('new')`, script)]) {
     expect(result).toMatch(/^(good|note)$/);
-    expect(said).toMatch(/^(not-)?shown/);
+    expect(said).toMatch(/^(shown|not-shown|changed: .* A group mixes)/);
   }
 });
 
@@ -203,5 +222,8 @@ test('reads for templates and drills last, so that their timeouts cost no change
   const purposes = influx.statements
     .slice(before)
     .map((text) => (text.endsWith('LIMIT 12') ? 'drill' : /m\d/.exec(text)[0]));
-  expect(purposes.filter((purpose, index) => purpose !== purposes[index - 1])).toEqual(['m1', 'm2', 'm0', 'drill']);
+  // After its drill's read, each query runs once more, as its schedule would run it now.
+  expect(purposes.filter((purpose, index) => purpose !== purposes[index - 1])).toEqual(
+    'm1 m2 m0 drill m1 drill m2 drill m0'.split(' '),
+  );
 });
