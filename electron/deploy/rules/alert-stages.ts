@@ -141,7 +141,8 @@ interface Recheck extends AlertScope {
 
 /**
  * Adds the stages that find the alerts which have opened while the user was being asked. Those are named, and never
- * cleared. A script's own alerts are read before `change`, because they vanish with their task.
+ * cleared. A script's own alerts are read before `change`, because they vanish with their task. If the read after
+ * `change` fails, the change is unfinished, so that a retry finds those alerts.
  */
 export function withRecheck(
   change: readonly Stage[],
@@ -149,15 +150,18 @@ export function withRecheck(
 ): readonly Stage[] {
   const keys = new Set(known.alerts.map(firingKey));
 
-  const stage = (isMeant: (alert: RuleAlert) => boolean): Stage => ({
+  const stage = (when: 'before' | 'after'): Stage => ({
     left: 'An alert that has opened meanwhile may stay open.',
     commands: [],
     async run({ cluster, opened, notes }) {
       const { alerts, unknown } = await fetchRuleAlerts(cluster, scope, cluster.answering().slice(0, 1));
-      if (unknown !== null && known.unknown === null)
+      if (unknown !== null && known.unknown === null) {
+        if (when === 'after') return [unknown];
         notes.push({ text: 'It is unknown whether an alert has opened meanwhile, and stays open.', isBad: true });
+      }
 
-      for (const alert of alerts.filter((one) => !keys.has(firingKey(one)) && isMeant(one) && isLeftBehind(one))) {
+      const meant = when === 'before' ? alerts.filter(isOfScript) : alerts;
+      for (const alert of meant.filter((one) => !keys.has(firingKey(one)) && isLeftBehind(one))) {
         keys.add(firingKey(alert));
         opened.push(alert);
       }
@@ -165,21 +169,30 @@ export function withRecheck(
     },
   });
 
-  const before = scope.topics.some((topic) => isOfScript({ topic })) && scope.stops ? [stage(isOfScript)] : [];
-  return [...before, ...change, stage(() => true)];
+  const before = scope.topics.some((topic) => isOfScript({ topic })) && scope.stops ? [stage('before')] : [];
+  return [...before, ...change, stage('after')];
 }
 
 /** Keeps a command from taking a name for a flag. */
 const operands = (...names: string[]): readonly string[] =>
   names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
 
-/** Gives a new destination the alerts that are open. One that is silenced or acknowledged is refused, and named. */
+/**
+ * Gives a new destination the alerts that were open before and after its handler was saved. One that has opened in
+ * between may have reached it, and is only named. So is one that is refused, because it is silenced or acknowledged.
+ */
 export async function handOver(
   { cluster, notes }: RuleRun,
-  open: RuleAlerts,
+  before: RuleAlerts,
+  after: RuleAlerts,
   { topic, id: handler }: RuleHandler,
 ): Promise<void> {
-  const sendable = open.alerts.filter((alert) => alert.canClear && alert.topic === topic);
+  const earlierKeys = new Set(before.alerts.map(firingKey));
+  const isMissed = (alert: RuleAlert): boolean => before.unknown !== null || earlierKeys.has(firingKey(alert));
+
+  const open = after.alerts.filter((alert) => alert.canClear && alert.topic === topic);
+  const sendable = open.filter(isMissed);
+  const doubtful = open.filter((alert) => !isMissed(alert)).map(({ id }) => id);
   const causes = new Set<string>();
   const unsent: string[] = [];
 
@@ -205,7 +218,13 @@ export async function handOver(
       isBad: false,
     });
 
-  if (open.unknown !== null)
+  if (doubtful.length > 0)
+    notes.push({
+      text: `The new destination may lack ${fewOf(doubtful)}, which opened during the change. ${remedy}`,
+      isBad: true,
+    });
+
+  if (after.unknown !== null)
     notes.push({
       text: `The new destination may lack alerts that are open, because they could not be read. ${remedy}`,
       isBad: true,

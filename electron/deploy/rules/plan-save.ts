@@ -82,8 +82,7 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     const keepsOld = (intent.staying?.length ?? 0) > 0;
 
     return [
-      ...added.stages,
-      ...(handsOver ? destination.readStages() : []),
+      ...(handsOver ? destination.withReads(added.stages) : added.stages),
       taskStage({ targets: intent, writes, done: 'saved', onRefused }),
       ...(isRedirected ? destination.redirectStages(held) : []),
       ...(handsOver ? destination.handOverStages() : []),
@@ -211,7 +210,8 @@ class Destination {
   readonly #inTopics: readonly MemberHandler[];
   /** The keys of the alerts that the new version leaves behind. It could not end them at a new destination. */
   readonly #leftBehind: ReadonlySet<string>;
-  #open = noAlerts;
+  #before = noAlerts;
+  #after = noAlerts;
 
   constructor(cluster: RuleCluster, intent: Save, inTopics: readonly MemberHandler[], { shown }: RuleChoice) {
     this.#cluster = cluster;
@@ -220,17 +220,21 @@ class Destination {
     this.#leftBehind = new Set(shown);
   }
 
-  /** Reads the alerts that the new handler has missed. It comes right after that handler, which sends all later ones. */
-  readStages(): readonly Stage[] {
+  /** Reads the open alerts just before and after the stages that save the new handler, to tell which ones it has missed. */
+  withReads(saving: readonly Stage[]): readonly Stage[] {
     const { id, newHandler } = this.#intent;
-    if (newHandler === undefined) return [];
+    if (newHandler === undefined) return saving;
 
-    const run: Stage['run'] = async ({ cluster }) => {
-      const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [id], topics: [newHandler.topic] });
-      this.#open = { alerts: alerts.filter((alert) => !this.#leftBehind.has(firingKey(alert))), unknown };
-      return [];
-    };
-    return [{ left: mayLackAlerts, commands: [], run }];
+    const read = (keep: (open: RuleAlerts) => void): Stage => ({
+      left: mayLackAlerts,
+      commands: [],
+      run: async ({ cluster }) => {
+        const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [id], topics: [newHandler.topic] });
+        keep({ alerts: alerts.filter((alert) => !this.#leftBehind.has(firingKey(alert))), unknown });
+        return [];
+      },
+    });
+    return [read((open) => (this.#before = open)), ...saving, read((open) => (this.#after = open))];
   }
 
   handOverStages(): readonly Stage[] {
@@ -238,7 +242,7 @@ class Destination {
     if (newHandler === undefined) return [];
 
     const run: Stage['run'] = async (current) => {
-      await handOver(current, this.#open, newHandler);
+      await handOver(current, this.#before, this.#after, newHandler);
 
       // A retry must not page the new destination again.
       const stillLeaving = oldHandler?.topic === newHandler.topic ? undefined : oldHandler;
@@ -267,8 +271,7 @@ class Destination {
     const targets = { ...this.#intent, staying: [] };
     const stages = [
       ...saveStages(kept).stages,
-      ...replacement,
-      ...this.readStages(),
+      ...this.withReads(replacement),
       ...this.handOverStages(),
       ...deleteStages(chosenAgain),
       ...retireStages(kept, { targets, isNeededBy: ({ task }) => task === id, isUnknown: false, isOptional: true }),
