@@ -36,8 +36,9 @@ export function useEndPlaying(): EndPlaying {
     else if (isWritten(raising)) await actions.writeSeries(raising, null);
 
     const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
-    const tasks = await readTasks(api, answering.slice(0, 1));
-    const others = tasks.filter(({ id }) => id !== task.id && id !== newName);
+    // A member that shares the task might not have heard of the change yet.
+    const remaining = (await readTasks(api, answering)).filter(({ id }) => id !== task.id);
+    const others = remaining.filter(({ id }) => id !== newName);
 
     const formSeries = formSeriesName(task);
     if (isWritten(formSeries) && !others.some((other) => formSeriesName(other) === formSeries))
@@ -51,7 +52,7 @@ export function useEndPlaying(): EndPlaying {
       for (const { host } of hosts) await actions.incident(host, null);
     }
 
-    leaveTopic(task, newName === undefined ? others : tasks);
+    leaveTopic(task, remaining);
   };
 }
 
