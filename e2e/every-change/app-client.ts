@@ -3,6 +3,7 @@ import type { RuleAlert, RuleChoice, RuleIntent, UnfinishedChange } from '../../
 import { RuleChanges } from '../../electron/deploy/rules/rule-changes.ts';
 import type { RuleCluster } from '../../electron/deploy/rules/rule-run.ts';
 import { firingKey } from '../../member/api/firing-account.ts';
+import { listHandlers } from '../../member/api/routes/topics.ts';
 import { judgeEdit } from '../../renderer/features/tasks/life/left-behind.ts';
 import type { Client, Order } from './clients.ts';
 import { ruleHandlerOf, taskOf } from './rules.ts';
@@ -37,7 +38,8 @@ export const app: Client = {
 
     const isRepeat = memory.to === to;
     if (isRepeat && memory.retry === null) return;
-    const intent = (isRepeat && memory.retry) || { ...intentOf(order, memory), isRetry: isRepeat };
+    const savedUrl = isRepeat ? await fetchSavedUrl(order) : order.from.url;
+    const intent = (isRepeat && memory.retry) || { ...intentOf(order, memory, savedUrl), isRetry: isRepeat };
     Object.assign(memory, { to, retry: undefined });
 
     // After a restart, the app shows what it had recorded last.
@@ -70,7 +72,14 @@ function clusterOf({ site, members }: Order): RuleCluster {
   };
 }
 
-function intentOf({ site, wiring, from, to }: Order, { undo }: Memory): RuleIntent {
+/** After a restart, the form compares its destination with the one that is saved by then. */
+async function fetchSavedUrl({ site, from }: Order): Promise<unknown> {
+  const { topic, id } = ruleHandlerOf(from);
+  const listed = await site.client(site.names[0]).send(listHandlers(topic));
+  return listed.ok ? listed.value.handlers.find((handler) => handler.id === id)?.options?.['url'] : from.url;
+}
+
+function intentOf({ site, wiring, from, to }: Order, { undo }: Memory, savedUrl: unknown): RuleIntent {
   const { id } = from;
   const targets = { id, members: wiring.isShared ? site.names.slice(0, 1) : site.names, isShared: wiring.isShared };
   const topics = [wiring.route === 'script' ? `main:${id}:alert2` : from.topic];
@@ -81,7 +90,7 @@ function intentOf({ site, wiring, from, to }: Order, { undo }: Memory): RuleInte
   if (to.id !== id) return { ...targets, kind: 'rename', newName: to.id, topics };
 
   const { script, dbrps, vars, 'template-id': templateId } = taskOf(to, wiring);
-  const changesHandler = wiring.route === 'by task name' && (from.url !== to.url || from.topic !== to.topic);
+  const changesHandler = wiring.route === 'by task name' && (from.topic !== to.topic || savedUrl !== to.url);
   return {
     ...targets,
     kind: 'save',

@@ -31,10 +31,15 @@ test.each(
     ['delete', 'apply', { pager: 'is down' }],
     ['delete', 'apply', { route: 'group' }],
     ['topic', 'apply', { isShared: false }, 'kill the member', 2],
+    ['undo', 'apply', {}, 'kill the member', 2],
+    // What an interruption has left is named.
+    ['delete', 'apply', {}, 'kill the client', 2],
+    ['topic', 'intent', {}, 'lose the response', 13],
     // The app's engine.
     ['limit', 'intent', { isShared: false }, 'lose the response', 1],
     ['alert ID', 'intent', {}],
     ['destination', 'intent', {}, 'kill the client', 2],
+    ['destination', 'intent', {}, 'lose the response', 2],
     ['topic', 'intent', { pager: 'refuses' }],
     ['rename', 'intent', { isSilenced: true }, 'lose the response', 2],
     ['rename back', 'intent', { route: 'script', isShared: false }],

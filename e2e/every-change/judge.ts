@@ -131,12 +131,15 @@ function* judgeIncident(course: Course, name: string, told: readonly Page[]): Ge
   const isOpen = told.at(-1).event.level !== 'OK';
   const lastWords = said.findLast((text) => new RegExp(`:${host}\\b`).test(text));
   const isNamed = (lastWords !== undefined && !lastWords.includes('were cleared')) || isBeyondClient(course, host);
-  if (isOpen && !isNamed && !excused.some(({ why }) => why === 'refused')) yield `${name} is still open`;
+  // A script's old address goes with its version (rule-changes.md#limits).
+  const isOldAddress = route === 'script' && told[0].url !== course.to.url;
+  if (isOpen && !isNamed && !isOldAddress && !excused.some(({ why }) => why === 'refused'))
+    yield `${name} is still open`;
 }
 
 /** Whether this is one of the alerts that a client can't know to be left behind (rule-changes.md#limits). */
 function isBeyondClient(course: Course, host: string): boolean {
-  const { change, client, wiring } = course.cell;
+  const { change, client, wiring, interruption } = course.cell;
   const { knows } = clients[client];
   if (knows === 'nothing' || wiring.hasTwin) return isLeftBehind(course, host) || change === 'destination';
 
@@ -148,6 +151,10 @@ function isBeyondClient(course: Course, host: string): boolean {
   const hasTwoHandlers = wiring.route === 'by task name' && course.from.id !== course.to.id;
   if (hasTwoHandlers && wiring.pager === 'is down' && host.startsWith('job')) return true;
   if (knows === 'filters') return hasOpenedMeanwhile;
+
+  // A repeat finds the task as wanted. Only a deleted task's alerts are found again, by the handler that they keep.
+  const isForgotten = interruption?.kind === 'kill the client' && !(change === 'delete' && client === 'apply');
+  if (isForgotten && host.startsWith('job') && isLeftBehind(course, host)) return true;
 
   return change === 'destination' || (change === 'filter' && host === 'dropped') || hasOpenedMeanwhile;
 }
@@ -163,7 +170,11 @@ function isLeftBehind({ cell }: Course, host: string): boolean {
 }
 
 /** A lasting fault pages again after Clear. */
-function* missedAfterClear({ to, clearedAtMs }: Course, pages: readonly Page[]): Generator<string> {
+function* missedAfterClear({ cell, site, to, clearedAtMs }: Course, pages: readonly Page[]): Generator<string> {
+  // If the alert returns before its group has sent the OK, the pager still shows it (rule-changes.md#limits).
+  const last = pages.findLast((page) => hostsOf(page).includes('steady') && site.isFailing('steady', page.atMs));
+  if (cell.wiring.route === 'group' && last?.url === to.url && isPageFor(last, 'steady')) return;
+
   const since = pages.filter(({ atMs }) => atMs >= clearedAtMs);
   if (to.status === 'enabled' && !since.some((page) => isPageFor(page, 'steady')))
     yield 'steady still fails after Clear, and was not paged again';
