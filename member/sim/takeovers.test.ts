@@ -1,6 +1,7 @@
 /** A running task takes over the alert of one that has stopped (rule D35). */
 import { describe, expect, test } from 'vitest';
 import { nobody } from '../alerts/model/notes.ts';
+import { runRenames } from './rename-run.ts';
 import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const script = `${from}|alert().crit(lambda: "v" > 5)${byHost}`;
@@ -61,4 +62,10 @@ test('the takeover waits for cluster version 11, but a clear reaches the renamed
 
   await clear(bench);
   expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
+});
+
+test.for([4, 18, 29])('with seed %i, a rename during a fault loses no page', async (seed) => {
+  const { violations, deliveries } = await runRenames(seed);
+  expect(violations).toEqual([]);
+  expect(deliveries).toBeGreaterThanOrEqual(8);
 });
