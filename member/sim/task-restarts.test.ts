@@ -314,3 +314,20 @@ test('refused points end no alert, and leave the member ready', async () => {
   for (let second = 110; second <= 200; second += 10) await bench.write(second, { a: 9 });
   expect(bench.toldAt()).toEqual(['a=CRITICAL@50']);
 });
+
+test.for([1, 3])(
+  'with %i members, a firing rule pages in a topic that has an OK from an earlier incident',
+  async (count) => {
+    const scriptFor = (topic: string) => `${from}${hot}${byHost}`.replace(`'alerts'`, `'${topic}'`);
+    const bench = await TaskBench.open(count, { t: scriptFor('alerts') });
+    await bench.feed(2, { a: 9 });
+    await bench.feed(2, { a: 1 });
+
+    bench.cluster.define('t', scriptFor('other'));
+    await bench.feed(4, { a: 9 });
+
+    bench.cluster.define('t', scriptFor('alerts'));
+    await bench.feed(2, { a: 9 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
+  },
+);
