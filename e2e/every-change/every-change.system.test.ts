@@ -32,6 +32,7 @@ test.each(
     ['delete', 'apply', { route: 'group' }],
     ['topic', 'apply', { isShared: false }, 'kill the member', 2],
     ['undo', 'apply', {}, 'kill the member', 2],
+    ['rename back', 'apply', {}, 'kill the member', 6],
     // What an interruption has left is named.
     ['delete', 'apply', {}, 'kill the client', 2],
     ['topic', 'intent', {}, 'lose the response', 13],
