@@ -60,6 +60,12 @@ export const app: Client = {
     said.push(...shownAlerts(order, intent, outcome.opened).map(({ id }) => `${id} has opened meanwhile.`));
     memory.retry = outcome.retry;
     memory.undo ??= outcome.undo;
+
+    // No retry gets past an OK that the pager has refused, so the user then presses *Delete anyway*.
+    if (isRepeat && outcome.force !== null && order.wiring.pager === 'refuses') {
+      const forced = await changes.plan(cluster, outcome.force, () => '');
+      if (forced.ok) await changes.run(cluster, forced.value.fingerprint, choice);
+    }
   },
 };
 

@@ -100,7 +100,8 @@ function isOwed({ cell, site, from, to, excused }: Course, { host, fromMs }: Fau
   if (losesHandler && pager !== 'accepts' && !clients[cell.client].clears) return false;
 
   const isExcused = excused.some((excuse) => {
-    const applies = excuse.why !== 'died' || site.names.length === 1;
+    // A group's owner that has just returned waits before it sends, and the fault may end meanwhile.
+    const applies = excuse.why !== 'died' || site.names.length === 1 || route === 'group';
     return applies && excuse.fromMs <= fromMs && fromMs <= excuse.untilMs;
   });
   return runs && !isExcused;
@@ -114,9 +115,10 @@ function* judgeIncident(course: Course, name: string, told: readonly Page[]): Ge
 
   // A group tells of each change in its count, and an alert that was left behind is raised anew.
   const hadTrouble = excused.some(({ why }) => why === 'died' || why === 'refused');
-  // So does each name of a rule, if a silence ends while the members have different ones.
+  // So does each name of a rule, if a host fails or a silence ends while the members have different ones.
   const { route, isShared, isSilenced } = cell.wiring;
-  const hasTwoNames = course.from.id !== course.to.id && !isShared && isSilenced && host === 'steady';
+  const isSentUnderBoth = host.startsWith('job') || (isSilenced && host === 'steady');
+  const hasTwoNames = course.from.id !== course.to.id && !isShared && isSentUnderBoth;
   const mayRepeat = hadTrouble || hasTwoNames || route === 'group' || isLeftBehind(course, host);
   const isDoubled = told.some(
     ({ event }, index) => event.level !== 'OK' && told[index - 1]?.event.level === event.level,
@@ -172,7 +174,8 @@ function isLeftBehind({ cell }: Course, host: string): boolean {
 /** A lasting fault pages again after Clear. */
 function* missedAfterClear({ cell, site, to, clearedAtMs }: Course, pages: readonly Page[]): Generator<string> {
   // If the alert returns before its group has sent the OK, the pager still shows it (rule-changes.md#limits).
-  const last = pages.findLast((page) => hostsOf(page).includes('steady') && site.isFailing('steady', page.atMs));
+  const ofNewTopic = pages.filter(({ event }) => event.id.startsWith(`${to.topic}:`));
+  const last = ofNewTopic.findLast((page) => hostsOf(page).includes('steady') && site.isFailing('steady', page.atMs));
   if (cell.wiring.route === 'group' && last?.url === to.url && isPageFor(last, 'steady')) return;
 
   const since = pages.filter(({ atMs }) => atMs >= clearedAtMs);
