@@ -20,6 +20,7 @@ test.each(
     ['template with vars', 'apply', { hasWindow: true }],
     ['template with vars', 'rollout', {}, 'kill the client', 2],
     ['rollback', 'rollout', {}, 'begin an outage', 2],
+    ['rollback', 'apply', {}, 'kill the member', 0],
     ['limit', 'Chronograf', {}, 'kill the member', 0],
     // A rename has no gap, and the new task takes the alerts over.
     ['rename', 'apply', {}],
