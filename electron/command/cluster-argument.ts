@@ -40,3 +40,8 @@ export function parseClusterAddress(text: string): Result<Address, string> {
   const url = address.value.url.replace(/\/\/[^/]*/, `//${new URL(text).host}`);
   return ok({ ...address.value, url });
 }
+
+/** How to name this cluster on another command line. A login in an address is left out. */
+export function clusterWord(cluster: NamedCluster): string {
+  return 'connection' in cluster ? cluster.connection : cluster.addresses.map(({ url }) => url).join(',');
+}

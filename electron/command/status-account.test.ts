@@ -26,7 +26,7 @@ test('names the rules of a member that does not, and lists what was taken away a
     return checkJson(request, { events: [], more: false, changes });
   };
   const account = await readAccount(aHost({ members }), read);
-  const text = accountText(account);
+  const text = accountText(account, 'prod');
   expect(text).toContain(
     `failing: The handler post-0 of Queue long has failed to deliver 1 alert.\n  Queue long/post-0 (${subjects[0]})`,
   );
@@ -58,11 +58,23 @@ test('prints consequences under their cause, and keeps them as entries of the JS
   const read = async (_member, request) => checkJson(request, { events: [], more: false, changes: [] });
   const account = await readAccount(aHost({ members }), read);
 
-  expect(accountText(account)).toMatch(
+  expect(accountText(account, 'prod')).toMatch(
     /\nfailing: InfluxDB is away\.\n.*Because of this:\n {2}- The data has stopped\.$/s,
   );
   expect(accountFacts(account).problems).toMatchObject([
     { code: 'no-data', weight: 'failing', causedBy: { code: 'influxdb-unreachable' } },
     { code: 'influxdb-unreachable', weight: 'at-risk' },
   ]);
+});
+
+test('fills in the cluster and the task, so that the advice can be pasted', async () => {
+  const remedy = 'Run kapacitor-lab align --like a:9092 --to CLUSTER. kapacitor show TASK has the error.';
+  const warnings = [{ ...aWarning('tasks-differ', 'a task differs', ['cpu_high']), remedy }];
+  const members = agreeingMembers(1).map((member) => ({ ...member, report: aReport({ warnings }) }));
+  const read = async (_member, request) => checkJson(request, { events: [], more: false, changes: [] });
+  const account = await readAccount(aHost({ members }), read);
+
+  expect(accountText(account, 'https://a:9092')).toContain(
+    'Run kapacitor-lab align --like a:9092 --to https://a:9092. kapacitor show cpu_high has the error.',
+  );
 });

@@ -4,9 +4,10 @@ import { mentionsRule } from '../../member/base/rule-name.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { losses } from '../contract/change-lines.ts';
 import { areOriginals } from '../contract/originals.ts';
+import { shellWord } from '../contract/shell-word.ts';
 import type { HostState } from '../contract/state.ts';
 import type { RootProblem } from '../contract/verdict/folding.ts';
-import { inList, type Problem } from '../contract/verdict/problem.ts';
+import { inList, tasksOf, type Problem } from '../contract/verdict/problem.ts';
 import { verdictOf, verdictText, type Verdict } from '../contract/verdict/verdict.ts';
 import { readTakenAway, fetchRuleNamer, type ReadMember, type TakenAway } from './member-reading.ts';
 
@@ -54,14 +55,19 @@ function problemFacts(problem: Problem, { roots }: Verdict) {
   return { ...facts, since: isoTime(since), ...(cause && { causedBy: { code: cause.code, text: cause.text } }) };
 }
 
-/** The account for a terminal: a paragraph for the verdict, for each cause, and for what was taken away. */
-export function accountText({ state, verdict, takenAway, named }: Account): string {
+/**
+ * The account for a terminal: a paragraph for the verdict, for each cause, and for what was taken away. `cluster` is how
+ * another command would name this cluster.
+ */
+export function accountText({ state, verdict, takenAway, named }: Account, cluster: string): string {
   // For originals, the last lines say what can't be seen.
   const isSaidElsewhere = ({ code, detail }: Problem): boolean =>
     code === 'no-report' && detail === '' && areOriginals(state);
+  const roots = verdict.roots.filter((root) => !isSaidElsewhere(root));
+
   const paragraphs = [
     [named(verdictText(verdict))],
-    ...verdict.roots.filter((root) => !isSaidElsewhere(root)).map((root) => problemLines(root, named)),
+    ...roots.map((root) => problemLines(root, named).map((line) => withArguments(line, root, cluster))),
     lossLines(takenAway).map(named),
   ];
 
@@ -69,6 +75,16 @@ export function accountText({ state, verdict, takenAway, named }: Account): stri
     .filter((lines) => lines.length > 0)
     .map((lines) => `\n${lines.map(onOneLine).join('\n  ')}`)
     .join('\n');
+}
+
+/** Fills in the placeholders of the commands that a member advises, so that they can be pasted. */
+function withArguments(line: string, problem: Problem, cluster: string): string {
+  const withCluster = line.replaceAll('--to CLUSTER', () => `--to ${shellWord(cluster)}`);
+
+  const [task] = tasksOf(problem);
+  if (task === undefined) return withCluster;
+
+  return withCluster.replaceAll(/(?<=kapacitor (?:show|reload) )TASK\b/g, () => shellWord(task));
 }
 
 /** One problem's paragraph. Its detail is left to `--json`, because it may quote a secret, and jobs log this text. */

@@ -8,7 +8,7 @@ import { clusterIdOf, type HostState, type LabMember } from '../contract/state.t
 import type { Verdict } from '../contract/verdict/verdict.ts';
 import { connectionNames } from '../host/saved-labs.ts';
 import { troubleOnce } from './trouble-once.ts';
-import { namedCluster, type NamedCluster } from './cluster-argument.ts';
+import { clusterWord, namedCluster, type NamedCluster } from './cluster-argument.ts';
 import { command, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, loginHelp, skipVerifyFlag } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
@@ -126,7 +126,8 @@ async function printLabStatus(order: StatusOrder, context: Context): Promise<Ver
   if (lab.plan.keepsAlerts) output.text('This lab holds copied or untrusted tasks, so all its alerts go to its inbox.');
   for (const fault of faults) output.text(['Fault:', fault.kind, ...fault.members].join(' '));
 
-  output.block(accountText(account));
+  const running = members.find(({ process }) => process === 'running');
+  output.block(accountText(account, running?.api ?? 'CLUSTER'));
   output.block(writingHint(state));
   if (ui !== null) output.text(`\nOpen ${ui} (once)`);
   return verdict;
@@ -165,7 +166,7 @@ async function printClusterStatus(
     );
     for (const { name, reason } of members) if (reason !== null) output.text(`${name}: ${reason}`);
   }
-  output.block(accountText(account));
+  output.block(accountText(account, clusterWord(cluster)));
   if (firing !== null) output.block(originalsText(state.members, firing));
 
   return members.some(({ responds }) => responds) ? account.verdict : null;
