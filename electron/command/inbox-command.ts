@@ -4,12 +4,13 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { fitsPieces } from '../../member/base/text-search.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import type { InboxDelivery } from '../contract/inbox.ts';
+import type { LabMember } from '../contract/state.ts';
 import { longWork, type Context } from './command.ts';
 import { inLab } from './common-options.ts';
 import { durationMs } from './duration-argument.ts';
 import { table } from './human.ts';
 import { sendCall, type LabCall } from './lab-calls.ts';
-import { labCommand } from './lab-client.ts';
+import { fetchLabState, labCommand } from './lab-client.ts';
 import { optional } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -19,7 +20,7 @@ export const inboxCommand = labCommand({
   choices: ['list', 'wait', 'on', 'off', 'empty', 'restore'],
   text: "List the alerts in the lab's inbox, wait for one, or choose whether alerts go there.",
   more: [
-    'list     print the deliveries with this id, level, topic or handler, as in level=CRITICAL id=cpu:*',
+    'list     print the deliveries with this id, level, topic or handler, as in level=CRITICAL id=cpu:*; each has its time and sender',
     'wait     print the first such delivery once it is there; the exit status is 1 if none comes',
     'on       alerts that would leave this computer go to the inbox; local programs still get theirs (the default)',
     'off      they go to the real targets',
@@ -90,8 +91,26 @@ async function listDeliveries(bridge: LabBridge, { isWanted }: InboxSearch, outp
   const page = await bridge.request('inbox.read', { after: 0 });
   if (!page.ok) return refuse(page.error.message, output);
 
-  printDeliveries(page.value.deliveries.filter(isWanted), output);
+  const deliveries = page.value.deliveries.filter(isWanted);
+  const { members } = await fetchLabState(bridge);
+  const rows = deliveries.map((delivery) => [
+    localTime(delivery.at),
+    senderOf(delivery, members),
+    ...deliveryRow(delivery),
+  ]);
+
+  printEvents(deliveries, output);
+  output.block(rows.length === 0 ? 'The inbox has no such deliveries.' : table(rows));
   return 0;
+}
+
+/** Such as `14:36:04`. */
+const localTime = (at: number): string => new Date(at).toTimeString().slice(0, 8);
+
+/** The name of the member that has sent it. Its address stands in if it has left the lab, or is not one of ours. */
+function senderOf({ member, from }: InboxDelivery, members: readonly LabMember[]): string {
+  const sender = members.find(({ id }) => id !== null && id === member);
+  return sender?.name ?? from;
 }
 
 /** Prints the first wanted delivery that the inbox has accepted, even an earlier one. Returns the exit code. */
@@ -114,7 +133,8 @@ async function awaitDelivery(
     const { deliveries } = page.value;
     const accepted = deliveries.find((delivery) => isWanted(delivery) && delivery.status === 200);
     if (accepted !== undefined) {
-      printDeliveries([accepted], output);
+      printEvents([accepted], output);
+      output.block(table([deliveryRow(accepted)]));
       return 0;
     }
 
@@ -131,7 +151,7 @@ async function awaitDelivery(
   }
 }
 
-function printDeliveries(deliveries: readonly InboxDelivery[], output: Output): void {
+function printEvents(deliveries: readonly InboxDelivery[], output: Output): void {
   for (const { event: id, at, eventAt, ...rest } of deliveries)
     output.event({
       event: 'delivery',
@@ -140,8 +160,6 @@ function printDeliveries(deliveries: readonly InboxDelivery[], output: Output): 
       at: new Date(at).toISOString(),
       eventAt: new Date(eventAt).toISOString(),
     });
-
-  output.block(deliveries.length === 0 ? 'The inbox has no such deliveries.' : table(deliveries.map(deliveryRow)));
 }
 
 function deliveryRow({ topic, handler, kind, level, event, message, status }: InboxDelivery): readonly string[] {
