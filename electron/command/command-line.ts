@@ -33,7 +33,7 @@ export function parseLine(line: readonly string[], variables: Variables): Result
 
   const command = commandNamed(name);
   if (command === undefined) return err(`there is no command ${quotedArgument(name)}${commandHint(name)}`);
-  if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: name });
+  if (first === 'help' || values.has('help') || values.has('h')) return ok({ help: command.name });
 
   const optionNames = command.options.map((option) => option.name);
   const foreignOption = [...values.keys()].find((optionName) => !optionNames.includes(optionName));

@@ -169,7 +169,7 @@ describe('command line', () => {
     expect([parsed(''), parsed('help'), parsed('up --help'), parsed('help fault')]).toMatchObject(
       [null, null, 'up', 'fault'].map((help) => ({ value: { help } })),
     );
-    expect(helpText(null)).toMatch(/\n  import --from CLUSTER +Copy tasks, templates, topic handlers/);
+    expect(helpText(null)).toMatch(/\n  import +Copy tasks, templates, topic handlers/);
     expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
     expect(helpText('fault')).toContain('\n  delay A B DURATION [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');
@@ -178,7 +178,7 @@ describe('command line', () => {
   test('lists each command once, under what it is for', () => {
     const listed = helpText(null).match(/(?<=^ {2})\w[\w-]*/gm);
     expect(listed.toSorted()).toEqual(Object.keys(labHelp.commands).toSorted());
-    expect(helpText(null)).toContain('[options]\n\nRun a lab:\n  up [NAME] ');
+    expect(helpText(null)).toContain('[options]\n\nRun a lab:\n  up  ');
   });
 
   const calls = (line: string) =>

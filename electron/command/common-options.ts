@@ -10,7 +10,7 @@ import { flag, oneOf, optional, orNull, quotedArgument, valued, type Option, typ
 export const jsonFlag = flag('json', 'print one JSON object per line');
 export const markdownFlag = flag('markdown', 'write the result as Markdown, for a pull request');
 export const trustFlag = flag('trust', "let the folder's handlers reach their real targets and run programs");
-export const envOption = optional('env', 'NAME', 'lay environments/NAME.yaml over the vars and handler options');
+export const envOption = optional('env', 'NAME', 'override vars and handler options with environments/NAME.yaml');
 export const influxOption = optional(
   'influx',
   'URL',

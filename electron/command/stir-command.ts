@@ -1,4 +1,4 @@
-/** `kapacitor-lab stir`: prints each fault as the lab applies it, then the verdict. */
+/** `kapacitor-lab chaos`: prints each fault as the lab applies it, then the verdict. */
 import { randomInt } from 'node:crypto';
 import { verdictText, type StirRun } from '../contract/stir.ts';
 import type { ControlClient } from '../host/control/control-client.ts';
@@ -9,12 +9,14 @@ import { valued, wholeNumber } from './options.ts';
 import { refuse, type Output } from './output.ts';
 
 export const stirCommand = labCommand({
-  name: 'stir',
+  name: 'chaos',
+  formerName: 'stir',
   words: '',
-  text: 'Cause random faults for a minute, heal them, and check that the alerts arrived.',
+  text: 'Run a chaos test: cause random faults for a minute, heal them, and check that the alerts arrived.',
   more: [
     'Members, links and the inbox fail while three alerts of its own change their levels.',
     'The exit status is 0 if the cluster kept its promises.',
+    'kapacitor-lab stir does the same.',
   ],
   options: {
     seed: valued(

@@ -16,7 +16,7 @@ export interface CommandHelp {
   readonly words: string;
   /** What the command does, in one line. */
   readonly text: string;
-  /** Further lines of explanation. */
+  /** Further paragraphs, or rows of a table with two columns. The help wraps each by itself. */
   readonly more?: readonly string[];
   readonly options?: readonly OptionHelp[];
   /** The words that the first argument can be. */
@@ -53,17 +53,46 @@ export function asksForHelp(args: readonly string[], options: readonly OptionHel
     .some((word, index) => isHelpFlag(word) && optionWithValue(options, args[index - 1] ?? '') === undefined);
 }
 
+/** Help fits a terminal of this many columns. */
+export const helpWidth = 80;
+
 export function commandHelpText(program: ProgramHelp, name: string, command: CommandHelp): string {
   const { words, text, more = [], options = [] } = command;
   return [
-    `Usage: ${program.name} ${name} ${words}`.trimEnd(),
-    text,
-    more.map((line) => `  ${line}`.trimEnd()).join('\n'),
+    wrapped('Usage: ', `${program.name} ${name} ${words}`),
+    wrapped('', text),
+    more.map(moreLine).join('\n'),
     optionLines(program, options),
   ]
     .filter((paragraph) => paragraph !== '')
     .join('\n\n')
     .concat('\n');
+}
+
+/** Breaks the text at spaces. Its first line follows `lead`, and the others are indented as far. */
+export function wrapped(lead: string, text: string): string {
+  const room = helpWidth - lead.length;
+  const lines: string[] = [];
+
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1);
+    const fits = last !== undefined && last.length + 1 + word.length <= room;
+
+    if (fits) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+
+  const indent = ' '.repeat(lead.length);
+  return lead + lines.join(`\n${indent}`).trimEnd();
+}
+
+/** A line with two spaces in it is a row of a table, and wraps within its second column. */
+function moreLine(line: string): string {
+  const gapAt = line.indexOf('  ');
+  const text = gapAt < 0 ? line : line.slice(gapAt).trimStart();
+  const firstColumn = line.slice(0, line.length - text.length);
+
+  return wrapped(`  ${firstColumn}`, text).trimEnd();
 }
 
 export function commandLines({ commands }: ProgramHelp): string {
@@ -74,7 +103,19 @@ export function optionLines({ dashes }: ProgramHelp, options: readonly OptionHel
   return columns(options.map(({ name, value, text }) => [`${dashes}${name} ${value ?? ''}`.trimEnd(), text]));
 }
 
-function columns(rows: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...rows.map(([left]) => left.length));
-  return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`).join('\n');
+/** A longer name gets a line of its own, so that the explanations keep enough room. */
+const widestName = 24;
+
+/** Lays out names with their explanations. */
+export function columns(rows: readonly (readonly [string, string])[]): string {
+  const lengths = rows.map(([name]) => name.length).filter((length) => length <= widestName);
+  const width = Math.max(0, ...lengths);
+
+  const rowText = ([name, text]: readonly [string, string]): string => {
+    if (name.length <= width) return wrapped(`  ${name.padEnd(width)}  `, text);
+
+    const explanation = wrapped(' '.repeat(width + 4), text);
+    return `  ${name}\n${explanation}`;
+  };
+  return rows.map(rowText).join('\n');
 }

@@ -42,9 +42,11 @@ export function completionCommand(program: string): CommandHelp {
     words: shells.join('|'),
     text: 'Prints a script that makes Tab complete commands and options.',
     more: [
-      `in ~/.bashrc   eval "$(${program} completion bash)"`,
-      `in ~/.zshrc    eval "$(${program} completion zsh)"`,
-      `in $PROFILE    ${program} completion powershell | Out-String | Invoke-Expression`,
+      'Put one of these lines into ~/.bashrc, ~/.zshrc or $PROFILE:',
+      '',
+      `eval "$(${program} completion bash)"`,
+      `eval "$(${program} completion zsh)"`,
+      `${program} completion powershell | Out-String | Invoke-Expression`,
     ],
     choices: shells,
   };

@@ -17,8 +17,7 @@ export const memberCommand: Command = {
   more: [
     'member list                 State, cluster ID, local member ID and every member as the called member sees them.',
     "member add RPC-ADDRESS      Adds the member at that RPC address (host:9091) to the called member's cluster.",
-    'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks.',
-    '                            Before it goes, it sends the alerts it has queued, for up to 10 s.',
+    'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks. Before it goes, it sends the alerts it has queued, for up to 10 s.',
   ],
   options,
   choices: ['list', 'add', 'remove'],
