@@ -10,7 +10,7 @@ import { portOffset } from '../electron/lab/provisioning/port-offset.ts';
 import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
 import { freePorts } from '../member/shell/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';
-import { readGuide, saveFiles } from './fixtures/guide-page.ts';
+import { editedScript, readGuide, saveFiles, scriptsOf } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
 import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
@@ -91,6 +91,7 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   symlinkSync(join(root, 'resources/samples'), join(shell.home, 'samples'));
   await shell.play('window.md');
   await shell.play('first-steps.md');
+  await shell.prepare('kapacitor-lab fault incident web-03 none && kapacitor-lab inbox wait level=OK');
   await shell.play('scenarios.md');
   await shell.play('rules.md');
   await shell.prepare('rm -r tasks tests');
@@ -99,9 +100,24 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   await shell.play('exercises.md');
 });
 
+test('write-a-rule.md prints what it shows', async ({ shell }) => {
+  await startLab(shell, 'rules');
+  await shell.prepare('kapacitor-lab init alert-rules');
+
+  // The guide's two scripts, of which it edits the first step by step.
+  const page = readGuide('write-a-rule.md');
+  const [, silentHosts = ''] = scriptsOf(page);
+  writeFileSync(join(shell.home, 'alert-rules/tasks/cpu_hot.tick'), editedScript(page).replace('>= 30', '>= 3'));
+  writeFileSync(join(shell.home, 'alert-rules/tasks/no_data.tick'), silentHosts.replace('30s', '8s'));
+  await shell.prepare('kapacitor-lab project alert-rules');
+
+  // The sample hosts' values vary.
+  await shell.play('write-a-rule.md', { varies: /\d+(?=% busy)/g });
+});
+
 test('the guide about integration tests prints what it shows', async ({ shell }) => {
   await shell.prepare('kapacitor-lab init alert-rules');
-  const guide = 'script-tests.md#a-lab-in-your-own-tests';
+  const guide = '../reference/tests-and-backtests.md#a-lab-in-your-own-tests';
   saveFiles(readGuide(guide), shell.home);
   for (const [line] of readGuide(guide).matchAll(/(?<=^ {4})kapacitor-lab .*/gm)) await shell.prepare(line);
   const { stdout } = await run('lab/kapacitor-lab.js', ['status', '--json', '--dir', join(shell.home, 'ci')]);
@@ -155,7 +171,7 @@ test('the guides about one member print what they show', async ({ shell, member 
   await shell.play('upgrading.md');
   await fillDisk(shell, api, 'web-01');
   await shell.play('reliability.md');
-  await shell.play('telegraf.md');
+  await shell.play('troubleshooting.md');
 });
 
 /** Defines a handler that writes to a file. */
@@ -182,8 +198,9 @@ test('alerts.md prints what it shows', async ({ shell, member }) => {
   await shell.prepare(`kapacitor define ping -tick ${sample}/script.tick && kapacitor enable ping`);
   await shell.prepare(`sed s/30s/2s/ ${sample}/group.yaml > group.yaml && kapacitor define-topic-handler group.yaml`);
   await shell.prepare(write(`@${sample}/data.lp`));
-  await shell.play('../reference/delivery.md');
+  await shell.play('../reference/handlers.md');
   await shell.play('alerts.md');
+  await shell.play('grouping.md');
 });
 
 test('on-call.md prints what it shows', async ({ shell, member }) => {
@@ -327,7 +344,7 @@ test('setup-by-hand.md sets up three servers that page', async ({ shell, atEnd }
   test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
   const site = await openSite(shell, atEnd);
   await followByHand(site);
-  await shell.play('../reference/setup-by-hand.md#5-check-the-cluster');
+  await shell.play('setup-by-hand.md#5-check-the-cluster');
   await shell.play('alerts.md#test-a-handler');
   expect(site.pages()).toEqual(['trigger', 'resolve']);
 });

@@ -1,4 +1,4 @@
-/** Runs the terminal commands from the first steps, to which the README leads, exactly as printed. */
+/** Runs the terminal commands from the README, exactly as printed. */
 import { spawn } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { freshHome, removeHome } from './fixtures/app-host.ts';
 import { root } from './fixtures/lab-process.ts';
 import { readmeSection } from './fixtures/readme.ts';
 
-test('the commands in the first steps raise a first alert and show a failover', async () => {
+test('the commands in the README raise a first alert and show a failover', async () => {
   const home = freshHome();
   // `npm install -g` makes the same link.
   symlinkSync(join(root, 'dist/lab/kapacitor-lab.js'), join(home, 'kapacitor-lab'));
@@ -24,7 +24,7 @@ test('the commands in the first steps raise a first alert and show a failover', 
       interrupt: () => child.kill('SIGINT'),
     };
   };
-  const [up, incident, scenario, ...more] = readmeSection('Your first alert, and a failover').commands;
+  const [up, incident, scenario, ...more] = readmeSection('In a terminal', 'README.md').commands;
   expect(more).toEqual([]);
   const lab = shell(up ?? '');
   try {

@@ -1,68 +1,84 @@
-/** The page about kapacitor.conf, from the schema that members and the editor use. */
-import type { Field, FieldKind, Fields } from '../../member/base/config-fields.ts';
+/** The options of kapacitor.conf, from the schema that members and the editor use. */
+import { tlsClient, type Field, type Fields } from '../../member/base/config-fields.ts';
 import type { Section } from '../../member/base/config-section.ts';
 import { tomlValue } from '../../member/config/print.ts';
 import { sections, top } from '../../member/config/schema.ts';
-import { blocks, code, contents, page, prose, table } from './markdown.ts';
+import { handlerKinds } from '../../member/handlers/registry.ts';
+import { blocks, code, codeList, contents, prose, table } from './markdown.ts';
 
-const typeNames: Readonly<Record<FieldKind, string>> = {
-  string: 'string',
-  bool: 'bool',
-  int: 'integer',
-  float: 'number',
-  duration: 'duration',
-  strings: 'list',
-  map: 'table',
-  tables: 'tables',
-};
+type NamedField = readonly [key: string, field: Field<unknown>];
 
 export const sectionHeader = (name: string, { repeats }: Section<Fields>): string =>
   repeats ? `[[${name}]]` : `[${name}]`;
 
-export function configurationPage(): string {
-  return page(
-    'Options of kapacitor.conf',
-    'The file is TOML. Durations are strings such as `"10s"` or `"1h30m"`. A member reads the file when it starts, and ' +
-      '`kapacitord config` prints the values that it would use. ' +
-      '[Command lines](command-lines.md#where-the-configuration-comes-from) says where the file is, and how the ' +
-      'environment overrides it.',
-    contents(Object.keys(sections)),
+/** People tune the numbers in these sections, so their rows say what a higher value does. */
+const tunedSections = ['alert', 'cluster'];
+
+export function configurationText(): string {
+  const all = Object.entries<Section<Fields>>(sections);
+  const supported = all.filter(([, { hasEffect }]) => hasEffect);
+  const unsupported = all.filter(([, { hasEffect }]) => !hasEffect);
+  const unsupportedHeaders = unsupported.map(([name, section]) => sectionHeader(name, section));
+
+  return blocks(
+    '## Sections',
+    contents(supported.map(([name]) => name)),
+    `These sections are accepted, so that an existing file loads, but have no effect: ${codeList(unsupportedHeaders)}.`,
     '## Top level',
-    optionTable(top),
-    ...Object.entries(sections).map(([name, section]) => sectionText(name, section)),
+    optionTable(Object.entries(top), false),
+    '## TLS options',
+    'Sections that connect to a server share these options.',
+    optionTable(Object.entries(tlsClient), false),
+    ...supported.map(([name, section]) => sectionText(name, section)),
   );
 }
 
 function sectionText(name: string, section: Section<Fields>): string {
+  const fields = Object.entries(section.fields);
+  const hasTls = Object.entries(tlsClient).every(([key, { help }]) => section.fields[key]?.help === help);
+
+  const ignored = fields.filter(([, { help }]) => help.startsWith('Has no effect'));
+  const listed = fields.filter((entry) => !ignored.includes(entry) && !(hasTls && entry[0] in tlsClient));
+  const ignoredLines = ignored.map(([key, { help }]) => `${code(key)} ${prose(help.replace('Has', 'has'))}`);
+
+  const kind = handlerKinds.find(({ service }) => service?.name === name)?.kind;
   const notes = [
-    !section.hasEffect && '**This section is read and checked, but has no effect.**',
-    section.repeats && 'It can appear several times.',
-    section.repeats &&
-      !section.soleIsBuiltIn &&
-      'Each one must set all the options that it needs, because most defaults are not applied to it.',
-    section.overridable && 'It can be [changed through the API](http-api.md#configuration-overrides).',
+    kind !== undefined && `The service of [${code(kind)} handlers](handlers.md#${kind}).`,
+    section.repeats && !section.soleIsBuiltIn && 'Each such section must set all the options that it needs.',
+    section.overridable && 'You can change it [without a restart](http-api.md#configuration-overrides).',
+    hasTls && 'It takes the [TLS options](#tls-options).',
   ].filter((note) => note !== false);
-  return blocks(`## ${code(sectionHeader(name, section))}`, notes.join(' '), optionTable(section.fields));
+
+  return blocks(
+    `## ${code(sectionHeader(name, section))}`,
+    notes.join(' '),
+    optionTable(listed, tunedSections.includes(name)),
+    ignoredLines.join(' '),
+  );
 }
 
-function optionTable(fields: Fields): string {
-  const rows = Object.entries(fields).map(([key, field]) => [
-    code(key),
-    typeNames[field.kind],
-    code(tomlValue(field, field.default)),
-    meaning(field),
-  ]);
-  return table(['option', 'type', 'default', 'meaning'], rows);
+function optionTable(fields: readonly NamedField[], showsTradeOffs: boolean): string {
+  const rows = fields.map(([key, field]) => [code(key), defaultText(field), meaning(field, showsTradeOffs)]);
+  return table(['Option', 'Default', 'Meaning'], rows);
 }
 
-function meaning({ help, choices, keys, needed, secret, tradeOff }: Field<unknown>): string {
+function defaultText(field: Field<unknown>): string {
+  const value = tomlValue(field, field.default);
+  const isEmpty = value === '""' || value === '[]';
+  if (field.needed && isEmpty) return 'Required';
+
+  return value === '""' ? '' : code(value);
+}
+
+function meaning({ help, choices, keys, secret, tradeOff }: Field<unknown>, showsTradeOff: boolean): string {
+  const values = choices.filter((choice) => choice !== '').map((choice) => `"${choice}"`);
+
   return [
     prose(help),
-    choices.length > 0 && `Values: ${choices.map((choice) => code(`"${choice}"`)).join(', ')}.`,
+    values.length > 0 && `Values: ${values.map(code).join(', ')}.`,
     keys.length > 0 && `Keys: ${keys.map(code).join(', ')}.`,
-    needed && 'Must not be empty if the section is enabled.',
-    secret && 'It is never shown through the API.',
-    tradeOff !== null && `*Gain:* ${prose(tradeOff.gain)} *Price:* ${prose(tradeOff.price)}`,
+    secret && 'Secret.',
+    showsTradeOff && tradeOff !== null && `*Gain:* ${prose(tradeOff.gain)} *Price:* ${prose(tradeOff.price)}`,
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

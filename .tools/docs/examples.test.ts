@@ -23,8 +23,13 @@ function checked(folder) {
   }));
 }
 
-test('the script tests in script-tests.md pass as printed', async () => {
-  const { folder, printed } = exampleOf('script-tests.md#script-tests');
+test.for([
+  'script-tests.md#script-tests',
+  '../reference/tests-and-backtests.md#a-series-in-its-own-file',
+  '../reference/tests-and-backtests.md#a-batch-script',
+  '../reference/tests-and-backtests.md#a-roll-up',
+])('the script test in %s passes as printed', async (place) => {
+  const { folder, printed } = exampleOf(place);
   expect(checked(folder).flatMap(({ findings }) => findings)).toEqual([]);
   const lines = [];
   for await (const { name, result, warnings } of runTestsIn(folder, expect.unreachable)) {
@@ -32,7 +37,7 @@ test('the script tests in script-tests.md pass as printed', async () => {
     const { fired, points } = result.value;
     lines.push(`passed  ${name}, ${points ? `${points.written} points` : `${fired} alerts`}\n`);
   }
-  expect(printed).toBe(`${lines.join('')}\n4 tests, all passed\n`);
+  expect(printed).toBe(`${lines.join('')}\n1 test, all passed\n`);
 });
 
 test('the project in script-tests.md has no findings, passes, and fails as printed without until-ok', async () => {
@@ -47,8 +52,8 @@ test('the project in script-tests.md has no findings, passes, and fails as print
   expect(readGuide('script-tests.md')).toContain(`  ${reason}\n`);
 });
 
-test('the script in check.md gets the warning that is printed', () => {
-  const { folder, printed } = exampleOf('../reference/check.md');
+test('the script in findings.md gets the warning that is printed', () => {
+  const { folder, printed } = exampleOf('../reference/findings.md');
   const files = checked(folder);
   expect(files).toMatchObject([{ file: 'web_busy.tick', findings: [{ severity: 'warning' }] }]);
   const [{ message, rule }] = files[0].findings;

@@ -62,7 +62,7 @@ export interface ExampleFiles {
   readonly config: string | null;
   /** The file for `kapacitor define-topic-handler`. */
   readonly handler: string;
-  /** Null if the kind is not available in scripts. */
+  /** A whole script with an inline handler. Null if the kind is not available in scripts. */
   readonly script: string | null;
 }
 

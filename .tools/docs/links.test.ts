@@ -104,7 +104,7 @@ test.each([
   expect([undefined, ...anchors.get(`resources/docs/${file}`)]).toContain(anchor);
 });
 
-test('in the manual, only the pages on upgrading and the changelog name earlier releases', () => {
+test('in the manual, only the changelog names earlier releases', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const naming = pages
     .filter((page) => /^README|^resources\//.test(page))
@@ -113,9 +113,5 @@ test('in the manual, only the pages on upgrading and the changelog name earlier 
         (one) => one !== version,
       ),
     );
-  expect(naming.map((page) => posix.basename(page)).toSorted()).toEqual([
-    'changelog.md',
-    'upgrade-details.md',
-    'upgrading.md',
-  ]);
+  expect(naming.map((page) => posix.basename(page))).toEqual(['changelog.md']);
 });

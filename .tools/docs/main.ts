@@ -1,8 +1,9 @@
-/** `npm run docs`: writes the generated pages of the manual. */
+/** `npm run docs`: writes the generated parts of the manual. */
 import { writeFileSync } from 'node:fs';
-import { generatedPages } from './pages.ts';
+import { fileURLToPath } from 'node:url';
+import { listGeneratedPages, regenerated } from './pages.ts';
 
-for (const [path, text] of Object.entries(generatedPages)) {
-  writeFileSync(new URL(`../../${path}`, import.meta.url), text());
-  console.log(path);
+for (const { url, text } of listGeneratedPages()) {
+  writeFileSync(url, regenerated(text));
+  console.log(fileURLToPath(url));
 }

@@ -1,13 +1,7 @@
-/** Building blocks for the generated pages. */
-import type { Help } from '../../member/base/help.ts';
+/** Building blocks for the generated parts of the manual. */
 
 /** Joins blocks with empty lines, and leaves out the empty ones. */
 export const blocks = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join('\n\n');
-
-export function page(title: string, ...parts: readonly string[]): string {
-  const notice = '<!-- Generated from the help texts in the code. Change those, then run `npm run docs`. -->';
-  return `${blocks(notice, `# ${title}`, ...parts)}\n`;
-}
 
 export const code = (text: string): string => (text === '' ? '' : `\`${text}\``);
 
@@ -29,23 +23,13 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 export const contents = (names: readonly string[]): string =>
   names.map((name) => `[${name}](#${name.toLowerCase()})`).join(' · ');
 
-export interface Callable {
-  readonly name: string;
-  readonly args: readonly string[];
-  readonly rest?: string | undefined;
-  readonly help: Help | undefined;
+/** Such as "`a`, `b` and `c`". */
+export function codeList(names: readonly string[]): string {
+  return new Intl.ListFormat('en-GB').format(names.map(code));
 }
 
-/** Such as `period(duration)`. */
-export function signature({ name, args, rest }: Omit<Callable, 'help'>): string {
-  return `${name}(${[...args, ...(rest === undefined ? [] : [`${rest}…`])].join(', ')})`;
-}
-
-export function propertyTable(properties: readonly Callable[]): string {
-  const rows = properties.map(({ help: [text, example] = ['', ''], ...call }) => [
-    code(`.${signature(call)}`),
-    prose(text),
-    code(example),
-  ]);
-  return table(['property', 'meaning', 'example'], rows);
+/** The name that a help's example calls, which may differ in case from the one in the definition. */
+export function calledName(name: string, example: string): string {
+  const called = example.slice(1, 1 + name.length);
+  return called.toLowerCase() === name.toLowerCase() ? called : name;
 }

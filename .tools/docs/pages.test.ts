@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { emptyEvent } from '../../member/alerts/model/event.ts';
@@ -7,10 +6,16 @@ import { loadConfig } from '../../member/config/load.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import { definePipeline } from '../../member/pipeline/define.ts';
 import { exampleFiles } from './handler-examples.ts';
-import { generatedPages } from './pages.ts';
+import { generators, listGeneratedPages, regenerated } from './pages.ts';
 
-test.each(Object.entries(generatedPages))('%s is up to date', (path, text) => {
-  expect(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'), 'run `npm run docs`').toBe(text());
+const pages = listGeneratedPages();
+
+test.each(pages)('the part $parts is up to date', ({ text }) => {
+  expect(text, 'run `npm run docs`').toBe(regenerated(text));
+});
+
+test('each generated part is on one page', () => {
+  expect(pages.flatMap(({ parts }) => parts).toSorted()).toEqual(Object.keys(generators));
 });
 
 function valueOf(result) {

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { editedScript, scriptsOf } from '../../e2e/fixtures/guide-page.ts';
 import { preview } from '../../member/authoring/preview/preview.ts';
 import { starterScript } from '../../renderer/features/tasks/project/starter-script.ts';
 import { hostMark, reportLines } from '../bench/telegraf-report.ts';
@@ -19,7 +20,9 @@ const isWholeRule = (script) => /\|(from|query)\(/.test(script) && /\|(alert|dea
 
 function scriptsIn(file) {
   if (file.startsWith('samples/') && file.endsWith('.tick')) return [read(file)];
-  if (file.endsWith('.md')) return Array.from(read(file).matchAll(/^```js\n(.*?)^```/gms), ([, script]) => script);
+  // This guide begins with a script that has the fault, and then mends it.
+  if (file.endsWith('/write-a-rule.md')) return [editedScript(read(file)), ...scriptsOf(read(file)).slice(1)];
+  if (file.endsWith('.md')) return scriptsOf(read(file));
   if (file.endsWith('.kaplab')) return parse(read(file)).tasks?.map(({ script }) => script) ?? [];
   if (file !== 'server/kubernetes.yml') return [];
 

@@ -33,5 +33,5 @@ test.each(['desktop', 'server'])('the %s package and the manual name what the na
   const [, glibc] = /libc6 \(>= ([\d.]+)\)/.exec(control);
 
   expect(withVersions(control, modules.map(versionsNeededBy))).toBe(control);
-  expect(readFileSync(join(root, 'resources/docs/reference/platforms.md'), 'utf8')).toContain(`glibc ${glibc} or`);
+  expect(readFileSync(join(root, 'resources/docs/guides/install.md'), 'utf8')).toContain(`glibc ${glibc} or`);
 });

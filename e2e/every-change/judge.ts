@@ -133,13 +133,13 @@ function* judgeIncident(course: Course, name: string, told: readonly Page[]): Ge
   const isOpen = told.at(-1).event.level !== 'OK';
   const lastWords = said.findLast((text) => new RegExp(`:${host}\\b`).test(text));
   const isNamed = (lastWords !== undefined && !lastWords.includes('were cleared')) || isBeyondClient(course, host);
-  // A script's old address goes with its version (rule-changes.md#limits).
+  // A script's old address goes with its version (delivery-guarantees.md#while-a-rule-changes).
   const isOldAddress = route === 'script' && told[0].url !== course.to.url;
   if (isOpen && !isNamed && !isOldAddress && !excused.some(({ why }) => why === 'refused'))
     yield `${name} is still open`;
 }
 
-/** Whether this is one of the alerts that a client can't know to be left behind (rule-changes.md#limits). */
+/** Whether this is one of the alerts that a client can't know to be left behind (delivery-guarantees.md#while-a-rule-changes). */
 function isBeyondClient(course: Course, host: string): boolean {
   const { change, client, wiring, interruption } = course.cell;
   const { knows } = clients[client];
@@ -173,7 +173,7 @@ function isLeftBehind({ cell }: Course, host: string): boolean {
 
 /** A lasting fault pages again after Clear. */
 function* missedAfterClear({ cell, site, to, clearedAtMs }: Course, pages: readonly Page[]): Generator<string> {
-  // If the alert returns before its group has sent the OK, the pager still shows it (rule-changes.md#limits).
+  // If the alert returns before its group has sent the OK, the pager still shows it (delivery-guarantees.md#while-a-rule-changes).
   const ofNewTopic = pages.filter(({ event }) => event.id.startsWith(`${to.topic}:`));
   const last = ofNewTopic.findLast((page) => hostsOf(page).includes('steady') && site.isFailing('steady', page.atMs));
   if (cell.wiring.route === 'group' && last?.url === to.url && isPageFor(last, 'steady')) return;

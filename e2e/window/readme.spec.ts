@@ -45,27 +45,22 @@ test('the first steps lead to a first alert and a failover', async ({ fresh }) =
   await expect(window.sidebar.getByRole('link', { name: scenario })).toBeVisible();
 });
 
-for (const [title, file] of [
-  ['Your own scripts', 'resources/docs/guides/first-steps.md'],
-  ['Sample set-ups', 'resources/samples/README.md'],
-] as const) {
-  test(`the commands in ${file} work in a terminal of the window`, async ({ lab }) => {
-    await lab.openDock('Terminals');
-    await lab.maximiseDock();
-    await lab.terminals.layOut('One');
-    await lab.terminals.front('kapacitor-1');
-    await lab.terminals.expectPrompt('kapacitor-1');
-    let printed: readonly string[] = [];
-    for (const command of readmeSection(title, file).commands) {
-      printed = await lab.terminals.type('kapacitor-1', command);
-      if (!command.startsWith('kapacitor show-topic')) expect(printed, command).toEqual([]);
-    }
-    expect(printed).toContainEqual(
-      expect.stringMatching(/^shop:traffic +CRITICAL +shop:traffic is CRITICAL: \+103 % in five minutes/),
-    );
-    // Both pages use the same task, and the lab is shared.
-    for (const kind of ['tasks', 'topics']) await lab.terminals.type('kapacitor-1', `kapacitor delete ${kind} traffic`);
-    await lab.terminals.layOut('All');
-    await lab.restoreDock();
-  });
-}
+test("the commands in the samples' README work in a terminal of the window", async ({ lab }) => {
+  await lab.openDock('Terminals');
+  await lab.maximiseDock();
+  await lab.terminals.layOut('One');
+  await lab.terminals.front('kapacitor-1');
+  await lab.terminals.expectPrompt('kapacitor-1');
+  let printed: readonly string[] = [];
+  for (const command of readmeSection('Sample set-ups', 'resources/samples/README.md').commands) {
+    printed = await lab.terminals.type('kapacitor-1', command);
+    if (!command.startsWith('kapacitor show-topic')) expect(printed, command).toEqual([]);
+  }
+  expect(printed).toContainEqual(
+    expect.stringMatching(/^shop:traffic +CRITICAL +shop:traffic is CRITICAL: \+103 % in five minutes/),
+  );
+  // Other tests use the same lab.
+  for (const kind of ['tasks', 'topics']) await lab.terminals.type('kapacitor-1', `kapacitor delete ${kind} traffic`);
+  await lab.terminals.layOut('All');
+  await lab.restoreDock();
+});

@@ -19,7 +19,7 @@ export const influxOption = optional(
 export const forOption = valued(
   'for',
   '1.5|1.8',
-  'the release of the original Kapacitor that will run the scripts',
+  "the release of InfluxData's Kapacitor that will run the scripts",
   oneOf('1.5', '1.8'),
   undefined,
 );

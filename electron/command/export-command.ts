@@ -22,7 +22,11 @@ const syntax = defineSyntax({
   name: 'export',
   words: 'FOLDER',
   text: 'Write the tasks, templates and handlers to a folder in the layout of [load], without secrets.',
-  more: ['With --for, tests are left out, because the original would try to load them.', clusterHelp, ...loginHelp],
+  more: [
+    "With --for, tests are left out, because InfluxData's Kapacitor would try to load them.",
+    clusterHelp,
+    ...loginHelp,
+  ],
   options: {
     from: valued(
       'from',

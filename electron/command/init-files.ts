@@ -64,7 +64,7 @@ vars:
 
   'handlers/by_rack.yaml': `# One page for a rack, however many of its hosts are silent. Set the tag rack under [global_tags] in Telegraf.
 # Hosts without that tag form one group.
-# The original Kapacitor has no groups. For one, delete this file, tasks/host_silent.yaml and tests/rack.test.yml.
+# InfluxData's Kapacitor has no groups. For one, delete this file, tasks/host_silent.yaml and tests/rack.test.yml.
 topic: silent
 id: by_rack
 kind: group
@@ -86,7 +86,7 @@ kind: post
 match: level() == CRITICAL
 options:
   # Once it has sent an alert, it also sends that alert's changes, until it recovers.
-  # The original Kapacitor has no such option. For one, remove it and the match.
+  # InfluxData's Kapacitor has no such option. For one, remove it and the match.
   until-ok: true
   # plan and apply take this from the environment, and never print it.
   url: \${ALERT_URL}
@@ -145,7 +145,7 @@ handlers:
 #
 # - staging and prod: limit them to the branch main. Their logins need the permission KapacitorAPI. Add the secret ALERT_URL.
 # - staging-plan and prod-plan: every branch can use these, so give their logins only the permission KapacitorPlan.
-#   The original Kapacitor has no such permission. For one, delete the step Plan.
+#   InfluxData's Kapacitor has no such permission. For one, delete the step Plan.
 #
 # To try each change on real data, give all four the variable INFLUX_URL, and a login that may only read: the variable
 # INFLUX_USERNAME and the secret INFLUX_PASSWORD, or the secret INFLUX_TOKEN. Then set trial: required in kapacitor-lab.yaml.

@@ -70,7 +70,7 @@ export const rulesCommand = command({
   run: (order, { programs, output }) => runRules(order, programs, output),
 });
 
-const needsOurMembers = 'It is not for the original Kapacitor.';
+const needsOurMembers = 'It does not run on InfluxData’s Kapacitor.';
 
 /** Finds the project's copies of shipped rules, and then carries out the action. Returns the exit code. */
 export async function runRules(command: RulesOrder, programs: RulePrograms, output: Output): Promise<number> {

@@ -21,7 +21,8 @@ const syntax = defineSyntax({
     'Name each SERVER as hostname prints it there. The folder NAME gets the files, and the connection NAME is saved.',
     'Without --test, it changes no server, and only reads from InfluxDB.',
     'If you repeat it, it keeps your files. It renews the certificate if the servers have changed, or under 90 days remain.',
-    'These variables answer its questions: INFLUX_URL, INFLUX_USERNAME, INFLUX_PASSWORD, PAGERDUTY_KEY, SLACK_WEBHOOK, HEARTBEAT_URL, and KAPACITOR_PASSWORD for the admin of the cluster.',
+    'These variables answer its questions: INFLUX_URL, INFLUX_USERNAME, INFLUX_PASSWORD, PAGERDUTY_KEY, SLACK_WEBHOOK, ' +
+      "HEARTBEAT_URL, and KAPACITOR_PASSWORD for the cluster's admin.",
   ],
   options: {
     from: optional(

@@ -36,7 +36,7 @@ const syntax = defineSyntax({
     watchMs: valued(
       'watch',
       'DURATION',
-      'watch the cluster for this long first, to find stopped data and growing groups on originals',
+      "watch the cluster for this long first, to find stopped data and growing groups on InfluxData's Kapacitor",
       (text, name) => durationMs(name, text, { example: '2m', most: '1d' }),
       undefined,
     ),

@@ -69,7 +69,7 @@ async function runStir(
 }
 
 function printVerdict({ seed, verdict, error }: StirRun, output: Output): number {
-  if (verdict === null) return refuse(`the stir has no verdict: ${error ?? ''}`, output);
+  if (verdict === null) return refuse(`the chaos test has no verdict: ${error ?? ''}`, output);
 
   const isGood = verdict.violations.length === 0;
   output.event({ event: 'verdict', seed, isGood, ...verdict });

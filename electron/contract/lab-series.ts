@@ -1,4 +1,4 @@
-/** The series that a user has described, and that a lab writes until they are stopped (test-files.md). */
+/** The series that a user has described, and that a lab writes until they are stopped (tests-and-backtests.md). */
 import { z } from 'zod';
 
 /** The database and retention policy of the sample data. */

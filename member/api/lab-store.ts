@@ -1,4 +1,4 @@
-/** The calls from a lab to the process that keeps its points and answers its queries (queries.md). */
+/** The calls from a lab to the process that keeps its points and answers its queries (tests-and-backtests.md#queries). */
 import { z } from 'zod';
 
 /** Line protocol in which every point has its time in nanoseconds. */

@@ -9,7 +9,7 @@ export const commandHeader = 'x-kapacitor-command';
 export const originalHeader = 'x-kapacitor-original';
 
 export const logRisk =
-  'If your network drops or your computer sleeps while you read an original Kapacitor’s log, that server can stop sending alerts.';
+  'If your network drops or your computer sleeps while you read the log of InfluxData’s Kapacitor, that server can stop sending alerts.';
 
 export function isRelay(url: { readonly hostname: string; readonly pathname: string }): boolean {
   return url.hostname === '127.0.0.1' && url.pathname.startsWith(memberPrefix);

@@ -1,4 +1,4 @@
-/** What the program that tries a plan's changes on recent data is given, and what it answers (deployment.md#the-trial). */
+/** What the program that tries a plan's changes on recent data is given, and what it answers (plan-and-apply.md#trial-run). */
 import { z } from 'zod';
 import { backtestJob, scriptVersion, type BacktestJob, type ScriptVersion } from './backtest.ts';
 import type { ProjectSilence } from './project.ts';
@@ -33,7 +33,7 @@ export const skippedTrial = z.object({
   isOverBudget: z.boolean().optional(),
 });
 
-/** What one alert node does (deployment.md#evidence). */
+/** What one alert node does (plan-and-apply.md#shown-and-not-shown). */
 const alertEvidence = z.object({
   node: z.string(),
   /** `changed` is shown to work, but watches fewer groups than before, misses the old version's incident, or needs several series. */

@@ -6,6 +6,6 @@ export const declined = {
   kerberos: `Kerberos is not supported: ${kafkaLogins}`,
   oauth: `OAuth is not supported: ${kafkaLogins}`,
   downgrade:
-    "downgrade is not supported, because a member never changes an original's kapacitor.db. To go back to the original, " +
+    "downgrade is not supported, because a member never changes the kapacitor.db of InfluxData's Kapacitor. To go back to it, " +
     'start it on that file. To go back to an earlier release of the member, restore a backup from before the upgrade',
 } as const;

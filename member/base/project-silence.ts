@@ -1,5 +1,5 @@
 /**
- * A silence from a project's file is marked by its author (deployment.md#maintenance-windows). Earlier releases store and
+ * A silence from a project's file is marked by its author (project-files.md#maintenance-windows). Earlier releases store and
  * show that field too, so the mark survives a rolling upgrade.
  */
 

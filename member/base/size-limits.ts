@@ -1,4 +1,4 @@
-/** The largest inputs that the programs accept. resources/docs/reference/limits.md lists them for users. */
+/** The largest inputs that the programs accept. resources/docs/reference/sizing.md lists them for users. */
 const mebibyte = 1024 * 1024;
 
 export const sizeLimits = {

@@ -37,7 +37,7 @@ test('reads a pipe to its end, and stops reading an endless one', () => {
 });
 
 test('the manual states every limit', () => {
-  const manual = fs.readFileSync(join(import.meta.dirname, '../../resources/docs/reference/limits.md'), 'utf8');
+  const manual = fs.readFileSync(join(import.meta.dirname, '../../resources/docs/reference/sizing.md'), 'utf8');
   for (const [name, limit] of Object.entries(sizeLimits))
     expect(manual).toContain(name.endsWith('Bytes') ? `| ${sizeText(limit)}` : `| ${limit} levels`);
 });

@@ -27,7 +27,8 @@ export const clusterUserCommand: Command = {
   text: 'Lists, adds, changes or removes a user on all members.',
   more: [
     'user list               Shows who may do what on which members, and the names that were removed.',
-    'user add NAME           Prompts for the password, or reads it from standard input. If only some members have the user, they get this password and these permissions too.',
+    'user add NAME           Prompts for the password, or reads it from standard input. ' +
+      'If only some members have the user, they get this password and these permissions too.',
     "user password NAME      Sets a new password, and ends the user's logins to the on-call page.",
     'user permissions NAME   Replaces the permissions with those of -permissions.',
     'user remove NAME        Also reaches a member that is away or is restored from a backup, once it has contact.',

@@ -1,6 +1,6 @@
 /**
  * kapacitord: runs one member. Commands, flags and exit codes are the same as in Kapacitor 1.5.4
- * (command-lines.md#kapacitord). If it can't start, it prints one line and exits with 1.
+ * (commands.md#exit-codes). If it can't start, it prints one line and exits with 1.
  */
 import { commandHelpText, commandLines, isHelpFlag, type CommandHelp } from '../base/command-help.ts';
 import { declined } from '../base/declined.ts';

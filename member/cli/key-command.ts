@@ -9,7 +9,8 @@ export const keyCommand: Command = {
   words: 'rotate',
   text: 'Replaces the keys that secure calls and gossip between members.',
   more: [
-    'key rotate    Creates new keys and sends them to all members. The cluster keeps working meanwhile. The old keys are accepted until every member uses the new ones. First remove members you do not know.',
+    'key rotate    Creates new keys and sends them to all members. The cluster keeps working meanwhile. ' +
+      'The old keys are accepted until every member uses the new ones. First remove members you do not know.',
   ],
   choices: ['rotate'],
   async run(context, args) {

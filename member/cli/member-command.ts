@@ -17,7 +17,8 @@ export const memberCommand: Command = {
   more: [
     'member list                 State, cluster ID, local member ID and every member as the called member sees them.',
     "member add RPC-ADDRESS      Adds the member at that RPC address (host:9091) to the called member's cluster.",
-    'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks. Before it goes, it sends the alerts it has queued, for up to 10 s.',
+    'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks. ' +
+      'Before it goes, it sends the alerts it has queued, for up to 10 s.',
   ],
   options,
   choices: ['list', 'add', 'remove'],
@@ -87,7 +88,7 @@ export function removedText(id: string, undelivered: number, wasTold: boolean): 
   );
 }
 
-/** The gaps match Kapacitor Enterprise's layout (command-lines.md#kapacitorctl). */
+/** The gaps match Kapacitor Enterprise's layout (commands.md#naming-a-cluster). */
 const columns = {
   'Member ID': fitted({ gap: 4 }),
   'Gossip Address': fitted({ gap: 3 }),

@@ -278,7 +278,7 @@ function describeSecondCluster(address: string): Warning {
   return warning(
     'second-cluster',
     [address],
-    `${address} is in [rpc] join-addresses, but belongs to another cluster, so alerts may be sent twice`,
+    `${address} is in [rpc] join-addresses, but belongs to another cluster, so you may get duplicate alerts`,
     '. Correct the list, or restart the members of one cluster with empty data folders',
   );
 }

@@ -1,4 +1,4 @@
-/** Finds, reads and loads kapacitor.conf (command-lines.md#where-the-configuration-comes-from). */
+/** Finds, reads and loads kapacitor.conf (configuration.md#where-the-file-is). */
 import fs, { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';

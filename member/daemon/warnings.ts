@@ -105,8 +105,8 @@ function leftBehind(boltPath: string | undefined): readonly Warning[] {
     warning(
       'original-not-imported',
       [boltPath],
-      `this member has no tasks, and can't read the original Kapacitor's database ${boltPath}`,
-      ': start the original on another port, and run kapacitor-lab import --from ITS_URL --to THIS_URL',
+      `this member has no tasks, and can't read the database of InfluxData's Kapacitor ${boltPath}`,
+      ': start that server on another port, and run kapacitor-lab import --from ITS_URL --to THIS_URL',
     ),
   ];
 }

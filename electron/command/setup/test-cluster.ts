@@ -41,7 +41,7 @@ interface Test extends Pick<Context, 'output' | 'interrupted'> {
   readonly waitsForEnter: boolean;
 }
 
-const troubleshooting = 'reference/servers.md#troubleshooting in the manual says more';
+const troubleshooting = 'guides/troubleshooting.md#a-cluster-doesnt-come-up in the manual says more';
 
 /** Returns the exit code: 0 only if every member works, and every handler has delivered the alert and its OK. */
 export async function testCluster(order: TestOrder, context: Context): Promise<number> {

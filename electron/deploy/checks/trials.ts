@@ -1,4 +1,4 @@
-/** Tries changed tasks, templates and matches on the recent data in the cluster's InfluxDB (deployment.md#the-trial). */
+/** Tries changed tasks, templates and matches on the recent data in the cluster's InfluxDB (plan-and-apply.md#trial-run). */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import {
   trialResults,

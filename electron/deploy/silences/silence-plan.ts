@@ -1,4 +1,4 @@
-/** Compares a project's maintenance windows with a cluster's silences (deployment.md#maintenance-windows). Has no side effects. */
+/** Compares a project's maintenance windows with a cluster's silences (project-files.md#maintenance-windows). Has no side effects. */
 import type { Project, ProjectSilence } from '../../../member/api/project.ts';
 import type { SilenceView } from '../../../member/api/silences.ts';
 import { grouped } from '../../../member/base/grouped.ts';

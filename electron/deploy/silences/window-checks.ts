@@ -1,4 +1,4 @@
-/** Checks a project's maintenance windows against its rules and the last day's series (deployment.md#maintenance-windows). */
+/** Checks a project's maintenance windows against its rules and the last day's series (project-files.md#maintenance-windows). */
 import { reachResults, type ReachJob, type WindowFinding } from '../../../member/api/trial.ts';
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { ok, type Result } from '../../../member/base/result.ts';

@@ -32,7 +32,7 @@ export class LabStir {
   run(seed: number): Promise<Result<StirRun, LabError>> {
     const verdictFault = ({ error, verdict }: StirRun): string | null => error ?? verdict?.violations[0]?.text ?? null;
     return this.lab.act(
-      `kapacitor-lab stir --seed ${seed}`,
+      `kapacitor-lab chaos --seed ${seed}`,
       async ({ context }) => {
         const refusal = this.refusal();
         if (refusal !== null) return failure('wrong-state', refusal);
@@ -61,8 +61,8 @@ export class LabStir {
     if (this.current !== null) return 'the lab is already being stirred';
     if (scenario !== null) return `the scenario ${scenario.title} is running; leave it first`;
     if (this.lab.plan.engine.kind === 'path')
-      return 'a stir needs link faults, which work only with the bundled member';
-    if (members.length < 2) return 'a stir needs at least two members; add one first';
+      return 'a chaos test needs link faults, which work only with the bundled member';
+    if (members.length < 2) return 'a chaos test needs at least two members; add one first';
     if (faults.length > 0 || members.some(({ process }) => process !== 'running'))
       return 'the lab has faults; heal them first with kapacitor-lab fault heal';
     return null;

@@ -1,5 +1,5 @@
 /**
- * Finds the errors and traps in a script without data (check.md). The window, `kapacitor-lab check`, the language server
+ * Finds the errors and traps in a script without data (findings.md). The window, `kapacitor-lab check`, the language server
  * and rollouts all use this. A warning is given only if the script or the options prove it.
  */
 import type { Result } from '../../base/result.ts';

@@ -1,6 +1,6 @@
 /**
  * A drill continues a few real series, and searches for an incident that makes one alert node fire. It then sees
- * whether other series end that alert, and whether normal values do (deployment.md#evidence).
+ * whether other series end that alert, and whether normal values do (plan-and-apply.md#shown-and-not-shown).
  */
 import { errorText } from '../../base/error-text.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';

@@ -1,4 +1,4 @@
-/** Converts the CSV that InfluxDB, Chronograf and Grafana export into line protocol (test-files.md). */
+/** Converts the CSV that InfluxDB, Chronograf and Grafana export into line protocol (tests-and-backtests.md). */
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isSeries } from '../../base/series/read-series.ts';

@@ -1,4 +1,4 @@
-/** A test of a whole project, as read from its `NAME.test.yml` file (test-files.md). */
+/** A test of a whole project, as read from its `NAME.test.yml` file (tests-and-backtests.md). */
 import { parse } from 'yaml';
 import { newerFile } from '../../base/format-version.ts';
 import { ownOf } from '../../base/own-members.ts';
@@ -22,7 +22,7 @@ import { asRfc3339 } from './test-time.ts';
 export interface ProjectTest extends CommonSettings {
   /** Files with points. All paths are relative to the test's own folder. */
   readonly data: readonly string[];
-  /** Data that the test describes itself (test-files.md). */
+  /** Data that the test describes itself (tests-and-backtests.md). */
   readonly series?: string;
   /** For each batch task, the files with the answers to its queries. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
@@ -59,7 +59,7 @@ const { common, optional, version, instant, duration, place, object, files, seri
 const parts: Check = (value, at) =>
   [value].flat().every((one) => typeof one === 'string' && one !== '')
     ? null
-    : `${at}: expected a text, or a list of them. Put it in quotes`;
+    : `${at}: expected a string, or a list of them. Put it in quotes`;
 
 const expected = withOnly({
   time: optional(instant),

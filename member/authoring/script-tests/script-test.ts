@@ -1,4 +1,4 @@
-/** A script test, as read from its `NAME.test.yml` file (test-files.md). */
+/** A script test, as read from its `NAME.test.yml` file (tests-and-backtests.md). */
 import { parse, stringify } from 'yaml';
 import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { ownOf } from '../../base/own-members.ts';
@@ -28,7 +28,7 @@ export interface ScriptTest extends CommonSettings {
   readonly script: string;
   /** The data files. There is usually one, but recorded batches may have one file per query. */
   readonly data: readonly string[];
-  /** Data that the test describes itself (test-files.md). */
+  /** Data that the test describes itself (tests-and-backtests.md). */
   readonly series?: string;
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;
@@ -87,7 +87,7 @@ const files: Check = (value, at) =>
 const series: Check = (value, at) =>
   value === undefined || typeof value === 'string'
     ? null
-    : `${at}: expected a text. Write "series: |", and the description below it`;
+    : `${at}: expected a string. Write "series: |", and the description below it`;
 
 const version = optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`));
 const level = words('OK', 'INFO', 'WARNING', 'CRITICAL');
@@ -125,7 +125,7 @@ export function withOnly(checks: Readonly<Record<string, Check>>): Check {
 const alertList = list(shape({ time: instant, level, id: text, message: optional(text) }));
 
 const scalar: Check = (value, at) =>
-  /^(number|string|boolean)$/.test(typeof value) ? null : `${at}: expected a number, a text, true or false`;
+  /^(number|string|boolean)$/.test(typeof value) ? null : `${at}: expected a number, a string, true or false`;
 const pointList = list(
   withOnly({
     time: instant,

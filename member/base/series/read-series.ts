@@ -1,4 +1,4 @@
-/** Reads the notation that describes series over time (test-files.md). */
+/** Reads the notation that describes series over time (tests-and-backtests.md). */
 import { err, ok, type Result } from '../result.ts';
 import { parseRfc3339 } from '../rfc3339.ts';
 import { readSteps, secondsOf } from './read-steps.ts';

@@ -1,4 +1,4 @@
-/** Reads what one field does over time, such as `60 for 5m, to 98 over 10m, gap for 1m` (test-files.md). */
+/** Reads what one field does over time, such as `60 for 5m, to 98 over 10m, gap for 1m` (tests-and-backtests.md). */
 import { parseLongDuration } from '../duration.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Course, SeriesField, Step } from './series.ts';
@@ -221,7 +221,7 @@ function hintFor(text: string): string {
 
 function mixedTypes(values: readonly Token[], isInteger: boolean): StepsProblem | null {
   const typeOf = ({ text }: Token): string =>
-    text.startsWith('"') ? 'a text' : isLiteral(text) ? 'a boolean' : 'a number';
+    text.startsWith('"') ? 'a string' : isLiteral(text) ? 'a boolean' : 'a number';
   const [first] = values;
   const other = values.find((token) => first !== undefined && typeOf(token) !== typeOf(first));
   if (first !== undefined && other !== undefined)

@@ -89,7 +89,7 @@ test.each([
   ['m v: 1,', 'line 1, column 8: expected a step'],
   ['m v: 1 for 5s', 'line 1, column 12: 5s is shorter than the 10s between two points'],
   ['m v: rising 1/s', 'line 1, column 6: this step needs a number to start from'],
-  ['m v: 1, "up"', 'line 1, column 9: "up" is a text, but the field began with a number'],
+  ['m v: 1, "up"', 'line 1, column 9: "up" is a string, but the field began with a number'],
   ['m v: 1i, 2.5', 'line 1, column 10: the i makes this field an integer'],
   ['m v: "up', 'A text needs a straight double quote at each end'],
   ['m v: 2 times (1, 2', 'line 1, column 19: expected a comma or )'],

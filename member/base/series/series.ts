@@ -1,4 +1,4 @@
-/** Series over time, as the notation describes them (test-files.md), and their points. All times are in seconds. */
+/** Series over time, as the notation describes them (tests-and-backtests.md), and their points. All times are in seconds. */
 import { formatFloatPlain } from '../plain-float.ts';
 import { randomFloat, seededRandom } from '../random.ts';
 import type { SeriesWarning } from './series-problem.ts';

@@ -9,7 +9,7 @@ export class Failure extends Error {
   }
 }
 
-/** Exit codes of the command-line programs (command-lines.md#exit-codes). */
+/** Exit codes of the command-line programs (commands.md#exit-codes). */
 export const exit = { done: 0, noCommand: 1, badArguments: 2, failed: 3, badUrl: 4 } as const;
 
 /** No connection could be made to the server at `origin`. */

@@ -1,4 +1,4 @@
-/** Formats cells, dates and sizes like Kapacitor 1.5.4 (command-lines.md#tables). */
+/** Formats cells, dates and sizes like Kapacitor 1.5.4 (commands.md#output). */
 
 import { textOf, type JsonObject } from './shape.ts';
 import { onOneLine, printable } from '../../base/terminal-text.ts';

@@ -109,7 +109,7 @@ async function namedAlerts(connection: Connection, { words: [topic, ...ids] }: P
 async function firingOn(connection: Connection): Promise<readonly JsonObject[]> {
   const reply = await connection.call({ method: 'GET', path: basePath + firingPath });
   if (reply.status === 404)
-    throw failed('this server is an original Kapacitor, or too old to acknowledge or clear an alert');
+    throw failed('this server is InfluxData’s Kapacitor, or too old to acknowledge or clear an alert');
   return objectsOf(connection.objectIn(reply, `GET ${firingPath}`)['alerts']);
 }
 

@@ -99,7 +99,7 @@ async function listOf(
   const reply = await connection.call({ method: 'GET', path: basePath + firingPath, timeoutMs });
   if (reply.status === 404)
     throw failed(
-      'this server is an original Kapacitor, or too old to list what is firing; use list topics and show-topic',
+      'this server is InfluxData’s Kapacitor, or too old to list what is firing; use list topics and show-topic',
     );
   const answer = connection.objectIn(reply, `GET ${firingPath}`);
   // The member's own answer is trusted to have this shape, so that the command starts without a schema library.

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { labelsByStatistic, metrics as declaredMetrics } from '../../shell/statistics/prometheus-metrics.ts';
 import { until } from '../../shell/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
@@ -55,6 +56,18 @@ test('every metric that the alerting rules read exists before the first alert, a
       'kapacitor_handler_attempts_total{kind="log"} 0',
     ]),
   );
+});
+
+test('each metric has the labels that the manual lists', async () => {
+  const text = await (await startAlerting()).metrics();
+  const samples = Array.from(text.matchAll(/^(\w+)(\{.*\})? \S+$/gm));
+  expect(samples.length).toBeGreaterThan(30);
+
+  for (const [, name, labels = ''] of samples) {
+    const [statistic] = declaredMetrics.find((metric) => metric.name === name).from;
+    const found = Array.from(labels.matchAll(/[{,](\w+)="/g), ([, label]) => label);
+    expect([name, found]).toEqual([name, labelsByStatistic[statistic] ?? []]);
+  }
 });
 
 test.runIf(hasPromtool)('promtool accepts the metrics', async () => {

@@ -1,5 +1,5 @@
 /**
- * The mistakes in a topic handler that need no test (check.md). `check`, `plan`, the language server and the handler form
+ * The mistakes in a topic handler that need no test (findings.md). `check`, `plan`, the language server and the handler form
  * all use these rules. The handler must be one that a member accepts.
  */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
@@ -72,7 +72,7 @@ export function matchFailure(outcome: MatchOutcome): string | undefined {
       [node.left, node.right].some(({ kind }) => kind === 'string'),
   );
   return isLevelText
-    ? 'level() is not a text. Write the level without quotes, as in level() == CRITICAL'
+    ? 'level() is not a string. Write the level without quotes, as in level() == CRITICAL'
     : error.replace(/\.$/, '');
 }
 
@@ -86,7 +86,7 @@ function matchTraps(spec: HandlerSpec, outcome: MatchOutcome, sources: readonly 
     const { calls, references, node } = condition;
     if (node.kind !== 'binary' || references.length > 0) continue;
     if (calls.length === 0 && node.left.kind === 'string')
-      return never(`'${node.left.value}' is a text, so this does not depend on the alert. Tags take double quotes.`);
+      return never(`'${node.left.value}' is a string, so this does not depend on the alert. Tags take double quotes.`);
     const call = calls.find((name) => name === 'taskName' || name === 'name');
     const isNever = (source: AlertSource): boolean => outcome.valueOf(condition, source, 'CRITICAL') === false;
     if (call === undefined || !/^=[=~]$/.test(node.operator) || !sources.every(isNever)) continue;

@@ -1,4 +1,4 @@
-/** Finds what a release of the original Kapacitor would refuse in a handler, or send differently (conformance.md). */
+/** Finds what a release of the original Kapacitor would refuse in a handler, or send differently (differences.md). */
 import { neededVersion } from '../../api/handler-versions.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
@@ -36,13 +36,13 @@ const detailsAfterOpsGenie =
 export function* alertDifferences(node: AlertNode, { text, spanOf }: Checked, original: Original): Generator<Finding> {
   const span = spanOf(node);
   if (original === '1.8' && detailsAfterOpsGenie.test(text.script.slice(span.from, text.endOf(span))))
-    yield refused(original, span, 'details() with a text after opsGenie2(). Set the details before the handler');
+    yield refused(original, span, 'details() with a string after opsGenie2(). Set the details before the handler');
   if (original === '1.5' && /\bjsonCompact\b/.test(actionsIn(node.details)))
     yield refused(original, span, 'jsonCompact, which came with a later release. Use json');
   for (const { kind, options } of node.handlers) {
     if (original === '1.8' && kind === 'post' && options['url'] === undefined && options['endpoint'] === undefined)
       yield refused(original, span, '.post() without a URL or an endpoint');
-    if (original === '1.5' && options['details'] === true) yield refused(original, span, 'details() without a text');
+    if (original === '1.5' && options['details'] === true) yield refused(original, span, 'details() without a string');
     for (const difference of sendingDifferences(kind, options, original))
       yield warning('original', span, `In Kapacitor ${original}, ${difference}.`);
   }

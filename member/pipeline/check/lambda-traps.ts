@@ -78,7 +78,7 @@ export function* quotedFields({ statements }: Program, text: ScriptText): Genera
     const token = name && text.tokenAt(name.position);
     if (name === undefined || token === undefined) continue;
     const field = `"${name.value}"`;
-    const message = `'${name.value}' is a text, so this does not depend on the data. Fields and tags take double quotes.`;
+    const message = `'${name.value}' is a string, so this does not depend on the data. Fields and tags take double quotes.`;
     yield warning(
       'quoted-field',
       token,

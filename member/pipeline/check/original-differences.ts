@@ -1,4 +1,4 @@
-/** Finds what a release of the original Kapacitor would refuse, or do differently from our members (conformance.md). */
+/** Finds what a release of the original Kapacitor would refuse, or do differently from our members (differences.md). */
 import { parseSelect } from '../../influx/influxql/parse.ts';
 import { isSubquery, type SelectStatement } from '../../influx/influxql/tree.ts';
 import type { CallNode, Node, Program } from '../../tick/syntax/node.ts';

@@ -5,8 +5,9 @@ import type { AlertNode } from '../nodes/alert/alert.ts';
 import { warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { hasKnownGroups } from './shapes.ts';
 
-const idNames = ['Name', 'TaskName', 'Group', 'Tags', 'ServerInfo'];
-const messageNames = [...idNames, 'ID', 'Fields', 'Level', 'Time', 'Duration', 'Link'];
+export const idNames = ['Name', 'TaskName', 'Group', 'Tags', 'ServerInfo'];
+export const messageNames = [...idNames, 'ID', 'Fields', 'Level', 'Time', 'Duration', 'Link'];
+export const detailsNames = [...messageNames, 'Message'];
 
 /** The names that a template looks up in `.Tags` or `.Fields`. */
 export function mentions(template: string, map: 'Tags' | 'Fields'): readonly string[] {
@@ -18,7 +19,7 @@ const textsOf = (node: AlertNode) =>
   [
     ['id', node.messageId, idNames],
     ['message', node.message, messageNames],
-    ['details', node.details, [...messageNames, 'Message']],
+    ['details', node.details, detailsNames],
   ] as const;
 
 /** The first name in an alert's texts that InfluxData's Kapacitor lacks. Only our members have `.Link`. */

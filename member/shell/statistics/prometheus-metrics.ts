@@ -2,7 +2,7 @@
 import { grouped } from '../../base/grouped.ts';
 import type { Statistic } from './statistics.ts';
 
-interface Metric {
+export interface Metric {
   readonly name: string;
   readonly type: 'counter' | 'gauge';
   readonly help: string;
@@ -14,7 +14,7 @@ interface Metric {
 }
 
 /** Maps the member's statistics to Prometheus metrics. */
-const metrics: readonly Metric[] = [
+export const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
   gauge('member_info', ['member_info', 'info'], 'Always 1. The labels name each member and its release.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),
@@ -45,8 +45,16 @@ const metrics: readonly Metric[] = [
   counter('handler_attempts', ['handlers', 'attempts'], 'Attempts by handlers to send an event.'),
   counter('handler_failures', ['handlers', 'failures'], 'Handler attempts that failed.'),
   gauge('handler_backlog', ['handler_backlogs', 'waiting'], "Events that a handler's receiver has not accepted yet."),
-  gauge('handler_oldest_seconds', ['handler_backlogs', 'oldest_ms', 1_000], "Age of a handler's oldest waiting event."),
-  counter('handler_given_up', ['handler_backlogs', 'given_up'], 'Events that a handler has given up on.'),
+  gauge(
+    'handler_oldest_seconds',
+    ['handler_backlogs', 'oldest_ms', 1_000],
+    'How long the oldest undelivered event of a handler has waited. It climbs while a receiver is down.',
+  ),
+  counter(
+    'handler_given_up',
+    ['handler_backlogs', 'given_up'],
+    'Events that a handler has stopped trying to deliver. The log gives the reason.',
+  ),
   gauge('handler_last_error_timestamp_seconds', ['handler_errors', 'at_ms', 1_000], "When a handler's last error was."),
   counter('points_received', ['ingress', 'points_received'], 'Points received.'),
   counter('points_unread', ['unread', 'points'], 'Points for a database and retention policy that no task reads.'),
@@ -59,13 +67,17 @@ const metrics: readonly Metric[] = [
   counter(
     'busy_seconds',
     ['write_queue', 'busy_ms', 1_000],
-    'Time in which the main thread was busy. A rate of 1 is the limit.',
+    'Time that the main thread, which runs all tasks, has spent working. Keep its rate below 0.8.',
   ),
   counter('writes', ['write_queue', 'answered'], 'HTTP writes that were processed.'),
-  counter('write_wait_seconds', ['write_queue', 'wait_ms', 1_000], 'Time that these writes waited for their answers.'),
+  counter(
+    'write_wait_seconds',
+    ['write_queue', 'wait_ms', 1_000],
+    'Time that the processed writes have waited for their answers.',
+  ),
   gauge('writes_waiting', ['write_queue', 'waiting'], 'HTTP writes that are waiting for the tasks.'),
   counter('writes_refused', ['write_queue', 'refused'], 'HTTP writes that were refused because of overload.'),
-  counter('points_refused', ['write_queue', 'refused_points'], 'Points in these writes. A retry counts again.'),
+  counter('points_refused', ['write_queue', 'refused_points'], 'Points in the refused writes. A retry counts again.'),
   counter('topic_events', ['topics', 'collected'], 'Events in a topic that this member has learned of.'),
   counter('node_errors', ['nodes', 'errors'], 'Errors in the nodes of running tasks.'),
   counter('load_errors', ['load', 'errors'], 'Failed loads of the [load] folder.'),
@@ -77,6 +89,21 @@ const metrics: readonly Metric[] = [
   gauge('heap_used_bytes', ['runtime', 'HeapInUse'], 'Heap in use.'),
   gauge('memory_bytes', ['runtime', 'Sys'], 'Resident memory of the process.'),
 ];
+
+/** The tags of each statistic that has any. They become the labels of its metrics. */
+export const labelsByStatistic: Readonly<Record<string, readonly string[]>> = {
+  members: ['status'],
+  member_info: ['member', 'id', 'release'],
+  warning: ['code'],
+  handlers: ['kind'],
+  handler_backlogs: ['topic', 'handler', 'kind'],
+  handler_errors: ['topic', 'handler', 'kind', 'error'],
+  ingress: ['task_master', 'database', 'retention_policy', 'measurement'],
+  unread: ['database', 'retention_policy'],
+  topics: ['id'],
+  nodes: ['task', 'node', 'type', 'kind'],
+  task_states: ['state'],
+};
 
 function gauge(name: string, from: Metric['from'], help: string): Metric {
   return { name: `kapacitor_${name}`, type: 'gauge', help, from };

@@ -1,6 +1,6 @@
 /**
  * Locates the store file. The path comes from `[storage] boltdb`, so that a backup copied there is picked up
- * (command-lines.md#where-data-is-stored). If a BoltDB file from Kapacitor 1.5.4 is at that path, it is left untouched
+ * (configuration.md#where-the-file-is). If a BoltDB file from Kapacitor 1.5.4 is at that path, it is left untouched
  * and our file is created next to it.
  */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';

@@ -77,7 +77,7 @@ export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
 }
 
 /**
- * After a clear of an ID that two tasks share, either may take over the other's level ("False OK" in rare-cases.md).
+ * After a clear of an ID that two tasks share, either may take over the other's level ("False OK" in delivery-guarantees.md).
  * Which task says what is then open, but nothing may be invented or sent twice.
  */
 function problemOf(story: Story, all: readonly Check[], run: Run): string | undefined {
@@ -258,7 +258,7 @@ function isRefilled({ task }: Story, { actions, faults }: Plan): boolean {
   return isEdited && ['window', 'longWindow'].includes(task);
 }
 
-/** "Duplicated" in rare-cases.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
+/** "Duplicated" in delivery-guarantees.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
 function isRevived({ task, id }: Story, { actions, faults }: Plan): boolean {
   const isStopped = (second: number): boolean =>
     faults.some(({ kind, from, to }) => kind === 'stop' && from <= second && second < to);
@@ -304,7 +304,7 @@ function hasLastingLevels({ handler, task, told, expected }: Story, { plan }: Ru
   return critical ? `lacks ${describe(critical)} ${serious}` : missed[0] && `lacks ${describe(missed[0])}`;
 }
 
-/** "False OK" in rare-cases.md: nobody outvotes a fast clock while most clocks are wrong. */
+/** "False OK" in delivery-guarantees.md: nobody outvotes a fast clock while most clocks are wrong. */
 function isLedByFastClock({ faults, members }: Plan, fromMs: number, toMs: number): boolean {
   const wrong = faults.filter(({ kind, from, to }) => kind === 'clock' && 1000 * from < toMs && 1000 * to > fromMs);
   return 2 * wrong.length > members.length && wrong.some(({ stepMs = 0 }) => stepMs > 0);
@@ -324,7 +324,7 @@ function hasNoLastingFalseOk({ handler, id, task, told, expected }: Story, { pla
   return undefined;
 }
 
-/** "Late" in rare-cases.md: a silence was ended on a member that is out of reach, so the others still obey it. */
+/** "Late" in delivery-guarantees.md: a silence was ended on a member that is out of reach, so the others still obey it. */
 function isSilenceKept({ faults, actions, good }: Plan, second: number): boolean {
   const away = faults.find(
     ({ kind, member, from, to }) => member === good && outages.includes(kind) && from <= second && second < to,

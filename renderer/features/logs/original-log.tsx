@@ -44,7 +44,7 @@ export function OriginalLog({ servers }: { readonly servers: readonly string[] }
   return (
     <div className="flex flex-wrap items-end gap-x-3 gap-y-1.5 border-b border-line-1 px-5 py-2">
       <p className="min-w-64 flex-1 self-center text-xs text-ink-2">
-        If your network drops while you read an original Kapacitor’s log, that server can stop sending alerts.
+        If your network drops while you read the log of InfluxData’s Kapacitor, that server can stop sending alerts.
         <span role="status" className="block min-h-lh text-ink-1">
           {note}
         </span>

@@ -25,15 +25,15 @@ test('the contents follow the groups and the order of the index', () => {
   expect(Object.keys(chapters).slice(0, 3)).toEqual(['Contents', 'Start', "Developer's path"]);
 
   const titles = chapters["Developer's path"].map(({ title }) => title);
-  expect(titles.slice(1)).toEqual(['Sending alerts', 'Testing rules', 'Deploy from git']);
+  expect(titles.slice(1, 5)).toEqual(['Write a rule', 'Sending alerts', 'Testing rules', 'Deploy from git']);
 });
 
 test('a link opens its page, and Back returns', async () => {
   const article = await open('reference/commands.md');
   expect(article.textContent).not.toContain('<!--');
-  await userEvent.click(within(article).getByText('Command lines'));
-  expect(session.getState().manualPlace).toBe('resources/docs/reference/command-lines.md');
-  expect(article.querySelector('h3')?.textContent).toBe('Command lines');
+  await userEvent.click(within(article).getByText("environment's file"));
+  expect(session.getState().manualPlace).toBe('resources/docs/reference/project-files.md#environments');
+  expect(article.querySelector('h3')?.textContent).toBe('Project files');
   await userEvent.click(screen.getByLabelText('Back'));
   expect(article.querySelector('h3')?.textContent).toBe('Commands');
 });
@@ -47,9 +47,9 @@ test('a page shows its pictures with their descriptions, but not the animation',
 });
 
 test('the search lists a matching heading first, and opens it', async () => {
-  const article = await open('reference/limits.md');
+  const article = await open('reference/sizing.md');
   await userEvent.type(screen.getByLabelText('Search the manual'), 'stateDuration');
   await userEvent.click(screen.getByLabelText('Pages').querySelectorAll('[data-place]')[0]);
   expect(session.getState().manualPlace).toBe('resources/docs/reference/nodes.md#stateduration');
-  expect(article.querySelector('[data-anchor="stateduration"]')?.textContent).toContain('|stateDuration(lambda)');
+  expect(article.querySelector('[data-anchor="stateduration"]')?.textContent).toContain('|stateDuration(condition)');
 });

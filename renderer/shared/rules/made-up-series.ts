@@ -1,4 +1,4 @@
-/** Describes series (test-files.md) that make a rule fire and recover. This module has no side effects. */
+/** Describes series (tests-and-backtests.md) that make a rule fire and recover. This module has no side effects. */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
 import { amountOf, isFromSums, secondsOf, type Rule } from './rule.ts';

@@ -1,4 +1,4 @@
-/** Describes a lab's recent points as series (test-files.md) that go on as they are. This module has no side effects. */
+/** Describes a lab's recent points as series (tests-and-backtests.md) that go on as they are. This module has no side effects. */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';

@@ -1,4 +1,4 @@
-/** Tries a plan's changes on the recent data in InfluxDB (deployment.md#the-trial). It only reads. */
+/** Tries a plan's changes on the recent data in InfluxDB (plan-and-apply.md#trial-run). It only reads. */
 import type { ScriptVersion } from '../../../api/backtest.ts';
 import type { AlertEvidence, SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../api/trial.ts';
 import { errorText } from '../../../base/error-text.ts';

@@ -1,4 +1,4 @@
-/** Says which rules and hosts a maintenance window selects, and what looks wrong with that (deployment.md#maintenance-windows). */
+/** Says which rules and hosts a maintenance window selects, and what looks wrong with that (project-files.md#maintenance-windows). */
 import { pattern, type Match } from '../../../alerts/matchers/matching.ts';
 import { tagTermsOf, type TagTerm } from '../../../alerts/matchers/tag-terms.ts';
 import type { ReachJob, WindowFinding } from '../../../api/trial.ts';

@@ -1,6 +1,6 @@
 /**
  * Tells a task that a test's data is not meant for from one that the data fails to try. A new rule on another field of a
- * measurement must not break the tests of the older rules, but a misspelt field must (test-files.md).
+ * measurement must not break the tests of the older rules, but a misspelt field must (tests-and-backtests.md).
  */
 import { err, ok, type Result } from '../../../base/result.ts';
 import { nearest } from '../../../config/nearest.ts';

@@ -1,4 +1,4 @@
-/** Plays the data of a project's test, and compares what each handler sends with what the test expects (test-files.md). */
+/** Plays the data of a project's test, and compares what each handler sends with what the test expects (tests-and-backtests.md). */
 import { ownOf } from '../../../base/own-members.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { nearest } from '../../../config/nearest.ts';

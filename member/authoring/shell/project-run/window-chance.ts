@@ -1,4 +1,4 @@
-/** Keeps a maintenance window from failing a test whose data only happens to begin in it (test-files.md). */
+/** Keeps a maintenance window from failing a test whose data only happens to begin in it (tests-and-backtests.md). */
 import { weeklyMinutes, type Schedule } from '../../../alerts/model/schedule.ts';
 import { ok } from '../../../base/result.ts';
 import { hasPassed, type RunProjectTest } from '../script-tests/test-folder.ts';

@@ -10,7 +10,7 @@ import type { WireValue } from '../../../base/wire-value.ts';
 import { documentOf, type Source } from './source-file.ts';
 
 const pattern = z
-  .string('must be a text; put a pattern in quotes')
+  .string('must be a string; put a pattern in quotes')
   .refine((text) => text !== '' && compileGlob(text).ok, 'must be a pattern such as cpu_*');
 const patterns = z.array(pattern, 'must be a list');
 const optional = <T extends z.ZodType>(schema: T, empty: z.output<T>) =>
@@ -31,7 +31,7 @@ const settings = z.strictObject({
   version: z.literal([1, 2, 3, 4, 5, 6, 7], 'must be the number 1, 2, 3, 4, 5, 6 or 7, or be left out').default(1),
   /** Marks the project's maintenance windows as its own. */
   id: z
-    .string('must be a text')
+    .string('must be a string')
     .refine(isProjectId, "may have only letters, digits, '-', '_' and '.', and at most 60")
     .optional(),
   ignore: optional(patterns, []),

@@ -1,4 +1,4 @@
-/** Reads a maintenance window from a file in `silences/` (deployment.md#maintenance-windows). */
+/** Reads a maintenance window from a file in `silences/` (project-files.md#maintenance-windows). */
 import { isMap, isNode, parseAllDocuments, visit } from 'yaml';
 import { unpackMatch } from '../../../alerts/matchers/packed-match.ts';
 import { timeOfDay, weekDays, windowAt } from '../../../alerts/model/schedule.ts';

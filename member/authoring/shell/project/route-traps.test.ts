@@ -34,7 +34,10 @@ function found(files: Record<string, string>): readonly string[] {
 }
 
 test.for([
-  [matching("level() == 'CRITICAL'"), 'warning never-matches: The match fails for every alert: level() is not a text'],
+  [
+    matching("level() == 'CRITICAL'"),
+    'warning never-matches: The match fails for every alert: level() is not a string',
+  ],
   [matching("level() == CRITICAL OR level() == 'OK'"), 'warning never-matches: The match fails'],
   [matching('alertDuration() > 300'), 'warning never-matches: The match fails'],
   [
@@ -57,9 +60,9 @@ test.for([
     sideloading('limit: 90%'),
     'warning sideload-value: In the sideload file host/a.yml, "limit" is "90%", but it must be a number.',
   ],
-  [sideloading('team: [a]'), '"team" is a list, but it must be a text.'],
+  [sideloading('team: [a]'), '"team" is a list, but it must be a string.'],
   [sideloading('limit: ['), "warning sideload-value: The task can't start with the project's sideload files"],
-  [matching("'host' == 'a'"), "warning never-matches: 'host' is a text"],
+  [matching("'host' == 'a'"), "warning never-matches: 'host' is a string"],
   [matching('level() == CRITICAL AND level() == OK'), 'warning never-matches: The match selects no alert.'],
   [matching('level() == WARNING'), 'can only be OK or CRITICAL'],
   [matching("taskName() == 'a' OR taskName() == 'b'"), "taskName() is never true. In this topic, it is 'a'"],

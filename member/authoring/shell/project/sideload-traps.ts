@@ -48,7 +48,7 @@ const typeWords: Partial<Record<ValueType, string>> = {
   float: 'a number',
   int: 'a whole number',
   bool: 'true or false',
-  string: 'a text',
+  string: 'a string',
   duration: 'a duration, which sideload never reads from a file',
 };
 

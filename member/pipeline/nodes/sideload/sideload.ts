@@ -275,6 +275,6 @@ function isNumeric(cells: readonly Cell[]): cells is readonly number[] {
 }
 
 export const sideloadModule = chainMethod('sideload', adding(SideloadNode), [
-  'Adds fields and tags from files, for example a limit for each host.',
+  'Adds fields and tags from files, for example a threshold for each host.',
   "|sideload()\n    .source('file:///etc/kapacitor/hosts')\n    .order('{{ .host }}.yml')\n    .field('limit', 90.0)",
 ]);
