@@ -1,10 +1,15 @@
-/** Writes the states of one node's groups to the task's rows. `stored-groups.ts` has the formats. */
+/**
+ * Writes the saved state of one node's groups to the task's rows, either one row for each group or many groups in a
+ * page. `NodeMemory` says which groups to write, and when. `stored-groups.ts` has the formats. A `group` is the group's
+ * number in this run.
+ */
 import { grown } from '../../base/grown.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 import { formatPage, groupRowKey, namesOf, pageKey } from './stored-groups.ts';
 
 export interface GroupStoreOptions {
+  /** The number by which rows refer to the node. See `NodeRecord`. */
   readonly slot: number;
   readonly groups: GroupTable;
   /** Null if the group has nothing to remember. */
@@ -18,6 +23,7 @@ export interface GroupStore {
   noteStored(group: Group, page: number | null): boolean;
   /** Writes a group whose state must be saved with an event. That must be cheap, because a storm has many events. */
   writeOne(group: number): void;
+  /** Writes the groups that have changed since the last regular save. */
   writeAll(groups: Iterable<number>): void;
 }
 
@@ -62,7 +68,7 @@ export class GroupPages implements GroupStore {
   private readonly pagesWithRoom = new Set<number>();
   /** Higher than the number of any page so far. */
   private nextPage = 0;
-  /** The keys of the groups' own rows. */
+  /** By group: the key of its own row, while it has one besides its page. */
   private readonly ownKeys = new Map<number, string>();
 
   constructor(options: GroupStoreOptions) {
@@ -106,6 +112,7 @@ export class GroupPages implements GroupStore {
     for (const page of changedPages) this.writePage(page);
   }
 
+  /** Writes the present state of the page's groups. Those without state leave the page. */
   private writePage(page: number): void {
     const { slot, groups, stateOf, set } = this.options;
     const states: (readonly [Group, JsonValue])[] = [];
@@ -129,6 +136,7 @@ export class GroupPages implements GroupStore {
     return this.pageOf[group] ?? noPage;
   }
 
+  /** A page with room, or else a new one. */
   private choosePage(): number {
     const [page] = this.pagesWithRoom;
     return page ?? this.nextPage++;

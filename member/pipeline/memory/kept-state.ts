@@ -1,6 +1,9 @@
 /**
- * An edit keeps a node's state if neither the node nor anything above it has changed (rule D32). The run that stops
- * leaves its nodes in memory. The next one goes on with their state, and with their table of groups.
+ * Carries the state of unchanged nodes over an edit of the task, such as the points in a window (rule D32). A node is
+ * unchanged if neither it nor anything above it has changed.
+ *
+ * `live-run.ts` calls both sides. The run that stops leaves its nodes in memory, and the next run goes on with their
+ * state and their table of groups. Nothing of this is written to disk.
  */
 import type { Dbrp } from '../definition.ts';
 import type { GroupTable } from '../engine/groups.ts';
@@ -10,14 +13,17 @@ import { readParameters, stateHashes } from '../graph/parameters.ts';
 import { JoinNode } from '../nodes/join/join.ts';
 import type { RunCopy } from './copy/run-copy.ts';
 
+/** What a stopped run leaves for the task's next run. */
 export interface KeptState {
   /** See `RunOptions`. */
   readonly edition: string;
+  /** The next run must use this table, because the nodes know their groups by number. */
   readonly groups: GroupTable;
-  /** True if the run had no past, so that it has missed no data before its start. */
+  /** True if the task had never run here before, so that the run has missed no data before its start. */
   readonly wasFirstRun: boolean;
   /** Undefined if the run had nothing to copy. */
   readonly copy: RunCopy | undefined;
+  /** Each hash covers the node and all nodes above it. */
   readonly nodes: readonly { readonly hash: string; readonly machine: Machine }[];
 }
 
@@ -48,11 +54,11 @@ export function takeOverState(
   machines: ReadonlyMap<PipelineNode, Machine>,
   dbrps: readonly Dbrp[],
 ): boolean {
-  const left = [...kept.nodes];
+  const unclaimed = [...kept.nodes];
 
   for (const { hash, machine } of nodesToKeep(machines, dbrps)) {
-    const at = left.findIndex((one) => one.hash === hash);
-    const old = at < 0 ? undefined : left.splice(at, 1)[0]?.machine;
+    const at = unclaimed.findIndex((one) => one.hash === hash);
+    const old = at < 0 ? undefined : unclaimed.splice(at, 1)[0]?.machine;
     if (old === undefined) continue;
 
     machine.takeOver(old);
@@ -60,9 +66,10 @@ export function takeOverState(
     if (warmUp?.filling)
       machine.context.warmUp?.filling?.takeOver(warmUp.filling, kept.wasFirstRun && !warmUp.hadGap());
   }
-  return left.length < kept.nodes.length;
+  return unclaimed.length < kept.nodes.length;
 }
 
+/** Whether the node can hand its state to an equal node. */
 function canMove(node: PipelineNode, machine: Machine): boolean {
   if (node instanceof JoinNode) return node.dimensions.length === 0 && !node.flushesHalves;
   // Saved state comes back from the task's memory.
@@ -70,10 +77,12 @@ function canMove(node: PipelineNode, machine: Machine): boolean {
   return machine.past() !== undefined;
 }
 
+/** Whether the node turns the counters of `stats` into a rate, as in a deadman. That rate survives their restart. */
 function isRateOfStats({ kind, parents }: PipelineNode): boolean {
   return (kind === 'derivative' || kind === 'difference') && parents[0]?.kind === 'stats';
 }
 
+/** Whether the node's results add up since the start of the run. */
 function isTotal(node: PipelineNode): boolean {
   if (node.kind === 'cumulativeSum') return node.wants === 'stream';
   return node.kind === 'stats' || (node.children.length > 0 && readParameters(node.parameters()).isStateful);

@@ -1,4 +1,8 @@
-/** One node's part of a task's memory: which of its groups have changed, and when they must be saved. */
+/**
+ * One node's part of a task's saved state: which of its groups have changed, and when they must be saved (rule D32).
+ * `RunMemory` creates it. The node calls `restore` at its start, and then reports each change with `touch`, `defer` or
+ * `saveNow`. A `group` is the group's number in this run.
+ */
 import type { JsonValue } from '../../base/store.ts';
 import { GroupSet } from '../engine/group-set.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
@@ -11,10 +15,11 @@ export const restoredLastsMs = 15 * 24 * 3_600_000;
 export interface NodeMemoryOptions extends Omit<GroupStoreOptions, 'stateOf'> {
   /** Whether healthy groups have state too. */
   readonly isPaged: boolean;
-  /** `same` if the node has run before, `edited` if it had other lambdas or parameters then. */
+  /** `same` if the node has run here before, `edited` if it had other lambdas or parameters then, and else `none`. */
   readonly past: 'none' | 'same' | 'edited';
   /** Equal for two nodes that get the same points in the same groups. */
   readonly lineage: string;
+  /** Asks the run for a save within seconds. */
   readonly saveSoon: () => void;
 }
 
@@ -25,13 +30,16 @@ export class NodeMemory {
   readonly stored: StoredGroup[] = [];
   /** How many of the earlier run's pages could not be read. Their groups are missing in `stored`. */
   damagedPages = 0;
-  /** The memories of the nodes above this one. */
+  /** The memories of the nodes above this one. Their state is saved together with this node's events. */
   feeders: readonly NodeMemory[] = [];
   private readonly groups: GroupTable;
   private readonly saveSoon: () => void;
   private readonly store: GroupStore;
+  /** The groups that the next regular save writes. */
   private readonly changed = new GroupSet();
+  /** The groups whose changes can wait for an event, or for the task's end. */
   private readonly deferred = new GroupSet();
+  /** The node's function, from `restore` on. */
   private stateOf: (group: number) => JsonValue | null = () => null;
 
   constructor({ isPaged, past, lineage, saveSoon, slot, groups, set }: NodeMemoryOptions) {
@@ -56,6 +64,7 @@ export class NodeMemory {
       const group = groupFrom(this.groups, stored);
       if (this.store.noteStored(group, stored.page)) this.touch(group.number);
 
+      // A group's own row is newer than what its page says.
       const isOverridden = stored.page !== null && states.has(group);
       if (!isOverridden) states.set(group, stored.state);
     }
@@ -78,6 +87,7 @@ export class NodeMemory {
     for (const feeder of this.feeders) if (feeder.deferred.has(group)) feeder.touch(group);
   }
 
+  /** Saves all changes, also the deferred ones. Call it when the task stops. */
   saveDeferred(): void {
     for (const group of this.deferred.takeAll()) this.changed.add(group);
     this.saveChanged();
@@ -89,7 +99,7 @@ export class NodeMemory {
     this.write(group);
   }
 
-  /** Returns the number of groups. */
+  /** The regular save. Returns the number of groups that it has written. */
   saveChanged(): number {
     const groups = this.changed.takeAll();
     for (const group of groups) this.deferred.delete(group);

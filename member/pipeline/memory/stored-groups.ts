@@ -1,8 +1,10 @@
 /**
- * The two kinds of row in which a node's groups are stored. A *group row* has one group. A *page* has many, as text, which
- * takes a fifth of the memory while the task runs. A group's own row overrides what a page says about it.
+ * The two kinds of row in which the saved state of a node's groups is stored. `group-store.ts` writes them, and
+ * `run-memory.ts` reads them.
  *
- * These are stored formats. Pages came with the store's format 6.
+ * A *group row* has one group. A *page* has many, as text, which takes a fifth of the memory while the task runs. A
+ * group's own row overrides what a page says about it. A `slot` is the number of the node (see `NodeRecord`). These are
+ * stored formats, so a change needs a migration.
  */
 import { joinKey } from '../../alerts/model/event-key.ts';
 import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
@@ -11,7 +13,7 @@ import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupSpace, GroupTable } from '../engine/groups.ts';
 
-/** A null state says that the group has none, although a page still lists it. */
+/** One group and its state. A null state says that the group has none, although a page still lists it. */
 export type GroupRow = WatchedGroup & { readonly slot: number; readonly state: JsonValue };
 
 /** A group that an earlier run has stored. `page` is null if it has come from its own row. */
@@ -81,11 +83,13 @@ function isPagePart(value: unknown): value is PagePart {
   return Array.isArray(entries) && entries.every(isEntry);
 }
 
+/** Names a group so that another run, or another member, can find it. */
 export function namesOf(group: Group): WatchedGroup {
   const { tagNames, byName } = group.dimensions;
   return { name: group.name, byName, tagNames, tagValues: tagNames.map((tag) => group.tagValue(tag)) };
 }
 
+/** The reverse of `namesOf`. It adds the group to the table if that lacks it. */
 export function groupFrom(groups: GroupTable, { name, byName, tagNames, tagValues }: WatchedGroup): Group {
   return groups.ofTags(groups.space(name, { tagNames, byName }), tagNames, tagValues);
 }

@@ -1,3 +1,7 @@
+/**
+ * The parts of a running task that `give-copy.ts` and `take-copy.ts` work on (rule D49). `run-copy.ts` puts them
+ * together. Times are of the member's monotonic clock.
+ */
 import type { Millis } from '../../../base/deadline.ts';
 import type { GroupTable } from '../../engine/groups.ts';
 import type { Machine } from '../../engine/machine.ts';
@@ -6,17 +10,21 @@ import type { WarmUp } from '../warm-up.ts';
 import type { CopiedNode } from './copied-nodes.ts';
 import type { InputGate } from './input-gate.ts';
 
-/** How far back a run's state reaches, by the monotonic clock. A copy or an edit hands that on. */
+/**
+ * How far back a run's state reaches. A copy or an edit hands these times on, so they can be before the run's start.
+ */
 export interface StateAges {
-  /** Since when it has had all data. */
+  /** Since when the state has had all data. Each gap moves it to the present. */
   unbrokenSinceMs: Millis;
-  /** Since when it has had data, with gaps or without. */
+  /** Since when the state has had data, with gaps or without. It is never after `gaplessSinceMs`. */
   heldSinceMs: Millis;
 }
 
 /** The parts of a run that giving and taking a copy work on. */
 export interface CopiedRun {
+  /** The copied nodes, in the same order on every member. Never empty. */
   readonly nodes: readonly CopiedNode[];
+  /** One for each edge into those nodes. Empty if only the totals of lambdas are copied. */
   readonly gates: readonly InputGate[];
   /** All of the run's machines. */
   readonly machines: readonly Machine[];

@@ -1,6 +1,9 @@
 /**
- * Lists a run's state as records. They are made only as they are read, and the run gets points in between. One group's
- * records all show the same moment.
+ * The donor's side of a copy (rule D49): lists a run's state as the records of `records.ts`. `RunCopy.give` cuts them
+ * into pages.
+ *
+ * Records are made only as they are read, and the run gets points in between. So two groups may show different moments,
+ * but all records of one group show the same one.
  */
 import { encodeCell } from '../../engine/json-cells.ts';
 import type { Group } from '../../engine/groups.ts';
@@ -28,23 +31,26 @@ export function* giveCopy(run: CopiedRun, wanted: ReadonlySet<string>): Generato
   yield endRecord(run, leftOut);
 }
 
+/** `share` is the part of all groups that is wanted, from 0 to 1. */
 function startRecord({ nodes }: CopiedRun, share: number): StartRecord {
   // A copy has only the tags of its own points, so whole tables don't count.
   const bytes = nodes.reduce(
     (sum, { machine }) => sum + machine.cardinality() * groupBytes + machine.bufferedBytes(new Set()),
     0,
   );
+
   const shared = nodes.map(({ past }) => past.shared?.give().map(encodeCell) ?? []);
   return { kind: 'start', bytes: share * bytes, shared };
 }
 
-/** Returns false if the group can't be given. */
+/** Yields the group's points, and then its state. Returns false, and yields nothing, if the group can't be given. */
 function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRecord, boolean> {
   const { number, space, dimensions } = group;
   const pointCount = nodes.reduce((sum, { past }) => sum + (past.countPoints?.(number) ?? 0), 0);
   // With a tag that is named twice, a window's results are in another group than its points.
   if (pointCount > mostPointsInGroup || space.keys.length < dimensions.tagNames.length) return false;
 
+  // Everything is read before the first `yield`, because the run may get points at each one.
   const pasts = nodes.map(({ past }) => past.give(number));
   const record: GroupRecord = {
     kind: 'group',
@@ -66,6 +72,7 @@ function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRe
       for (const packed of packPoints(held)) yield { kind: 'points', node, source, ...packed };
     }
   }
+
   yield record;
   return true;
 }
@@ -76,5 +83,6 @@ function endRecord(run: CopiedRun, leftOut: number): EndRecord {
     missed: machine instanceof JoinMachine ? machine.saveMissed().map(encodeCell) : [],
     filling: filling?.saveWhole(nowMs, run.hasMissedNothing()).map(encodeCell) ?? [],
   }));
+
   return { kind: 'end', ageMs: nowMs - run.ages.unbrokenSinceMs, leftOut, nodes };
 }

@@ -1,4 +1,7 @@
-/** Turns the points that a node holds into small parts of a copy, and back. */
+/**
+ * Turns the points that a node holds, such as a window's, into small parts of a copy, and back (rule D49).
+ * `give-copy.ts` packs them, and `take-copy.ts` unpacks them. `PackedPoints` describes the format.
+ */
 import type { TagSet, TagTable } from '../../../influx/tag-table.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { decodeCell, encodeCell } from '../../engine/json-cells.ts';
@@ -10,13 +13,15 @@ import type { PackedPoints } from './records.ts';
 /** The rough length of one part, and of one number in it, in characters. */
 const partLength = 50_000;
 const numberLength = 10;
+/** Each point begins with its seconds, its nanos and the position of its tags. */
 const cellsBeforeFields = 3;
 
+/** Keeps the order of the points. A new part begins when one is full, or when the measurement or the fields change. */
 export function* packPoints(points: readonly KeptPoint[]): Iterable<PackedPoints> {
   let part: Part | undefined;
 
   for (const { rows, row } of points) {
-    if (part?.takes(rows) !== true) {
+    if (part?.accepts(rows) !== true) {
       if (part !== undefined) yield part.packed;
       part = new Part(rows);
     }
@@ -25,9 +30,12 @@ export function* packPoints(points: readonly KeptPoint[]): Iterable<PackedPoints
   if (part !== undefined) yield part.packed;
 }
 
+/** One `PackedPoints` while it is being filled. */
 class Part {
   readonly packed: PackedPoints;
+  /** Where each set of tags stands in `packed.tags`, so that it is written only once. */
   private readonly tagPositions = new Map<TagSet, number>();
+  /** An estimate of the part's length as JSON. */
   private length = 0;
 
   constructor({ database, retentionPolicy, name, fields }: Rows) {
@@ -35,7 +43,8 @@ class Part {
     this.packed = { database, retentionPolicy, name, fields: typed, tags: [], cells: [] };
   }
 
-  takes(rows: Rows): boolean {
+  /** Whether there is room for a point of these rows, and they have the same measurement and fields. */
+  accepts(rows: Rows): boolean {
     const { database, retentionPolicy, name, fields } = this.packed;
     if (this.length >= partLength || rows.fields.length !== fields.length) return false;
     if (rows.name !== name || rows.database !== database || rows.retentionPolicy !== retentionPolicy) return false;
@@ -44,7 +53,7 @@ class Part {
 
   add(rows: Rows, row: number): void {
     const { cells } = this.packed;
-    cells.push(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, this.placeTags(tagsAt(rows, row)));
+    cells.push(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, this.addTags(tagsAt(rows, row)));
     this.length += cellsBeforeFields * numberLength;
 
     for (const { column } of rows.fields) {
@@ -54,7 +63,8 @@ class Part {
     }
   }
 
-  private placeTags(tags: TagSet): number {
+  /** Returns their position in `packed.tags`. */
+  private addTags(tags: TagSet): number {
     let position = this.tagPositions.get(tags);
     if (position === undefined) {
       const { keys, values } = tags;
@@ -62,6 +72,7 @@ class Part {
       this.tagPositions.set(tags, position);
       this.length += keys.join().length + values.join().length;
     }
+
     return position;
   }
 }
@@ -90,6 +101,7 @@ export function unpackPoints(packed: PackedPoints, tagTable: TagTable): Rows | u
     }
     builder.addRow(seconds, nanos, tagId, 0);
   }
+
   return builder.finish();
 }
 

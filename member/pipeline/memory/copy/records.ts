@@ -1,6 +1,9 @@
 /**
- * The format of a copy: lines of JSON. `start` comes first and `end` last. Between them, each group has its `points`,
- * and then its `group`. Lists of nodes and of marks are in the order of `copied-nodes.ts`.
+ * The format in which a task's state travels from one member to another (rule D49): one JSON record on each line.
+ * `give-copy.ts` writes the records, and `take-copy.ts` reads them.
+ *
+ * `start` comes first and `end` last. Between them, each group has its `points`, and then its `group`. Lists of nodes
+ * and of watermarks are in the order of `copied-nodes.ts`. All names here are sent, so never rename one.
  */
 import { watchedGroup, type WatchedGroup } from '../../../alerts/publishing/opinions.ts';
 import { number } from '../../../alerts/wire/field-checks.ts';
@@ -11,12 +14,15 @@ import { isJsonCell, type JsonCell } from '../../engine/json-cells.ts';
 /** Raise it with any change to the records, or to what a node gives. Members of different formats copy nothing. */
 export const copyFormat = 1;
 
+/** Values in a form that survives JSON, also if they are infinite or 64-bit integers. */
 export type Cells = readonly JsonCell[];
 
+/** Opens a pass over the state. */
 export interface StartRecord {
   readonly kind: 'start';
   /** An estimate of the memory that the whole copy takes. */
   readonly bytes: number;
+  /** For each node, the state that all its groups share. Empty if it has none. */
   readonly shared: readonly Cells[];
 }
 
@@ -24,33 +30,44 @@ export interface StartRecord {
 export interface PackedPoints {
   readonly database: string;
   readonly retentionPolicy: string;
+  /** The measurement. */
   readonly name: string;
   readonly fields: readonly { readonly name: string; readonly type: ValueType }[];
+  /** Each set of tags that occurs, once. */
   readonly tags: { readonly keys: readonly string[]; readonly values: readonly string[] }[];
   /** Each point is its seconds, its nanos, its position in `tags`, and then its fields. */
   readonly cells: JsonCell[];
 }
 
+/** Some of the points that one node holds for the next `group` record. */
 export interface PointsRecord extends PackedPoints {
   readonly kind: 'points';
+  /** The node's position among the copied ones. */
   readonly node: number;
+  /** The position of the parent from which the node has got the points. */
   readonly source: number;
 }
 
+/** One group's state in all copied nodes. */
 export interface GroupRecord {
   readonly kind: 'group';
   readonly group: WatchedGroup;
+  /** How many points the `points` records before it must have had. */
   readonly pointCount: number;
+  /** For each node, its `GroupSnapshot.values`, and in `filling` its `WarmUpProgress.saveGroup`. */
   readonly nodes: readonly { readonly values: Cells; readonly filling: Cells }[];
-  /** Each is the four properties of a `Mark`, and then the node's `holdsAllAfter`. */
+  /** For each gate, the four properties of a `Watermark`, and then the node's `holdsAllAfter`. */
   readonly marks: readonly Cells[];
 }
 
+/** Closes a pass. */
 export interface EndRecord {
   readonly kind: 'end';
+  /** For how long the donor's state has had all data. */
   readonly ageMs: number;
   /** How many groups were too large to be given. */
   readonly leftOut: number;
+  /** For each node, the spans that a join has missed, and in `filling` its `WarmUpProgress.saveWhole`. */
   readonly nodes: readonly { readonly missed: Cells; readonly filling: Cells }[];
 }
 
