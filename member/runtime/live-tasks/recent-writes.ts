@@ -1,22 +1,33 @@
-/** Recognises a write that this member has had, when another member gets it later. */
+/**
+ * Remembers the last writes to one source, for `DataGaps`. Another member may get the same write later than this one.
+ * Its checksum then shows that this member has missed nothing.
+ */
 import { quickHash } from '../../alerts/history/terms.ts';
 import type { WriteBody } from '../../influx/block.ts';
 
 const keptWrites = 64;
 
 /** A write's size, and the series and time of its last point. It is hashed only on request, because writes are frequent. */
-type Outline = readonly unknown[];
+type Outline = readonly [
+  rowCount: number,
+  measurement: string,
+  tagValues: readonly string[],
+  seconds: number | undefined,
+  nanos: number | undefined,
+];
 
 const checksumOf = (outline: Outline): number => quickHash(JSON.stringify(outline));
 
 export class RecentWrites {
-  /** Null stands for a write of which no task reads a point. */
+  /** The last `keptWrites` writes, oldest first. Null stands for a write of which no task reads a point. */
   readonly #outlines: (Outline | null)[] = [];
 
   add(body: WriteBody): void {
-    if (this.#outlines.push(outlineOf(body)) > keptWrites) this.#outlines.shift();
+    this.#outlines.push(outlineOf(body));
+    if (this.#outlines.length > keptWrites) this.#outlines.shift();
   }
 
+  /** Null before the first write, and if no task has read the last one. */
   lastChecksum(): number | null {
     const last = this.#outlines.at(-1);
     return last ? checksumOf(last) : null;

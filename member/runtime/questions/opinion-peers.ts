@@ -1,9 +1,13 @@
+/**
+ * Sends one of the questions in `questions.ts` to one other member, or to all. The member's wiring implements
+ * `OpinionPeers`.
+ */
 import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { PeerQuestion } from './questions.ts';
 
-/** The other members, as far as second opinions need them (rule D33). */
+/** The other members, as far as the tasks need them. */
 export interface OpinionPeers {
   /** The living members that are new enough to be asked. */
   list(): readonly MemberId[];
@@ -11,13 +15,13 @@ export interface OpinionPeers {
   canAskAll(): boolean;
   /** Whether some living member is too old to be asked. */
   hasOld(): boolean;
-  /** False for a member of 0.3.0 or earlier. */
+  /** Whether the member tells the others about its silenced and inhibited events. False for 0.3.0 or earlier. */
   sharesHeld(id: MemberId): boolean;
-  /** False for a member of 0.8.0 or earlier. */
+  /** Whether the member can give a copy of a task's state (rule D49). False for 0.8.0 or earlier. */
   givesCopies(id: MemberId): boolean;
-  /** `[alert] delay-per-member`. */
+  /** `[alert] delay-per-member`: how long one member waits for another. It is the usual timeout of a question. */
   delayMs(): Millis;
-  /** `done` gets null if the call has failed or timed out. */
+  /** `done` gets null if the call has failed or timed out. Use `askOne` or `askAll` instead. */
   call(to: MemberId, request: OpinionsRequest, timeoutMs: Millis, done: (answer: OpinionsAnswer | null) => void): void;
 }
 
@@ -32,7 +36,7 @@ export function askOne<Answer>(
   peers.call(to, request, timeoutMs, (answer) => done(answer === null ? null : read(answer)));
 }
 
-/** Asks all members, and calls `done` with their answers, in the order of their arrival. */
+/** Asks all members, and calls `done` with their answers, in the order of their arrival. A failed call gives null. */
 export function askAll<Answer>(
   peers: OpinionPeers,
   question: PeerQuestion<Answer>,
@@ -43,8 +47,10 @@ export function askAll<Answer>(
   const answers: (Answer | null)[] = [];
   if (asked.length === 0) return done(answers);
 
-  for (const to of asked)
+  for (const to of asked) {
     askOne(peers, to, question, timeoutMs, (answer) => {
-      if (answers.push(answer) === asked.length) done(answers);
+      answers.push(answer);
+      if (answers.length === asked.length) done(answers);
     });
+  }
 }

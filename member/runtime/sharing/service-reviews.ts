@@ -1,4 +1,7 @@
-/** Compares each of a member's alert services with its entry in the cluster's table (rule D48). */
+/**
+ * Compares one of a member's alert services with its entry in the cluster's table (rule D48). The result says whether
+ * the entry must be applied, or why it can't be. `ServiceFollower` asks about every service after each change.
+ */
 import { isSameJson } from '../../base/sorted-json.ts';
 import type { TableEntry } from '../../cluster/table-entry.ts';
 import type { ConfigState, Override } from '../../config/overrides/config-overrides.ts';
@@ -13,14 +16,18 @@ import type { MemberConfig } from '../../config/schema.ts';
 import { isChangedSince, planServiceTaking, type ServiceTaking, type TakenService } from './plan-service-taking.ts';
 import type { ServiceFinding } from './service-warnings.ts';
 
-/** What the cluster and this member's store say about one element. */
+/** What the cluster and this member's store say about one service, such as the Slack workspace `ops`. */
 interface Element {
   readonly membership: string;
+  /** Such as `slack/ops`. */
   readonly key: string;
+  /** Undefined if the table has none. */
   readonly entry: TableEntry | undefined;
+  /** The last entry that this member has taken. Undefined if there was none. */
   readonly last: TakenService | undefined;
 }
 
+/** Both fields are missing if the member has just what the table says. */
 interface Review {
   /** Set if the member has yet to apply the entry. */
   readonly taking?: ServiceTaking;
@@ -28,7 +35,8 @@ interface Review {
   readonly finding?: ServiceFinding | undefined;
 }
 
-interface KeptReview {
+/** A result, with the inputs that it was computed from. */
+interface CachedReview {
   readonly element: Element;
   readonly base: MemberConfig;
   readonly held: Override | undefined;
@@ -37,16 +45,16 @@ interface KeptReview {
 
 /** Keeps each result until one of its inputs is replaced, so that a save doesn't parse and compare all other services. */
 export class ServiceReviews {
-  readonly #kept = new Map<string, KeptReview>();
+  readonly #cache = new Map<string, CachedReview>();
 
   of(state: ConfigState, element: Element): Review {
     const held = state.overrides.get(element.key);
-    const kept = this.#kept.get(element.key);
-    const isCurrent = kept?.base === state.base && kept.held === held && isSameElement(kept.element, element);
-    if (isCurrent) return kept.review;
+    const cached = this.#cache.get(element.key);
+    const isCurrent = cached?.base === state.base && cached.held === held && isSameElement(cached.element, element);
+    if (isCurrent) return cached.review;
 
     const review = reviewElement(state, element);
-    this.#kept.set(element.key, { element, base: state.base, held, review });
+    this.#cache.set(element.key, { element, base: state.base, held, review });
     return review;
   }
 }
@@ -73,6 +81,7 @@ function reviewElement(state: ConfigState, { membership, key, entry, last }: Ele
   return differs || !isSameJson(taking.taken, last) ? { taking, finding } : { finding };
 }
 
+/** Whether the member has set options that the entry lacks. */
 function findUnshared(
   base: MemberConfig,
   held: Override | undefined,

@@ -1,10 +1,17 @@
-/** Describes what a person does, for the history. */
+/**
+ * Turns what a person does, such as clearing or silencing an alert, into an entry of the history (rule D42). Such an
+ * entry is called an *act*. The topics' and the silences' API pass it to the alerts core.
+ */
 import type { Act, NewAct, Person } from '../../alerts/model/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
 import type { SilenceRecord } from '../../alerts/model/silence.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { shownTopic } from '../../base/script-topic.ts';
 
+/**
+ * An act on one alert. It gets the alert's task and tags, so that a search finds it. `subject` is the ID of an
+ * acknowledgement.
+ */
 export function actOnAlert(
   state: AlertsState,
   kind: Act['kind'],
@@ -24,8 +31,10 @@ export function actOnRecord(state: AlertsState, record: SilenceRecord, person: P
     return [
       { ...actOnAlert(state, 'acknowledged', acknowledgement, person, id), untilMs: acknowledgement.untilMs ?? null },
     ];
+
   if (acknowledgement !== null) return [actOnAlert(state, 'acknowledgement-ended', acknowledgement, person, id)];
   if (silence === null) return [];
+
   const kind = endedMs === null ? 'silenced' : 'silence-ended';
   return [
     { kind, login: person.login, author: person.author, match: silence.match, subject: id, reason: silence.reason },

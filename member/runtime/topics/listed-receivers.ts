@@ -1,4 +1,7 @@
-/** Says where a topic's alerts end, for the map. That includes the handlers in the scripts that feed the topic. */
+/**
+ * Lists the receivers at which a topic's alerts end, such as a pager or a chat channel, for the app's map. It follows
+ * forwarding handlers, and includes the handlers in the scripts that feed the topic.
+ */
 import { allQueues } from '../../alerts/delivery/handler-set.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
@@ -9,9 +12,10 @@ import { isSending, roleRank } from '../../health/routes/route.ts';
 import { shownTopic, taskOfTopic } from '../../base/script-topic.ts';
 import { topicRoutes, wiringOf, type Services } from '../../handlers/routes/routes.ts';
 
-const [mostReceivers, mostScripts] = [50, 100];
+const mostReceivers = 50;
+const mostScripts = 100;
 
-/** Without a topic, it lists all handlers that send. */
+/** The most important receivers come first. Without a topic, it lists all handlers that send. */
 export function listReceivers(
   state: AlertsState,
   topic: string | undefined,
@@ -20,15 +24,20 @@ export function listReceivers(
   const specs = allQueues(state).flatMap(({ spec, isDeleted }) => (isDeleted ? [] : spec));
   const keyOf = (one: Pick<HandlerSpec, 'topic' | 'id'>): string => `${one.topic}/${one.id}`;
   const feeds = new Map(specs.map((spec) => [keyOf(spec), shownTopic(feedOf(spec))]));
-  const namedOf = (own: string): readonly string[] => (state.silences.namedTopics.get(own) ?? []).map(shownTopic);
+  const namedTopicsOf = (name: string): readonly string[] =>
+    (state.silences.namedTopics.get(name) ?? []).map(shownTopic);
+
   const all = [...new Set(specs.map((spec) => spec.topic))];
-  const own = all.filter((name) => taskOfTopic(name) !== undefined);
-  const feeding = own.filter((name) => namedOf(name).includes(topic ?? ''));
+  const ruleTopics = all.filter((name) => taskOfTopic(name) !== undefined);
+  const feeding = ruleTopics.filter((name) => namedTopicsOf(name).includes(topic ?? ''));
+
   // A rule's own topic stands for the rule, which may name a topic too.
-  const named = topic !== undefined && taskOfTopic(topic) !== undefined ? [topic, ...feeding].flatMap(namedOf) : [];
+  const named =
+    topic !== undefined && taskOfTopic(topic) !== undefined ? [topic, ...feeding].flatMap(namedTopicsOf) : [];
   const starts = topic === undefined ? all : [topic, ...feeding, ...named];
   const wiring = wiringOf(specs, { ...services, globals: [] });
-  const ends = new Map(
+
+  const sendingHandlers = new Map(
     starts
       .flatMap((start) => topicRoutes(start, wiring))
       .filter(isSending)
@@ -37,12 +46,14 @@ export function listReceivers(
         via.slice(-1).map(({ topic: name, handler: id }) => [keyOf({ topic: name, id }), { id, end }] as const),
       ),
   );
-  const receivers = [...ends]
+
+  const receivers = [...sendingHandlers]
     .sort(([, a], [, b]) => roleRank(b.end.destination.role) - roleRank(a.end.destination.role))
     .map(([key, { id, end }]) => {
       const { kind, entry, place } = end.destination;
       return { topic: feeds.get(key) ?? '', handler: id, kind, entry, place, usable: end.obstacle === null };
     });
+
   return {
     receivers: receivers.slice(0, mostReceivers),
     places: Object.fromEntries(
@@ -51,8 +62,8 @@ export function listReceivers(
         ([place, { length }]) => [place, length],
       ),
     ),
-    scripts: own
-      .filter((name) => namedOf(name).length === 0)
+    scripts: ruleTopics
+      .filter((name) => namedTopicsOf(name).length === 0)
       .sort()
       .slice(0, mostScripts),
   };

@@ -1,4 +1,8 @@
-/** Translates between the topics that people name and those of the alerts core, which differ for script topics (rule D13). */
+/**
+ * Translates between the topics that people name and those of the alerts core. They differ for a *script topic*, which
+ * holds the handlers in a task's script (rule D13). Its full name has a hash of those handlers, so one shown name can
+ * stand for several topics.
+ */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Level } from '../../alerts/model/publication.ts';
