@@ -36,9 +36,11 @@ export function verdictOnUnplaced(
   if (facts.isExpired) return 'late';
   if (kind !== 'unplaced' || !stateChangesOnly) return 'send';
   if (facts.overtaker !== null) return 'late';
+
   // Such a member records an event's state before it has sent the event.
   if (head === null || facts.isTwinSent) return 'send';
   if (placeNs < head.placeNs) return 'late';
+
   const isDue = intervalNs !== 0n && placeNs - head.placeNs >= intervalNs;
   return level === head.level && !isDue && !facts.mayHaveChanged ? 'no-change' : 'send';
 }

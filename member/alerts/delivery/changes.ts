@@ -1,14 +1,19 @@
-/** How the owners and the senders change a delivery, and the list of what must then be looked at. */
+/**
+ * The few ways in which other folders may change a delivery, and the list of what has changed in this step. A change
+ * starts no attempt by itself. It marks its queue, and `sending/sending.ts` looks at the marked queues before the step
+ * ends.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import type { Level } from '../model/publication.ts';
 import type { Delivery, HandlerQueue, Line } from './delivery.ts';
 import type { DeliveryState } from './state.ts';
 
-/** Whoever changes a line says so, and `sending/` looks at it before the step ends. */
+/** Call this after any change to the alert's deliveries. */
 export function markLine({ changedLines }: DeliveryState, line: Line): void {
   changedLines.add(line);
 }
 
+/** Call this when the handler may be able to start an attempt. */
 export function markQueue({ changedQueues }: DeliveryState, queue: HandlerQueue): void {
   changedQueues.add(queue);
 }
@@ -30,12 +35,14 @@ export function activate(state: DeliveryState, delivery: Delivery): void {
   markLine(state, delivery.line);
 }
 
+/** It is another owner's turn. */
 export function standBy(state: DeliveryState, delivery: Delivery): void {
   delivery.status = 'standby';
   delivery.isCollected = false;
   markLine(state, delivery.line);
 }
 
+/** No attempt starts before this time. */
 export function scheduleAttempt(delivery: Delivery, atMs: Millis): void {
   delivery.dueMs = atMs;
 }

@@ -1,6 +1,7 @@
 /**
- * A mail server may defer one recipient for hours. That recipient's mails stay in their line, on disk and in order. So
- * that the other recipients don't wait too, each retry carries the line's later events along (rule D18).
+ * Keeps one slow recipient of a mail from holding up the others (rule D18). A mail server may defer one recipient for
+ * hours, and that recipient's mails stay queued, on disk and in order. So each retry carries the alert's later events
+ * along, and the handler sends them to the other recipients.
  */
 import type { Delivery } from './delivery.ts';
 
@@ -16,7 +17,9 @@ export function offerFollowers(first: Delivery): readonly Delivery[] {
   return followers;
 }
 
-/** They end before the first event whose turn this member doesn't have. */
+/**
+ * The later events behind a partly delivered one. They end before the first event whose turn this member doesn't have.
+ */
 function followersOf({ failure, line: { deliveries } }: Delivery): readonly Delivery[] {
   if (failure?.isPartial !== true) return [];
   const end = deliveries.findIndex(({ status }) => status === 'standby');

@@ -1,4 +1,7 @@
-/** Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). */
+/**
+ * Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). It only
+ * reads the queues. The API shows the result, and `backlogWarnings` turns it into the member's warnings.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { shownTopic } from '../../base/script-topic.ts';
@@ -12,7 +15,9 @@ import { allQueues } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
 import type { DeliveryState } from './state.ts';
 
+/** One handler's undelivered events and failures. */
 export interface HandlerBacklog {
+  /** The topic whose events it gets, as people see it. */
   readonly topic: string;
   /** Differs for a shared handler in a script, where it is `main:TASK:NODE`. With the handler's ID, it is unique. */
   readonly ownTopic: string;
@@ -26,6 +31,7 @@ export interface HandlerBacklog {
   readonly isFailing: boolean;
   /** Why an event that is still waiting has failed. */
   readonly waitingError: string | null;
+  /** The last failed attempt for any event, even if it was delivered later. */
   readonly lastError: { readonly message: string; readonly atWallMs: number } | null;
   /** How many events this member has given up on since it started, and how long ago and why it last did. */
   readonly givenUp: { readonly count: number; readonly agoMs: Millis; readonly error: string | null };
@@ -58,13 +64,16 @@ function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
   const { spec, lines, lastFailure, givenUp } = queue;
   let oldest: HandlerBacklog['oldest'] = null;
   let waitingError: string | null = null;
+
   for (const { deliveries } of isAggregate(queue) ? [] : lines.values()) {
     const [first] = deliveries;
     if (first === undefined) continue;
+
     const age = ageMs(state, first.sinceWallMs);
     if (oldest === null || age > oldest.ageMs) oldest = { event: first.publication.event, ageMs: age };
     waitingError ??= first.failure?.message ?? null;
   }
+
   return {
     topic: shownTopic(feedOf(spec)),
     ownTopic: spec.topic,
@@ -79,6 +88,7 @@ function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
   };
 }
 
+/** One warning for each handler that is behind, or has lately given up on an event. Only the first few have a text. */
 export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly Warning[] {
   const warnings = backlogs.flatMap(({ topic, handler, waiting, oldest, isFailing, lastError, givenUp }) => {
     const problems: string[] = [];
@@ -86,21 +96,26 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly W
       const age = formatGoDuration(BigInt(Math.round(oldest.ageMs / 1_000)) * 1_000_000_000n);
       problems.push(`has ${events(waiting)} waiting (the oldest, ${JSON.stringify(oldest.event)}, for ${age})`);
     }
+
     const code = problems.length > 0 ? 'handler-behind' : 'handler-gave-up';
     if (givenUp.count > 0 && givenUp.agoMs < givenUpWarningMs)
       problems.push(`has given up on ${events(givenUp.count)}`);
     if (problems.length === 0) return [];
+
     const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
     const error = cause === null ? '' : `; last error: ${cause}`;
     const text = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`;
+
     const trouble =
       code === 'handler-behind'
         ? `${isFailing ? 'is retrying' : 'still holds'} ${events(waiting)}`
         : `has given up on ${events(givenUp.count)}`;
+
     const summary = `the handler ${handler} of ${topic} ${trouble}${reasonInBrackets(cause)}`;
     return [{ ...warning(code, [`${topic}/${handler}`], summary), text }];
   });
   if (warnings.length <= mostWarnings + 1) return warnings;
+
   const rest = `${warnings.length - mostWarnings} more handlers have problems; GET /kapacitor/v1/cluster/topics lists them`;
   return warnings.map((one, index) =>
     index < mostWarnings ? one : { ...one, text: index === mostWarnings ? rest : '' },

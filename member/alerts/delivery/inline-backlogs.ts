@@ -1,6 +1,7 @@
 /**
- * An inline handler is named after its place in the script, which an edit can change. Its backlog must move with it, or
- * old events would reach another handler's receiver, or its own after newer ones (rule D18).
+ * Keeps the undelivered events of a script's handlers with the right handler across an edit (rule D18). Such an
+ * *inline* handler is named after its position in the script, which an edit can change. Its backlog must move with it,
+ * or old events would reach another handler's receiver, or its own after newer ones.
  */
 import type { HandlerSpec } from '../model/event.ts';
 import type { StepContext } from '../step/state.ts';
@@ -17,6 +18,7 @@ export function followRenamedTopics(context: StepContext<DeliveryState>, names: 
     if (topic !== undefined) moves.set(queue, { ...queue.spec, topic });
     else if (taken.has(queue.spec.topic)) moves.set(queue, outOfTheWay(context, queue));
   }
+
   move(context, moves);
 }
 
@@ -27,16 +29,18 @@ export function followMovedHandlers(
   specs: readonly HandlerSpec[],
 ): void {
   const queues = stoppedQueues(context).filter(({ spec }) => spec.topic === topic);
-  const isInPlace = (queue: HandlerQueue, spec: HandlerSpec): boolean =>
+  const isUnmoved = (queue: HandlerQueue, spec: HandlerSpec): boolean =>
     queue.spec.id === spec.id && isAlike(queue, spec);
-  const misplaced = queues.filter((queue) => !specs.some((spec) => isInPlace(queue, spec)));
+  const moved = queues.filter((queue) => !specs.some((spec) => isUnmoved(queue, spec)));
   const moves = new Map<HandlerQueue, HandlerSpec>();
+
   for (const spec of specs) {
-    const own = misplaced.find((queue) => !moves.has(queue) && isAlike(queue, spec));
-    if (own !== undefined && !queues.some((queue) => isInPlace(queue, spec))) moves.set(own, spec);
+    const own = moved.find((queue) => !moves.has(queue) && isAlike(queue, spec));
+    if (own !== undefined && !queues.some((queue) => isUnmoved(queue, spec))) moves.set(own, spec);
   }
+
   const taken = new Set(Array.from(moves.values(), ({ id }) => id));
-  for (const queue of misplaced)
+  for (const queue of moved)
     if (!moves.has(queue) && taken.has(queue.spec.id)) moves.set(queue, outOfTheWay(context, queue));
   move(context, moves);
 }
@@ -49,7 +53,7 @@ function isAlike({ spec }: HandlerQueue, { kind, options }: HandlerSpec): boolea
   return spec.kind === kind && JSON.stringify(spec.options) === JSON.stringify(options);
 }
 
-/** A unique name for the backlog of a removed handler, whose place another one has taken. */
+/** A unique name for the backlog of a removed handler, whose name another one has taken. */
 function outOfTheWay({ state }: StepContext<DeliveryState>, { spec }: HandlerQueue): HandlerSpec {
   return { ...spec, id: `${spec.kind}-removed-${nextSequence(state)}` };
 }
@@ -58,6 +62,7 @@ function outOfTheWay({ state }: StepContext<DeliveryState>, { spec }: HandlerQue
 function move(context: StepContext<DeliveryState>, moves: ReadonlyMap<HandlerQueue, HandlerSpec>): void {
   const { drainingQueues } = context.state;
   for (const { spec } of moves.keys()) drainingQueues.delete(handlerName(spec));
+
   for (const [queue, spec] of moves) {
     queue.spec = spec;
     drainingQueues.set(handlerName(spec), queue);

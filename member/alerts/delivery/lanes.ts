@@ -1,3 +1,7 @@
+/**
+ * A fair queue with several lanes. `destinations.ts` lets handlers wait in it for one receiver, so that many repeats
+ * can't hold up one new alert.
+ */
 import { present } from '../../base/assert.ts';
 import { remembered } from '../../base/remembered.ts';
 
@@ -5,6 +9,7 @@ import { remembered } from '../../base/remembered.ts';
 export class Lanes<Item> {
   /** The lanes by name, in the order of their turns. None is empty. */
   readonly #lanes = new Map<string, Set<Item>>();
+  /** The lane of each waiting item. */
   readonly #laneNames = new Map<Item, string>();
 
   /** Puts the item at the end of a lane. An item that is in this lane already keeps its place. */

@@ -1,4 +1,8 @@
-/** What becomes of a member's own alerts when it joins a cluster (rule D9). */
+/**
+ * What becomes of a member's own alerts when it joins a cluster (rule D9). The cluster's handlers never got them, so
+ * they must not pass for the cluster's state. They are written to `removed/`, and the member's tasks then publish the
+ * open ones again.
+ */
 import { beginCopy } from '../history/newcomer-copy.ts';
 import { awaitSilences } from '../silences/book.ts';
 import type { StepContext } from '../step/state.ts';
@@ -8,7 +12,7 @@ import type { SetAsideRow } from '../topics/topic-deletion.ts';
 import { forgetEvent, registersOf } from '../topics/topics.ts';
 import { toWireRegister } from '../wire/registers.ts';
 
-/** What this member has handled alone, the cluster's handlers were never told. It must not pass for their state. */
+/** Also begins to fetch the cluster's silences and history. */
 export function setOwnStatesAside(context: StepContext<SyncState>): void {
   const { state, out } = context;
   const rows: SetAsideRow[] = [];
@@ -20,6 +24,7 @@ export function setOwnStatesAside(context: StepContext<SyncState>): void {
       forgetEvent(out, topic, event);
     }
   }
+
   awaitSilences(state);
   beginCopy(context);
   if (rows.length > 0) out.afterDisk({ kind: 'set-aside', rows, isJoining: true });

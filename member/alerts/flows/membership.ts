@@ -1,4 +1,8 @@
-/** Applies a new list of members to the peers, the outbox, the pending events and the syncs. */
+/**
+ * Applies a new list of members to the whole core: to the peers, the outbox, the pending events and the syncs. That
+ * covers joining a cluster, being removed from it, and another member's death or return. `alerts.ts` calls
+ * `takeMembers` for each `members` input.
+ */
 import { reviewQueues } from '../delivery/handler-set.ts';
 import { forgetAsked, skipDead } from '../ownership/asking-owners.ts';
 import { begin } from '../ownership/event-intake.ts';
@@ -28,7 +32,9 @@ export function takeMembers(context: StepContext<SyncState>, view: MembersView):
   const { state } = context;
   const before = state.view;
   const restored = before.isInitialized ? [] : Array.from(state.pending.values());
+
   followMembers(context, view);
+
   if (view.isInitialized && !before.isInitialized) {
     setSynced(state, view.members.length <= 1);
     armFullSync(state);
@@ -45,32 +51,42 @@ function followMembers(context: StepContext<SyncState>, view: MembersView): void
   const before = state.view;
   setView(state, view);
   if (before.isWaiting && !view.isWaiting) recheckHeld(state);
+
   if (!view.isInitialized) {
     if (before.isInitialized) setAside(context);
     return;
   }
+
   if (!before.isInitialized && isNewcomer(state)) setOwnStatesAside(context);
+
   const haveOwnersChanged = !before.isInitialized || view.ownersVersion !== before.ownersVersion;
   const gone = dropRemovedPeers(state);
   if (before.isInitialized && haveOwnersChanged) noteOwnersChanged(state, before);
+
   let hasNewDead = false;
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
+
     const isNew = before.isInitialized && !state.peers.has(id);
     const peer = state.peers.get(id) ?? addPeer(state, id, unacknowledgedBy(state, id));
+
     // Without these, it could not say what became of the alerts that are open already.
     if (isNew) for (const change of state.history.open.changes()) queueNote(state, peer, change);
     if (isNew)
       for (const { key, isAnnounced } of state.pending.values()) if (isAnnounced) tell(state, peer, key, false);
+
     const news = followStatus(state, peer, status, before);
     hasNewDead ||= news === 'gone';
     if (news === 'back' || (status === 'alive' && haveOwnersChanged)) startSync(context, peer);
   }
+
   if (view.members.length <= 1 && state.syncedWallMs === null) setSynced(state, true);
+
   if (haveOwnersChanged) {
     reassignOutbox(state, context.out);
     shareWithNewOwners(context);
   }
+
   if (gone.size > 0) forgetAsked(context, gone);
   if (hasNewDead || gone.size > 0) skipDead(context);
   // A member that is being removed publishes its summaries early.

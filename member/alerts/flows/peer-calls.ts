@@ -1,6 +1,7 @@
 /**
- * Makes the calls to the other members from what is queued for them. Completions ("I have handled this event") are sent
- * only once they are on disk (rule D21).
+ * Makes the calls to the other members from what `peers/` has queued for them: copies of events, completions,
+ * questions, silences and deletions. Each call is built from the present state, and not from the time when it was
+ * queued. Completions ("I have handled this event") are sent only once they are on disk (rule D21).
  */
 import { never } from '../../base/deadline.ts';
 import { originOf } from '../delivery/origin.ts';
@@ -47,6 +48,7 @@ export function flushPeers(state: SilencesState, out: Outgoing): void {
     while (mayAsk(peer)) sendAsk(state, out, peer);
     if (peer.spares.length > 0) releaseSpares(peer, state.isStopping ? never : state.nowMs, state.outbox);
     if (state.nowMs < peer.retryAtMs) continue;
+
     while (peer.silences.size > 0) sendSilences(state, out, peer);
     while (publishAtMs(state, peer) <= state.nowMs) sendPublications(state, out, peer);
     while (tellAtMs(state, peer) <= state.nowMs) sendCompletions(state, out, peer);
@@ -57,6 +59,7 @@ export function flushPeers(state: SilencesState, out: Outgoing): void {
 function sendPublications(state: OutboxState, out: Outgoing, peer: Peer): void {
   const sequences: number[] = [];
   const copies: PublicationCopy[] = [];
+
   // The age of an event's copy is measured from when the event was first published, even if the copy is being resent.
   // It tells the receiver how long the other owners have had to take over the event (rule D19).
   let oldestMs = 0;
@@ -64,26 +67,32 @@ function sendPublications(state: OutboxState, out: Outgoing, peer: Peer): void {
   for (const sequence of entries) {
     const entry = state.outbox.get(sequence);
     if (entry === undefined || !entry.unacknowledged.has(peer.id)) continue;
+
     sequences.push(sequence);
     copies.push(toWireCopy(datedCopy(state, entry)));
     oldestMs = Math.max(oldestMs, ageMs(state, entry.publishedWallMs));
   }
+
   if (copies.length === 0) return;
+
   const message: PeerRequest = { kind: 'publications', sentWallMs: state.wallMs - oldestMs, copies };
   const details: Call = { kind: 'publications', to: peer.id, sequences, halvings: peer.halvings };
   out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
 }
 
+/** One call carries completions, the progress of pending events, notes of the history and held events. */
 function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void {
   const held = takeHeld(peer, (publication) => findHeld(state, publication));
   const bytesOf = (key: string): number => {
     const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
     return completionBytes + (texts === null ? 0 : texts.message.length + texts.details.length);
   };
+
   const { entries, bytes } = takeTells(peer, bytesOf);
   const keys = [...new Set(entries)];
   const completions: CompletionsRequest['completions'][number][] = [];
   const progress: EventProgress[] = [];
+
   for (const key of keys) {
     const completion = state.completed.get(key);
     const pending = state.pending.get(key);
@@ -93,24 +102,30 @@ function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void 
       completions.push({ ...completion, register: register === null ? null : toWireRegister(topic, event, register) });
     } else if (pending !== undefined) progress.push(progressOf(state, pending, peer));
   }
+
   const notes = takeNotes(peer);
   if (completions.length + progress.length + notes.entries.length + held.entries.length === 0) return;
+
   const { id: to, halvings } = peer;
   const details: Call = { kind: 'completions', to, keys, notes: notes.entries, held: held.entries, halvings };
   const steady = [...new Set(completions.map(({ topic }) => topic))].filter((topic) => isSteady(state, topic));
-  const told = { kind: 'completions', completions, progress, notes: notes.entries, steady } as const;
+  const news = { kind: 'completions', completions, progress, notes: notes.entries, steady } as const;
+
   // Without their silences, the peer would release the events.
   const message: PeerRequest =
     held.entries.length === 0
-      ? told
-      : { ...told, held: held.entries.map(toWireHeld), silences: recordsFor(state, held.entries) };
+      ? news
+      : { ...news, held: held.entries.map(toWireHeld), silences: recordsFor(state, held.entries) };
+
   out.flush();
   out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes + held.bytes)));
 }
 
+/** Another owner gets each handler's progress. Any other member gets only the alert's new level. */
 function progressOf(state: DeliveryState, pending: Pending, peer: Peer): EventProgress {
   const { key, publication, source, deliveries, union, updatedWallMs } = pending;
   if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
+
   const register = registerOf(publication, {
     member: state.options.self,
     key,
@@ -124,6 +139,7 @@ function progressOf(state: DeliveryState, pending: Pending, peer: Peer): EventPr
     sends: noSends,
     ownSend: null,
   });
+
   return { key, handlers: [], seen: toWireRegister(publication.topic, publication.event, register) };
 }
 
@@ -142,6 +158,7 @@ function sendAsk(state: OwnershipState, out: Outgoing, peer: Peer): void {
     const { topic, event } = pending.publication;
     return [{ topic, event, group: sourceForPeers(state.view, pending.source) }];
   });
+
   const message: PeerRequest = { kind: 'ask', keys, events, isCatchingUp: isCatchingUp(state, peer) };
   out.now(call(state, { kind: 'ask', to: peer.id, keys, sentMs: state.nowMs }, message, callTimeoutMs(state)));
 }

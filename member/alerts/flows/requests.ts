@@ -1,4 +1,7 @@
-/** Passes the requests and the answers of other members to the folders that they concern. */
+/**
+ * The core's side of the calls between members. `answer` passes another member's request to the folder that it
+ * concerns. `takeAnswer` does the same with the result of one of this member's own calls, and retries a failed one.
+ */
 import { unreachable } from '../../base/assert.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { keepNote } from '../history/note-storage.ts';
@@ -32,12 +35,14 @@ export function answer(context: StepContext<SyncState>, from: MemberId, request:
   const peer = state.peers.get(from);
   if (peer !== undefined) noteRequest(peer);
   hearFrom(context, peer);
+
   switch (request.kind) {
     case 'publications': {
       let isAllTaken = true;
       for (const copy of request.copies)
         if (!receiveCopy(context, fromWireCopy(copy), from, request.sentWallMs)) isAllTaken = false;
       if (isAllTaken && peer !== undefined) advanceCatchUp(state, peer, request.sentWallMs);
+
       return { kind: isAllTaken ? 'accepted' : 'busy' };
     }
     case 'completions':
@@ -79,23 +84,29 @@ export function takeAnswer(context: StepContext<SyncState>, from: MemberId, toke
   const { state, out } = context;
   const ended = endCall(state, token);
   if (ended === undefined) return;
+
   const { peer, details } = ended;
   if (message === null) noteFailedCall(state, peer, details.dueMs);
   else hearFrom(context, peer);
+
   if (message === null || message === 'rejected' || message.kind === 'busy') {
     if (details.kind === 'ask') askFailed(context, from, details.keys);
     else if (details.kind === 'sync') syncFailed(context, peer);
     else peerFailed(state, peer, details, message === 'rejected');
+
     noteSynced(context);
     return;
   }
+
   peerAnswered(state, peer, details);
   if ('sentMs' in details && message.kind !== 'accepted') hearBacklog(peer, details.sentMs, message.backlogAgeMs ?? 0);
+
   if (details.kind === 'publications') acknowledged(state, out, from, details.sequences);
   else if (message.kind === 'states') askAnswered(context, from, message);
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
 }
 
+/** This member was frozen or cut off, so it asks the other owners before it sends anything more (rule D19). */
 export function recoverFromStall(context: StepContext<OwnershipState>): void {
   noteStall(context.state);
   doubtAll(context);

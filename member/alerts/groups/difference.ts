@@ -1,4 +1,7 @@
-/** Compares a group's alerts with its last event, and says what the receivers are owed (rule D39). */
+/**
+ * Compares a group's present alerts with those of its last message (rule D39). `Grouping` asks here whether anything
+ * has changed that is worth a message, and whether that message is too urgent to wait for the group's interval.
+ */
 import type { Level } from '../model/publication.ts';
 import { areAllStale, isAbove, isLive, worstLevel, type Listed } from '../model/roster.ts';
 
@@ -8,7 +11,10 @@ export interface Report {
   readonly alerts: readonly Listed[];
 }
 
-/** `heldLevel` is the worst level of the alerts that were held back before the group could report them. */
+/**
+ * The group's level. `heldLevel` is the worst level of the alerts that were held back before the group could report
+ * them.
+ */
 export function levelOf(alerts: readonly Listed[], heldLevel: Level, lastLevel: Level): Level {
   if (alerts.length > 0) return worstLevel(alerts);
   // Such alerts keep a group open, but never open it or raise its level.
@@ -22,10 +28,11 @@ export function hasRisen(last: Report, alerts: readonly Listed[]): boolean {
     const alert = now.get(key);
     return alert && isLive(alert);
   };
+
   // An alert that has recovered unreported still stands for its level, unless it has left such alerts behind.
   const countsRecovered = !last.alerts.some((alert) => isStillLive(alert) === false);
-  const told = last.alerts.filter((alert) => isLive(alert) && (isStillLive(alert) ?? countsRecovered));
-  return isAbove(worstLevel(alerts.filter(isLive)), worstLevel(told));
+  const notified = last.alerts.filter((alert) => isLive(alert) && (isStillLive(alert) ?? countsRecovered));
+  return isAbove(worstLevel(alerts.filter(isLive)), worstLevel(notified));
 }
 
 /** Silencing an alert is no change, or it would page. Nor is it one if only some alerts go stale. */

@@ -1,4 +1,8 @@
-/** Says what groups will still send about some alerts, so that an acknowledgement promises no more than it does (rule D39). */
+/**
+ * Says what `group` handlers will still send about some alerts (rule D39). A person who acknowledges one alert may go
+ * on getting messages from its group, for example reminders about the others. The API returns these forecasts, so that
+ * an acknowledgement promises no more than it does. Nothing is changed here.
+ */
 import type { GroupHandler } from '../delivery/group-name.ts';
 import { alertKey } from '../model/event-key.ts';
 import { hasGrown, keyOf, worstLevel, type Listed } from '../model/roster.ts';
@@ -11,6 +15,7 @@ import type { Evidence } from './grouping.ts';
 import { hasUnsentOk, openAlerts, type OpenAlert } from './open-alerts.ts';
 import { isAcknowledged, isSilenced } from './quiet.ts';
 
+/** The outlook for one group. `topic` and `id` name the group's own alert. */
 export interface Forecast {
   readonly topic: string;
   readonly id: string;
@@ -43,9 +48,11 @@ export function forecasts(
   const isNamed = ({ topic, id, seen }: OpenAlert): boolean =>
     [topic, seen.origin?.via ?? topic].some((one) => named.has(alertKey({ topic: one, event: id })));
   const found: Forecast[] = [];
+
   for (;;) {
     const groups = [...left].filter(({ alerts }) => [...alerts.values()].some(isNamed));
     if (groups.length === 0) return found;
+
     for (const group of groups) {
       found.push(forecastOf(state, group, isNamed, standingOf));
       left.delete(group);
@@ -62,18 +69,22 @@ function groupsOf(state: AlertsState, handler: GroupHandler): readonly Group[] {
     if (!groups.has(event)) groups.set(event, { handler, topic, event, alerts: new Map() });
     if (alert !== undefined) groups.get(event)?.alerts.set(key, alert);
   };
+
   const open = new Map(
     openAlerts(state, handler)
       .toReversed()
       .map((alert) => [keyOf(alert.id), alert]),
   );
+
   for (const [key, alert] of open) if (alert.name !== null) add(alert.name.id, key, alert);
+
   for (const event of possiblyOpen(state, topic)) {
     const shown = shownAlert(state, { topic, event });
     const { topic: source, handler: id } = shown?.origin?.roster ?? {};
     if (source === handler.queue.spec.topic && id === handler.queue.spec.id)
       for (const { key } of listedIn(shown)) add(event, key, open.get(key));
   }
+
   return [...groups.values()];
 }
 
@@ -88,22 +99,28 @@ function forecastOf(
   const shown = shownAlert(state, group);
   const listed = new Set(listedIn(shown).map(({ key }) => key));
   const target = state.topics.get(topic);
-  const told = new Map(listedIn(target && seenState(state, target, event)).map(({ key, level }) => [key, level]));
+  const notifiedLevels = new Map(
+    listedIn(target && seenState(state, target, event)).map(({ key, level }) => [key, level]),
+  );
+
   const members = [...group.alerts].flatMap(([key, alert]) => {
     const { isInhibited, isRunning, canEnd } = standingOf(alert);
     const isHeld = isInhibited || hasUnsentOk(state, alert) || isSilenced(state, alert);
     const isLeftOut = !listed.has(key) && (isHeld || isRunning === false);
     return isLeftOut ? [] : { alert, key, level: alert.seen.level, isHeld, isStale: canEnd === false };
   });
+
   const heldBy = holderOf(state, group, members);
   const unattended = members.filter(({ alert, isHeld }) => !isHeld && !isAcknowledged(state, alert)).length;
   const isReminding = Number.isFinite(effect.remindMs) && unattended > 0;
+
   return {
     topic,
     id: event,
     isFiring: (shown?.level ?? 'OK') !== 'OK',
     heldBy,
-    isUnreported: heldBy === null && members.some(({ alert, key, level }) => isNamed(alert) && told.get(key) !== level),
+    isUnreported:
+      heldBy === null && members.some(({ alert, key, level }) => isNamed(alert) && notifiedLevels.get(key) !== level),
     reminders: heldBy === null && isReminding ? { everyMs: effect.remindMs, unattended } : null,
   };
 }
@@ -115,6 +132,7 @@ function holderOf(state: AlertsState, group: Group, alerts: readonly Listed[]): 
   const tags = origin?.roster ? origin.tags : (first?.name?.tags ?? {});
   if (silenceOf(state, { ...group, task: '', tags }, state.wallMs) !== undefined) return 'silence';
   if (!origin?.roster || hasGrown(origin.roster, { ...origin.roster, alerts })) return null;
+
   const isCurrent = acknowledgementsOf(state, group).some((one) => one.acknowledgement?.level === worstLevel(alerts));
   return isCurrent ? 'acknowledgement' : null;
 }

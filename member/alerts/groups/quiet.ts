@@ -1,4 +1,7 @@
-/** Whether somebody has silenced or acknowledged one of a group's alerts, here or in the topic that it came from. */
+/**
+ * Says whether somebody has silenced or acknowledged one of a group's alerts, in the group's source topic or in the
+ * topic that the alert was forwarded from. A group sends no reminders for such alerts (rule D39).
+ */
 import { since } from '../../base/cluster-version.ts';
 import { acknowledgementsOf, silenceOf } from '../silences/book.ts';
 import type { SilencesState } from '../silences/state.ts';

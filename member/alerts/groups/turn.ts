@@ -1,4 +1,8 @@
-/** Every owner of the source topic computes its groups. This says how long one leaves a due event to the others. */
+/**
+ * Says how long this member waits before it publishes a group's event (rule D39). Every owner of the source topic
+ * computes the same groups. So a later owner leaves a due event to those before it, and one that may lack alerts waits
+ * until it has caught up.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import { catchUpPatienceMs } from '../peers/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/reachability.ts';
@@ -7,6 +11,7 @@ import { currentOwners } from '../step/owners.ts';
 import type { StepState } from '../step/state.ts';
 import { isFetchingFrom, type SyncState } from '../sync/state.ts';
 
+/** A standalone member owns every topic. */
 export function isOwner(state: StepState, topic: string): boolean {
   return !state.view.isInitialized || currentOwners(state, topic).includes(state.options.self);
 }
@@ -22,9 +27,11 @@ export function turnMs(state: PeersState, topic: string): Millis {
 /** Whether this member may lack alerts that the others have: after a start, a pause or lost contact. */
 export function isBehind(state: SyncState): boolean {
   if (!state.view.isInitialized || state.peers.size === 0) return false;
+
   // A lone survivor never syncs, and must still be able to end a group.
   const isStarting = state.syncedWallMs === null && state.nowMs - state.startedMs < catchUpPatienceMs(state);
   if (isStarting || state.nowMs < state.doubtUntilMs) return true;
+
   const isSyncing = [...state.peers.values()].some((peer) => isFetchingFrom(state, peer) && isReachable(state, peer));
   return isSyncing || possibleHolders(state).length > 0;
 }

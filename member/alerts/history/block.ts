@@ -1,10 +1,15 @@
-/** The stored form of a block of notes. Without the names of fields, and with each member's ID once, it is under half as large. */
+/**
+ * Packs a *block* of the history's notes for the store, and unpacks it. Notes become tuples without the names of their
+ * fields, and each member's ID is written once. That makes a block under half as large. This is a stored format: add to
+ * the end of a tuple, and never reorder one.
+ */
 import type { HistoryOutcome } from '../../base/history-words.ts';
 import type { Reported } from '../model/roster.ts';
 import type { Level } from '../model/publication.ts';
 import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount, TestedValue } from '../model/notes.ts';
 
 export type StoredBlock = {
+  /** The IDs to which each `member` number refers. */
   readonly members: readonly string[];
   readonly changes: readonly StoredChange[];
   readonly acts: readonly Act[];
@@ -53,12 +58,14 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
   const members: string[] = [];
   const numberOf = (member: string): number =>
     members.includes(member) ? members.indexOf(member) : members.push(member) - 1;
+
   const storedResult = (sinceMs: number, result: HandlerResult): StoredResult => {
     const { handler, kind, outcome, ms, member, error = null, reason = null, hold = null } = result;
     const head = [handler, kind, outcome, ms - sinceMs, numberOf(member)] as const;
     if (result.group) return [...head, null, null, null, result.group];
     return (error ?? reason ?? hold) === null ? head : [...head, error, reason, hold];
   };
+
   const changes = notes
     .filter((note) => note.kind === 'change')
     .map((change): StoredChange => {
@@ -76,15 +83,20 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
         handlerCount,
         counts = [],
       } = change;
-      const [timeNs, member] = [change.timeNs === placeNs ? '' : change.timeNs, numberOf(change.member)];
+
+      const timeNs = change.timeNs === placeNs ? '' : change.timeNs;
+      const member = numberOf(change.member);
       const results = change.results.map((result) => storedResult(ms, result));
+
       // oxfmt-ignore
       const stored = [ms, topic, event, task, tags, level, previous, placeNs, timeNs, message,
         member, isHeld, handlerCount, results, counts, change.lastedMs ?? null] as const;
       const reported = change.reported?.length ? change.reported : null;
       if (change.tested?.length) return [...stored, reported, change.tested.map(toStoredValue)];
+
       return reported === null ? stored : [...stored, reported];
     });
+
   return { members, changes, acts: notes.filter((note) => note.kind !== 'change') };
 }
 

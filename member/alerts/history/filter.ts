@@ -1,4 +1,7 @@
-/** Decides which notes a search is about. */
+/**
+ * Decides which notes of the history a search is about, by topic, alert ID, task and tags. That is plain matching for a
+ * change. A silence has patterns itself, so the search's patterns are compared with those.
+ */
 import { compileMatch, type Match, type Matched } from '../matchers/matching.ts';
 import { unpackMatch } from '../matchers/packed-match.ts';
 import { tagTermsOf } from '../matchers/tag-terms.ts';
@@ -20,12 +23,14 @@ function concerns(silence: Match, search: Match): boolean {
       compileMatch({ ...anything, id: a[field] })({ ...anything, id: b[field] });
     return silence[field] === '' || search[field] === '' ? [] : [covers(silence, search) || covers(search, silence)];
   };
+
   const namesOf = (one: Match): ReadonlySet<string> => new Set(tagTermsOf(one).map(([name]) => name));
   const shared = [...namesOf(search)].filter((name) => namesOf(silence).has(name));
   const answers = [
     ...(['topic', 'id', 'task'] as const).flatMap(agree),
     ...shared.map((name) => coversTag(silence, search, name) || coversTag(search, silence, name)),
   ];
+
   const isUnfiltered = search.topic + search.id + search.task === '' && namesOf(search).size === 0;
   return isUnfiltered || (answers.length > 0 && answers.every(Boolean));
 }
@@ -38,6 +43,7 @@ function coversTag(wide: Match, narrow: Match, name: string): boolean {
     Object.fromEntries(Object.entries(all).filter(([other]) => other === name));
   const lists = { 'tags-in': only(wide['tags-in']), 'tags-not-in': only(wide['tags-not-in']) };
   const matches = compileMatch({ ...anything, tags: only(wide.tags), ...lists });
+
   return tagTermsOf(narrow).some(
     ([other, operator, value]) =>
       other === name && operator === '=' && matches({ ...anything, tags: { [name]: value } }),

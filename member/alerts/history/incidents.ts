@@ -1,23 +1,30 @@
 /**
- * Finds the incidents in a tally, and sums them up by rule or by a tag. An incident begins when an alert leaves OK, and ends when it
- * returns. It counts once, although it may be noted in several topics, by several members, and before and after a silence.
- * It counts in each period that it reaches into, with its whole duration.
+ * Finds the incidents in a `Tally`, and sums them up by rule or by a tag, for the history's summary. An *incident*
+ * begins when an alert leaves OK, and ends when it returns.
+ *
+ * It counts once, although it may be noted in several topics, by several members, and before and after a silence. It
+ * counts in each period that it reaches into, with its whole duration. Times are in milliseconds since 1970.
  */
 import { grouped } from '../../base/grouped.ts';
 import { flappingIncidents } from '../../base/history-words.ts';
 import { traits } from './steps.ts';
 import type { Rule, Step, Tally } from './tally.ts';
 
+/** One row of a summary. */
 export interface RuleFigures extends Rule {
   /** If the summary is by a tag, its value. The task and the topic are then empty. */
   readonly value: string;
   readonly incidents: number;
   /** The incidents that had not ended by the end of the period. */
   readonly open: number;
+  /** The changes to CRITICAL that a handler has sent. */
   readonly pages: number;
+  /** All changes that a handler has sent. */
   readonly sent: number;
+  /** Of the incidents whose duration is known. Null if there is none, like `longestMs`. */
   readonly medianMs: number | null;
   readonly longestMs: number | null;
+  /** How many incidents somebody has acknowledged. */
   readonly acknowledged: number;
   readonly medianAcknowledgeMs: number | null;
   /** Those with the most incidents first. */
@@ -30,6 +37,7 @@ interface Incident {
   /** When it recovered, or when the next one began without a recovery. */
   untilMs: number;
   hasEnded: boolean;
+  /** Null while it is open, or if its beginning is unknown. */
   lastedMs: number | null;
   readonly value: string;
 }
@@ -37,7 +45,9 @@ interface Incident {
 /** What has been counted for one row so far. */
 class Row {
   readonly counts = { incidents: 0, open: 0, pages: 0, sent: 0 };
+  /** The duration of each incident. */
   readonly lengths: number[] = [];
+  /** The time until each acknowledgement. */
   readonly waits: number[] = [];
   readonly flapping: { id: string; incidents: number }[] = [];
 }
@@ -55,6 +65,7 @@ export function* figuresOf(tally: Tally, rowsAre: 'rules' | 'values'): Generator
     byValue.set(value, row);
     return row;
   };
+
   let stepCount = 0;
   for (const { task, topic, lastSteps, acknowledgedMs } of tally.rules()) {
     const own = new Row();
@@ -64,11 +75,14 @@ export function* figuresOf(tally: Tally, rowsAre: 'rules' | 'values'): Generator
       count(alert, tally.choice.untilMs, rowsAre === 'rules' ? () => own : rowOfValue);
       stepCount += noted.length;
       if (stepCount < sliceSteps) continue;
+
       stepCount = 0;
       yield;
     }
+
     all.push({ task, topic, value: '', ...summed(own) });
   }
+
   for (const [value, row] of byValue) all.push({ task: '', topic: '', value, ...summed(row) });
   return all.filter(({ incidents, sent }) => incidents + sent > 0);
 }
@@ -79,6 +93,7 @@ interface Alert {
   readonly acknowledgedMs: readonly number[];
 }
 
+/** Adds one alert's steps and incidents to its row. */
 function count({ id, steps, acknowledgedMs }: Alert, untilMs: number, rowOf: (value: string) => Row): void {
   for (const step of steps) {
     if (step.ms >= untilMs || !has(step, traits.isSent)) continue;
@@ -86,14 +101,17 @@ function count({ id, steps, acknowledgedMs }: Alert, untilMs: number, rowOf: (va
     counts.sent++;
     if (has(step, traits.isCritical)) counts.pages++;
   }
+
   const inPeriod = incidentsOf(steps).filter(({ beganMs }) => beganMs < untilMs);
   for (const [value, incidents] of grouped(inPeriod, (incident) => incident.value)) {
     const { counts, lengths, waits, flapping } = rowOf(value);
     counts.incidents += incidents.length;
+
     for (const incident of incidents) {
       if (!incident.hasEnded || incident.untilMs >= untilMs) counts.open++;
       if (incident.lastedMs !== null) lengths.push(incident.lastedMs);
     }
+
     for (const waitMs of waitsOf(incidents, acknowledgedMs)) waits.push(waitMs);
     if (isFlapping(incidents)) flapping.push({ id, incidents: incidents.length });
   }
@@ -123,15 +141,19 @@ function inOrder(steps: Step[]): readonly Step[] {
   const compare = isAlone ? (a: Step, b: Step): number => a.ms - b.ms || byPlace(a, b) : byPlace;
   const changes: Step[] = [];
   let firstAlike = 0;
+
   for (const step of steps.sort((a, b) => compare(a, b) || a.ms - b.ms)) {
     if (compare(changes[firstAlike] ?? step, step) !== 0) firstAlike = changes.length;
+
     let at = firstAlike;
     while (at < changes.length && !isSameChange(changes[at] ?? step, step)) at++;
+
     const known = changes[at];
     changes[at] = known
       ? { ...known, traits: known.traits | step.traits, lastedMs: Math.max(known.lastedMs, step.lastedMs) }
       : step;
   }
+
   return changes;
 }
 
@@ -143,6 +165,7 @@ function isSameChange(a: Step, b: Step): boolean {
 function incidentsOf(steps: readonly Step[]): readonly Incident[] {
   const incidents: Incident[] = [];
   let open = null as Incident | null;
+
   // If a lane leaves OK a second time, its recovery is missing from the history.
   let lanes: number[] = [];
   for (const step of steps) {
@@ -154,23 +177,28 @@ function incidentsOf(steps: readonly Step[]): readonly Incident[] {
       incidents.push(open);
       lanes = [];
     }
+
     if (open?.beganMs === -Infinity && lastedMs >= 0) open.beganMs = ms - lastedMs;
+
     if (open !== null && has(step, traits.ends)) {
       open.untilMs = ms;
       open.hasEnded = true;
       open.lastedMs = lastedMs >= 0 ? lastedMs : open.beganMs === -Infinity ? null : Math.max(0, ms - open.beganMs);
       open = null;
     }
+
     if (!has(step, traits.opens) && step !== steps[0]) continue;
     // A level that is held back leaves OK once more when it is sent.
     if (!has(step, traits.isHeld)) lanes.push(step.lane);
   }
+
   return incidents;
 }
 
 /** For each incident that was acknowledged, how long that took. */
 function waitsOf(incidents: readonly Incident[], acknowledgedMs: readonly number[]): readonly number[] {
   if (acknowledgedMs.length === 0) return [];
+
   const times = acknowledgedMs.toSorted((a, b) => a - b);
   return incidents.flatMap(({ beganMs, untilMs }) => {
     const first = times.find((ms) => ms >= beganMs);
@@ -185,6 +213,7 @@ function isFlapping(incidents: readonly Incident[]): boolean {
 }
 
 function median(sorted: Float64Array): number | null {
-  const [low, high] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  const low = sorted[(sorted.length - 1) >> 1];
+  const high = sorted[sorted.length >> 1];
   return low === undefined || high === undefined ? null : Math.round((low + high) / 2);
 }

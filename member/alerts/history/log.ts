@@ -1,6 +1,8 @@
 /**
- * Stores the notes of the history. New notes go into small rows, in the transaction of the step that made them. When
- * enough have come together they become one block, which is read only by a search. Memory holds a summary of each block.
+ * Stores the notes of the history (rule D42). New notes form the *tail*, and go into small rows in the transaction of
+ * the step that made them. When enough have come together they become one *block*, which is read only by a search.
+ * Memory holds the tail, and a summary of each block. The oldest blocks are deleted when they expire or the log is
+ * full.
  */
 import type { JsonValue, ReadRow, StoreRows } from '../../base/store.ts';
 import { utf8Length } from '../../base/utf8.ts';
@@ -17,10 +19,13 @@ const blockNotes = 128;
 /** The rest of the size is left for the summaries, and for the gaps that deleted blocks leave in the store's file. */
 const shareOfBlocks = 0.8;
 
+/** What memory keeps of a block. It is stored too. */
 export type BlockSummary = {
+  /** Names the block's rows. */
   readonly number: number;
   readonly oldestMs: number;
   readonly newestMs: number;
+  /** What its rows take in the store. */
   readonly bytes: number;
   /** See `terms.ts`. */
   readonly terms: string;
@@ -49,11 +54,14 @@ export class HistoryLog {
   readonly #pageBytes: number;
   /** In the order in which they are deleted: the copied ones from the oldest, and then the others as they were written. */
   #blocks: BlockSummary[] = [];
+  /** Always the sum of the blocks' `bytes`. */
   #bytes = 0;
   #nextBlock = 0;
+  /** The notes that are in no block yet, oldest first. */
   #tail: Note[] = [];
-  /** The rows of the tail are numbered from 0. Those from `#savedCount` on have no row yet. */
+  /** How many rows the tail has in the store. They are numbered from 0. */
   #rowCount = 0;
+  /** The notes of the tail from this position on have no row yet. */
   #savedCount = 0;
 
   constructor(sizeBytes: number, pageBytes: number) {
@@ -63,10 +71,12 @@ export class HistoryLog {
 
   restore(summaries: StoreRows, tail: StoreRows): void {
     for (const [, row] of summaries) if (isBlockSummary(row)) this.#addBlock(row);
+
     for (const [key, row] of tail) {
       this.#rowCount = Math.max(this.#rowCount, Number(key) + 1);
       if (areNotes(row)) this.#tail.push(...row);
     }
+
     this.#savedCount = this.#tail.length;
   }
 
@@ -83,7 +93,8 @@ export class HistoryLog {
   }
 
   append(out: Outgoing, note: Note): void {
-    if (this.#tail.push(note) >= blockNotes) this.#seal(out);
+    this.#tail.push(note);
+    if (this.#tail.length >= blockNotes) this.#seal(out);
   }
 
   /** Stores notes that are older than all copied so far. Returns false if there is no room for them. */
@@ -111,12 +122,15 @@ export class HistoryLog {
     return { blocks: [...this.#blocks], tail: [...this.#tail] };
   }
 
+  /** Turns the tail into a block. */
   #seal(out: Outgoing): void {
     const merged = new Map<string, Note>();
     for (const note of this.#tail) mergeInto(merged, note);
     for (let row = 0; row < this.#rowCount; row++) out.write('history-tail', rowKey(row), null);
+
     this.#tail = [];
-    this.#rowCount = this.#savedCount = 0;
+    this.#rowCount = 0;
+    this.#savedCount = 0;
     this.#write(out, [...merged.values()], false);
   }
 
@@ -125,6 +139,7 @@ export class HistoryLog {
     const names = namesOf(notes);
     const steps = stepsOf(notes);
     const times = notes.map(({ ms }) => ms);
+
     const summary: BlockSummary = {
       number: this.#nextBlock,
       oldestMs: Math.min(...times),
@@ -134,6 +149,7 @@ export class HistoryLog {
       hasSilence: notes.some(isAboutSilence),
       ...(isCopied && { isCopied }),
     };
+
     out.write('history-blocks', rowKey(summary.number), block);
     out.write('history-names', rowKey(summary.number), names);
     out.write('history-steps', rowKey(summary.number), steps);
@@ -149,9 +165,11 @@ export class HistoryLog {
     this.#nextBlock = summary.number + 1;
   }
 
+  /** Deletes the oldest blocks while the log is too large, or while they have expired. */
   #trim(out: Outgoing, isExpired: (block: BlockSummary) => boolean): void {
     for (let [oldest] = this.#blocks; oldest !== undefined; [oldest] = this.#blocks) {
       if (this.#bytes <= this.#limitBytes && !isExpired(oldest)) return;
+
       this.#blocks.shift();
       this.#bytes -= oldest.bytes;
       out.write('history-blocks', rowKey(oldest.number), null);

@@ -1,4 +1,8 @@
-/** A new member copies the history from the others, newest first, and knows from when its own is complete (rule D42). */
+/**
+ * Keeps track of how far a new member has copied the history from the others (rule D42). It copies from the newest
+ * entry back, so it always knows from when its own history is complete. `runtime/history/history-copier.ts` fetches the
+ * pages, and this file stores them.
+ */
 import type { Change, Note, Position } from '../model/notes.ts';
 import type { StepContext } from '../step/state.ts';
 import { historyLastsMs } from './log.ts';
@@ -15,6 +19,7 @@ export type Copy = {
 /** The row is in the table `history-open`. */
 export const copyKey = 'copy';
 
+/** Call this when the member joins a cluster. */
 export function beginCopy(context: StepContext<HistoryState>): void {
   const { state, out } = context;
   const joinedMs = Math.floor(state.wallMs);
@@ -27,6 +32,7 @@ export function isFromBeforeJoining({ history }: HistoryState, { member, topic, 
   return member !== '' && ms <= history.copy.joinedMs && !topic.startsWith('main:');
 }
 
+/** Stores one page. The copy ends early if the log has no room for older notes. */
 export function takeCopied(context: StepContext<HistoryState>, notes: readonly Note[], reached: Position | null): void {
   const { log, copy } = context.state.history;
   const hasRoom = notes.length === 0 || log.addCopied(context.out, notes);

@@ -1,4 +1,8 @@
-/** The fields of a search in messages between members, and of the history's rows in the store. */
+/**
+ * Declares the fields of a history search and its answer, as they travel between members, with their field numbers. It
+ * also checks the history's rows when they are read from the store. `wire/note-fields.ts` has the fields of the notes
+ * themselves.
+ */
 import { added, flag, list, message, nullable, shape, text } from '../../base/shape.ts';
 import type { Change, Note, Position } from '../model/notes.ts';
 import { int64, level, match, number } from '../wire/field-checks.ts';

@@ -1,4 +1,8 @@
-/** Takes in the notes of this member and of the others, passes them on, and forgets the old ones (rule D42). */
+/**
+ * Files the notes of the history (rule D42). A note of this member goes into the log, and to all other members. A note
+ * from another member only goes into the log. Either also updates its alert's open change. This file restores the
+ * history at the start, and deletes what is too old.
+ */
 import type { ReadRow } from '../../base/store.ts';
 import { identityOf, overtaken, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
@@ -16,19 +20,23 @@ import type { HistoryState } from './state.ts';
 /** The state that people are shown of the alert in question, if there is one. */
 export type Shown = Pick<PlacedState, 'level' | 'placeNs'> | undefined;
 
+/** The limit of `History.filedMs`. */
 const mostFiled = 10_000;
 const saveSliceMs = 50;
 
 export function restoreHistory(state: HistoryState, tables: RestoredTables, readRow: ReadRow): void {
   const { log, open } = state.history;
   log.restore(tables['history-summaries'] ?? [], tables['history-tail'] ?? []);
+
   const firstUnsaved = open.restore(tables['history-open'] ?? []);
   const copy = readRow('history-open', copyKey);
   if (isCopy(copy)) state.history.copy = copy;
+
   const { blocks, tail } = log.snapshot();
   const takeAll = (notes: readonly Note[]): void => {
     for (const note of notes) if (concernsSelf(state, note)) open.take(null, filed(state, note));
   };
+
   for (const block of blocks)
     if (block.number >= firstUnsaved && block.isCopied !== true) takeAll(readBlock(readRow, block));
   takeAll(tail);
@@ -45,6 +53,7 @@ export function writeActs(context: StepContext<HistoryState>, acts: readonly New
   for (const act of acts) writeNote(context, { ...act, ms: Math.floor(wallMs), member: options.self }, undefined);
 }
 
+/** Files a note on this member alone. */
 export function keepNote(context: StepContext<HistoryState>, given: Note, shown: Shown): void {
   const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
@@ -73,11 +82,14 @@ function closeAll({ state, out }: StepContext<HistoryState>, ended: readonly Ope
   }
 }
 
+/** The change, with the time under which this member has first filed it. So all its notes stay together. */
 function filed({ history: { filedMs } }: HistoryState, change: Change): Change {
   if (change.member !== '') return change;
+
   const identity = identityOf(change);
   const ms = filedMs.get(identity);
   if (ms !== undefined) return ms === change.ms ? change : { ...change, ms };
+
   filedMs.set(identity, change.ms);
   if (filedMs.size > mostFiled)
     for (const key of filedMs.keys()) if (filedMs.size > 0.9 * mostFiled) filedMs.delete(key);
@@ -89,7 +101,10 @@ function isOutdated({ level, placeNs }: Change, shown: Shown): boolean {
   return shown !== undefined && shown.level !== level && shown.placeNs > BigInt(placeNs);
 }
 
-/** Call this once a minute, and when the timer `history` is due. */
+/**
+ * Saves the open changes, closes those that are over, and deletes old blocks. Call this once a minute, and when the
+ * timer `history` is due.
+ */
 export function tendHistory(context: StepContext<HistoryState>, shownOf: (change: Change) => Shown): void {
   const { state, out } = context;
   const { log, open } = state.history;
@@ -98,6 +113,7 @@ export function tendHistory(context: StepContext<HistoryState>, shownOf: (change
     const { topic, event, level, ms } = change;
     // Somebody may want to send again what has failed.
     if (level === 'OK' && hasFailure(one)) return ageMs(state, ms) > historyLastsMs;
+
     const shown = state.topics.has(topic) ? shownOf(change) : state.closedInline.get(topic)?.outline(event);
     // A member that doesn't own the topic may hear of an alert only when all handlers have got it.
     return (
@@ -105,6 +121,7 @@ export function tendHistory(context: StepContext<HistoryState>, shownOf: (change
       (shown === undefined ? ageMs(state, ms) > state.options.handlerRetryForMs : shown.level === 'OK')
     );
   };
+
   closeAll(context, open.saveSome(out, log.nextBlock, isOver));
   if (open.isSaving) state.timers.set('history', state.nowMs + saveSliceMs, { kind: 'history' });
   else log.expire(out, (ms) => ageMs(state, ms) > historyLastsMs);

@@ -1,6 +1,7 @@
 /**
- * The last change of each open alert, with all that is known about it. Its repeats are counted here, and *Firing* reads
- * its results. The rows are written once a minute; after a crash, the notes since then are read again.
+ * Keeps the last change of each open alert in memory, with all that is known about it (rule D42). Its repeats are
+ * counted here, and the list of firing alerts reads its results. The rows are written once a minute. After a crash, the
+ * notes since then are read again.
  */
 import { shownTopic } from '../../base/script-topic.ts';
 import type { StoreRows } from '../../base/store.ts';
@@ -11,7 +12,9 @@ import type { Outgoing } from '../step/outgoing.ts';
 import { hasFailed, oldestFirst, standingResults, withStandingAttempts } from './handler-standing.ts';
 import { isStoredOpen } from './note-reader.ts';
 
+/** One alert's last change. */
 export interface Open {
+  /** All notes about it, merged. */
   change: Change;
   /** The earlier changes that have attempts which still stand, with only those. Oldest first, and usually empty. */
   before: readonly Change[];
@@ -20,12 +23,15 @@ export interface Open {
    * `before`, have results here.
    */
   earlier?: Pick<Change, 'previous' | 'results'> | undefined;
-  /** This member's own counts of repeats. */
+  /** How many repeats this member has passed to the handlers. */
   passed: number;
+  /** How many it has held back. */
   held: number;
   /** The place of the last event that was counted. Each handler reports the same repeat. */
   countedNs: bigint;
+  /** False if it has changed since its row was written. */
   isSaved: boolean;
+  /** False until it is first saved. */
   hasRow: boolean;
 }
 
@@ -39,15 +45,20 @@ type Alert = Pick<Publication, 'topic' | 'event'>;
 
 /** A round that saves the changes looks at this many in one step. */
 const roundSlice = 2_000;
+/** The key of the row that holds `#savedBlock`. */
 const markKey = 'next-block';
 const none: readonly Change[] = [];
 
 export class OpenChanges {
+  /** By `alertKey`, oldest first. */
   readonly #open = new Map<string, Open>();
   /** By `topic/handler`, with the topic as people see it. It outlasts the change, whose alert may recover a moment later. */
   readonly #resentMs = new Map<string, number>();
+  /** With more entries, the oldest tenth is dropped. */
   readonly #limit: number;
+  /** The walk through the entries that is saving them. Null between two walks. */
   #round: { readonly rest: Iterator<Open, undefined>; readonly nextBlock: number } | null = null;
+  /** The rows cover all notes in the blocks before this one. */
   #savedBlock = 0;
 
   constructor(limit: number) {
@@ -59,7 +70,9 @@ export class OpenChanges {
     for (const [key, row] of rows) {
       if (key === markKey && typeof row === 'number') this.#savedBlock = row;
       if (!isStoredOpen(row)) continue;
-      const [before, countedNs] = [row.before ?? none, BigInt(row.countedNs)];
+
+      const before = row.before ?? none;
+      const countedNs = BigInt(row.countedNs);
       this.#open.set(alertKey(row.change), { ...row, before, countedNs, isSaved: true, hasRow: true });
     }
     return this.#savedBlock;
@@ -90,26 +103,32 @@ export class OpenChanges {
   take(out: Outgoing | null, change: Change, isOutdated = false): readonly Open[] {
     const known = this.get(change);
     if (known !== undefined && hasFailure(known)) this.#noteResent(known, change);
+
     if (known !== undefined && identityOf(known.change) === identityOf(change)) {
       known.change = mergeChanges(known.change, change);
       known.before = stillStanding(known.before, known.change);
       known.isSaved = false;
       return [];
     }
+
     if (isOutdated || (known !== undefined && oldestFirst(change, known.change) < 0)) {
       if (known !== undefined) takeLate(known, change);
       return [];
     }
+
     const ended = known === undefined ? [] : [this.#remove(out, known)];
     const isAcceptedOk = change.level === 'OK' && change.previous !== 'OK' && change.results[0]?.outcome === 'accepted';
     // Most changes are such recoveries, and nothing more happens to them.
     if (isAcceptedOk && (known === undefined || !hasFailure(known))) return ended;
+
     const before = known === undefined ? none : stillStanding(changesOf(known), change);
     const isUpdate = known?.change.level === change.level && change.previous === change.level;
     const earlier = isUpdate ? (known.earlier ?? { previous: known.change.previous, results: [] }) : undefined;
     const counts = { passed: 0, held: 0, countedNs: BigInt(change.placeNs) };
+
     this.#open.set(alertKey(change), { change, before, earlier, ...counts, isSaved: false, hasRow: false });
     if (this.#open.size <= this.#limit) return ended;
+
     for (const oldest of this.#open.values())
       if (this.#open.size > 0.9 * this.#limit) ended.push(this.#remove(out, oldest));
     return ended;
@@ -130,9 +149,11 @@ export class OpenChanges {
         this.#round = null;
         break;
       }
+
       if (!open.isSaved) save(out, open);
       else if (isOver(open)) ended.push(this.#remove(out, open));
     }
+
     return ended;
   }
 
@@ -190,10 +211,12 @@ function stillStanding(before: readonly Change[], last: Change): readonly Change
 /** The changes since then are no longer known, so a late acceptance only ends an earlier failure. */
 function takeLate(open: Open, late: Change): void {
   if (open.before.length === 0 && !late.results.some(hasFailed)) return;
+
   const identity = identityOf(late);
   const same = open.before.find((one) => identityOf(one) === identity);
   const all = [...open.before.filter((one) => one !== same), same ? mergeChanges(same, late) : late];
   const isKept = (result: HandlerResult): boolean => hasFailed(result) || same?.results.includes(result) === true;
+
   open.before = stillStanding(all.sort(oldestFirst), open.change)
     .map((one) => (identityOf(one) === identity ? { ...one, results: one.results.filter(isKept) } : one))
     .filter(({ results }) => results.length > 0);
@@ -206,8 +229,9 @@ function rowKey({ topic, event }: Alert): string {
 
 function save(out: Outgoing, open: Open): void {
   const { change, before, earlier, passed, held, countedNs } = open;
-  const past = { ...(before.length > 0 && { before }), ...(earlier && { earlier }) };
-  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...past };
+  const earlierParts = { ...(before.length > 0 && { before }), ...(earlier && { earlier }) };
+  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...earlierParts };
+
   out.write('history-open', rowKey(change), row);
   open.isSaved = open.hasRow = true;
 }

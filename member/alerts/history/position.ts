@@ -1,4 +1,7 @@
-/** The order of the history, and the places at which its pages end. */
+/**
+ * Orders the notes of the history: by time, then by the event's place, then by a hash. Every member sorts alike, so a
+ * `Position` can mark the end of a page. Clients get it as text, and send it back for the next page.
+ */
 import { identityOf, type Note, type Position } from '../model/notes.ts';
 import { isInt64 } from '../wire/events.ts';
 import { quickHash } from './terms.ts';
@@ -32,6 +35,7 @@ export function positionText({ ms, placeNs, hash }: Position): string {
   return `${ms}_${placeNs}_${hash}`;
 }
 
+/** The reverse of `positionText`. Undefined if the text is no position. */
 export function readPosition(text: string): Position | undefined {
   const [, ms, placeNs, hash] = /^(\d{1,15})_(-?\d+)_(\d{1,10})$/.exec(text) ?? [];
   return isInt64(placeNs) && Number(hash) < 2 ** 32 ? { ms: Number(ms), placeNs, hash: Number(hash) } : undefined;

@@ -9,10 +9,16 @@ import type { Copy } from './newcomer-copy.ts';
 import { OpenChanges } from './open-changes.ts';
 
 export interface History {
+  /** All notes. */
   readonly log: HistoryLog;
+  /** The last change of each open alert. */
   readonly open: OpenChanges;
-  /** Each member dates a change by its own clock. This one files all notes under the first time that it has seen. */
+  /**
+   * By a change's identity: the first time that this member has seen for it. Each member dates a change by its own
+   * clock, and this one files all its notes under that time.
+   */
   readonly filedMs: Map<string, number>;
+  /** How far a new member has copied the others' history. */
   copy: Copy;
 }
 

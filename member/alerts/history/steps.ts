@@ -1,11 +1,13 @@
 /**
- * What a summary needs of a block's notes. It is stored beside the block, and is about a seventh of its size, so that a
- * summary of a million changes doesn't have to parse their messages and tags.
+ * Reduces a block's notes to *steps*: the few numbers that a summary needs of each change. They are stored beside the
+ * block, and are about a seventh of its size. So a summary of a million changes doesn't have to parse their messages
+ * and tags. `Tally` reads them. This is a stored format.
  */
 import { forwardingKinds } from '../../base/history-words.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { Change, Note } from '../model/notes.ts';
 
+/** The bits that say what a step is. `opens` leaves OK, and `ends` returns to it. */
 export const traits = { opens: 1, ends: 2, isCritical: 4, isHeld: 8, isSent: 16, isAcknowledgement: 32 } as const;
 
 export const numbersPerStep = 6;
@@ -38,16 +40,23 @@ export function stepsOf(notes: readonly Note[], { handler, by }: Focus = {}): St
     const at = sources.findLastIndex((one) => one[0] === task && one[1] === topic && one[2] === member);
     return at >= 0 ? at : sources.push([task, topic, member]) - 1;
   };
-  const [ids, numbers]: [string[], number[]] = [[], []];
-  let [lastMs, lastPlaceMs] = [0, 0];
+
+  const ids: string[] = [];
+  const numbers: number[] = [];
+  let lastMs = 0;
+  let lastPlaceMs = 0;
+
   for (const note of notes) {
     if (note.kind === 'change') {
       const { task, topic, member, placeNs } = note;
-      const [placeMs, restNs] = [Number(placeNs.slice(0, -6)) || 0, Number(placeNs.slice(-6))];
+      const placeMs = Number(placeNs.slice(0, -6)) || 0;
+      const restNs = Number(placeNs.slice(-6));
+
       ids.push(note.event);
       numbers.push(sourceOf(task, topic, member), traitsOf(note, handler), note.ms - lastMs);
       numbers.push(placeMs - lastPlaceMs, restNs, note.lastedMs ?? -1);
-      [lastMs, lastPlaceMs] = [note.ms, placeMs];
+      lastMs = note.ms;
+      lastPlaceMs = placeMs;
     } else if (note.kind === 'acknowledged') {
       ids.push(note.match.id);
       numbers.push(
@@ -58,15 +67,19 @@ export function stepsOf(notes: readonly Note[], { handler, by }: Focus = {}): St
         0,
         -1,
       );
+
       lastMs = note.ms;
     }
   }
+
   if (by === undefined) return { sources, ids, numbers };
+
   const values = notes.flatMap((note) =>
     note.kind === 'change' || note.kind === 'acknowledged'
       ? (ownOf((note.kind === 'change' ? note : note.match).tags, by) ?? '')
       : [],
   );
+
   return { sources, ids, numbers, values };
 }
 

@@ -1,6 +1,8 @@
 /**
- * Collects the steps that a summary is made from, in any order and any number of times. A million changes must fit, so
- * each is a few numbers in one array, and points to the previous one of its alert.
+ * Collects the steps that a summary of the history is made from, by rule and alert. Steps may come in any order and any
+ * number of times, because several members have the same ones. `incidents.ts` then counts them.
+ *
+ * A million changes must fit, so each is a few numbers in one array, and points to the previous one of its alert.
  */
 import { numbersPerStep, traits, type StoredSteps } from './steps.ts';
 
@@ -30,6 +32,10 @@ export interface Step {
   readonly value: string;
 }
 
+/**
+ * A step takes this many numbers: the position of its alert's previous step or -1, and then the fields of `Step` in
+ * their order.
+ */
 const stepLength = 8;
 
 /** Which steps count. Those after `untilMs` are kept too, because they tell how long an incident has lasted. */
@@ -41,21 +47,26 @@ export interface Choice {
 }
 
 export class Tally {
+  /** The rules of tasks, by the task's ID. */
   readonly #tasks = new Map<string, RuleTally>();
+  /** The rules of alerts without a task, by their topic. */
   readonly #topics = new Map<string, RuleTally>();
-  /** By member, and then by topic. */
+  /** The numbers of `Step.lane`, by member and then by topic. */
   readonly #lanes = new Map<string, Map<string, number>>();
   readonly choice: Choice;
+  /** The tag values that steps refer to by position. `#valueNumbers` is the reverse. */
   readonly #values = [''];
   readonly #valueNumbers = new Map([['', 0]]);
   #laneCount = 0;
   #numbers = new Float64Array(1_024 * stepLength);
+  /** How much of `#numbers` is in use. */
   #end = 0;
 
   constructor(choice: Choice) {
     this.choice = choice;
   }
 
+  /** Adds the steps of one block, as far as the `choice` wants them. */
   take({ sources, ids, numbers: given, values }: StoredSteps): void {
     const { fromMs, untilMs, isWanted } = this.choice;
     const known = sources.map(([task, topic, member]) => ({
@@ -64,21 +75,27 @@ export class Tally {
       rule: this.#ruleOf(task, topic),
       lane: this.#laneOf(member, topic),
     }));
+
     const numbers = this.#withRoomFor(ids.length);
-    let [ms, placeMs] = [0, 0];
+    let ms = 0;
+    let placeMs = 0;
+
     for (let index = 0, from = 0; index < ids.length; index++, from += numbersPerStep) {
       const id = ids[index] ?? '';
       const source = known[given[from] ?? 0];
       const own = given[from + 1] ?? 0;
+
       ms += given[from + 2] ?? 0;
       placeMs += given[from + 3] ?? 0;
       if (source === undefined || ms < fromMs) continue;
       if (isWanted?.({ task: source.task, topic: source.topic, id }) === false) continue;
+
       const { lastSteps, acknowledgedMs } = source.rule;
       if (own === traits.isAcknowledgement) {
         if (ms < untilMs && acknowledgedMs.get(id)?.push(ms) === undefined) acknowledgedMs.set(id, [ms]);
         continue;
       }
+
       const at = this.#end;
       numbers[at] = lastSteps.get(id) ?? -1;
       numbers[at + 1] = ms;
@@ -111,6 +128,7 @@ export class Tally {
         lastedMs: read(at + 6),
         value: this.#values[read(at + 7)] ?? '',
       });
+
     return steps.reverse();
   }
 
@@ -124,15 +142,18 @@ export class Tally {
   #withRoomFor(steps: number): Float64Array {
     const needed = this.#end + steps * stepLength;
     if (needed <= this.#numbers.length) return this.#numbers;
+
     const grown = new Float64Array(2 * needed);
     grown.set(this.#numbers);
-    return (this.#numbers = grown);
+    this.#numbers = grown;
+    return grown;
   }
 
   #ruleOf(task: string, topic: string): RuleTally {
     const rules = task === '' ? this.#topics : this.#tasks;
     const known = rules.get(task || topic);
     if (known !== undefined) return known;
+
     const rule = { task, topic: task === '' ? topic : '', lastSteps: new Map(), acknowledgedMs: new Map() };
     rules.set(task || topic, rule);
     return rule;
@@ -141,7 +162,9 @@ export class Tally {
   #laneOf(member: string, topic: string): number {
     const known = this.#lanes.get(member)?.get(topic);
     if (known !== undefined) return known;
-    const lane = member === '' ? ++this.#laneCount : -++this.#laneCount;
+
+    this.#laneCount++;
+    const lane = member === '' ? this.#laneCount : -this.#laneCount;
     this.#lanes.set(member, (this.#lanes.get(member) ?? new Map<string, number>()).set(topic, lane));
     return lane;
   }

@@ -14,7 +14,7 @@ export function termOf(field: string, value: string): number {
   return quickHash(value, quickHash(field));
 }
 
-/** Each character holds four bits, as a letter from `a` to `p`. */
+/** The Bloom filter of a block. Each character holds four bits, as a letter from `a` to `p`. */
 export function termsOf(notes: readonly Note[]): string {
   const nibbles = new Uint8Array(bitCount / 4);
   const add = (term: number): void => {
@@ -23,12 +23,14 @@ export function termsOf(notes: readonly Note[]): string {
       nibbles[bit >> 2] = (nibbles[bit >> 2] ?? 0) | (1 << (bit & 3));
     }
   };
+
   for (const note of notes) {
     forEachName(note, (field, value) => add(termOf(field, value)));
     if (note.kind !== 'change') continue;
     if (note.handlerCount === 0) add(termOf('outcome', 'no-handler'));
     for (const { outcome } of note.results) add(termOf('outcome', outcome));
   }
+
   return String.fromCharCode(...nibbles.map((nibble) => 97 + nibble));
 }
 
@@ -50,17 +52,20 @@ export function namesOf(notes: readonly Note[]): BlockNames {
   const fields = new Map<string, Set<string>>();
   const take = (field: string, value: string): void =>
     void fields.set(field, (fields.get(field) ?? new Set<string>()).add(withoutBars(value)));
+
   for (const note of notes) forEachName(note, take);
   return Object.fromEntries(Array.from(fields, ([field, values]) => [field, [...values].join('|')]));
 }
 
 /** Tells whether a block may have a value of this field that matches the pattern. */
 export function namesFilter(field: string, source: string): (names: BlockNames) => boolean {
-  const [parts, matches] = [withoutBars(source).split('*'), pattern(withoutBars(source))];
+  const parts = withoutBars(source).split('*');
+  const matches = pattern(withoutBars(source));
   return ({ [field]: values }) =>
     values !== undefined && parts.every((part) => values.includes(part)) && values.split('|').some(matches);
 }
 
+/** False if the block certainly lacks the term. */
 export function mayHave(terms: string, term: number): boolean {
   for (let round = 0; round < multipliers.length; round++) {
     const bit = bitOf(term, round);

@@ -1,6 +1,10 @@
-/** Decides which alerts a silence is about. The window's preview uses the same code as the member. */
+/**
+ * Decides which alerts a silence, or a search of the history, is about: by topic, alert ID, task and tags, with `*` for
+ * any text. The app's preview uses the same code as the member.
+ */
 import { shownTopic } from '../../base/script-topic.ts';
 
+/** The names of one alert. */
 export type Matched = {
   readonly topic: string;
   readonly id: string;
@@ -20,13 +24,17 @@ export type Match = Matched & {
 
 export function compileMatch(match: Match): (alert: Matched) => boolean {
   const { topic, id, task, tags, 'tags-in': among = {}, 'tags-not-in': except = {} } = match;
-  const [isTopic, isId, isTask] = [pattern(topic || '*'), pattern(id || '*'), pattern(task || '*')];
+  const isTopic = pattern(topic || '*');
+  const isId = pattern(id || '*');
+  const isTask = pattern(task || '*');
+
   const wanted = [
     ...Object.entries(tags).map(([name, value]) => [name, pattern(value)] as const),
     ...Object.entries(among).map(([name, values]) => [name, anyOf(values)] as const),
     // Grouping by a tag that a point lacks gives it the empty value.
     ...Object.entries(except).map(([name, values]) => [name, noneOf(['', ...values])] as const),
   ];
+
   return (alert) =>
     isId(alert.id) &&
     isTopic(shownTopic(alert.topic)) &&
@@ -49,14 +57,17 @@ export function pattern(source: string): (text: string) => boolean {
   const [first = '', ...middle] = source.split('*');
   const last = middle.pop();
   if (last === undefined) return (text) => text === source;
+
   return (text) => {
     if (!text.startsWith(first)) return false;
+
     let at = first.length;
     for (const part of middle) {
       const found = text.indexOf(part, at);
       if (found < 0) return false;
       at = found + part.length;
     }
+
     return text.length - at >= last.length && text.endsWith(last);
   };
 }
@@ -86,11 +97,13 @@ export class MatchIndex<T> {
     const look = (entries: readonly Entry<T>[] | undefined): void => {
       if (entries !== undefined) for (const { matches, value } of entries) if (matches(alert)) found.push(value);
     };
+
     look(this.#fields.id.get(alert.id));
     for (const [name, values] of this.#tags) look(values.get(alert.tags[name] ?? ''));
     look(this.#fields.task.get(alert.task));
     look(this.#fields.topic.get(shownTopic(alert.topic)));
     look(this.#others);
+
     return found;
   }
 
@@ -98,14 +111,17 @@ export class MatchIndex<T> {
   #listsFor(match: Match): readonly Entry<T>[][] {
     const isExact = (text: string): boolean => text !== '' && !text.includes('*');
     if (isExact(match.id)) return [entryOf(this.#fields.id, match.id, [])];
+
     const tag = [
       ...Object.entries(match.tags).map(([name, value]) => [name, [value]] as const),
       ...Object.entries(match['tags-in'] ?? {}),
     ].find(([, values]) => values.every(isExact));
+
     if (tag !== undefined) {
       const byValue = entryOf(this.#tags, tag[0], new Map<string, Entry<T>[]>());
       return [...new Set(tag[1])].map((value) => entryOf(byValue, value, []));
     }
+
     const field = (['task', 'topic'] as const).find((name) => isExact(match[name]));
     return [field === undefined ? this.#others : entryOf(this.#fields[field], match[field], [])];
   }

@@ -23,6 +23,7 @@ export function unpackMatch(match: PackedMatch): Match {
   const { [listsTag]: packed, ...tags } = match.tags;
   const value = packed === undefined ? undefined : parsed(packed);
   if (lists(value, '') !== null) return match;
+
   // The check above guarantees the type.
   const { 'tags-in': among, 'tags-not-in': except } = value as Match;
   return { ...match, tags, 'tags-in': among, 'tags-not-in': except };

@@ -1,4 +1,7 @@
-/** Tags as people type them in the command and in the window: `host=a` and `host!=a`. */
+/**
+ * Converts between the tags of a `Match` and the terms that people type in the command and in the app: `host=a` and
+ * `host!=a`. Several terms for one tag become a list.
+ */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Match, TagLists } from './matching.ts';
 
@@ -8,13 +11,17 @@ export type TagTerm = readonly [name: string, operator: '=' | '!=', value: strin
 
 /** The error is the first term that is invalid. Lists are left out unless needed, because earlier versions refuse them. */
 export function readTagTerms(terms: readonly string[]): Result<TagMatch, string> {
-  const [wanted, unwanted] = [new Map<string, string[]>(), new Map<string, string[]>()];
+  const wanted = new Map<string, string[]>();
+  const unwanted = new Map<string, string[]>();
   for (const term of terms) {
     const [, left = '', not, right = ''] = /^([^=]*?)(!?)=(.*)$/s.exec(term) ?? [];
-    const [name, into] = [left.trim(), not === '!' ? unwanted : wanted];
+    const name = left.trim();
+    const into = not === '!' ? unwanted : wanted;
     if (name === '') return err(term);
+
     into.set(name, [...new Set([...(into.get(name) ?? []), right.trim()])]);
   }
+
   const several = [...wanted].filter(([, values]) => values.length > 1);
   const single = [...wanted].flatMap(([name, [value = '', ...more]]) => (more.length > 0 ? [] : [[name, value]]));
   return ok({

@@ -9,6 +9,7 @@ import { fromWireRegister } from '../wire/registers.ts';
 
 export function* toFormat4(rows: (table: string) => StoreRows): Iterable<StoreWrite> {
   yield* bySource([...rows('alert-registers')]);
+
   const silenced = new Set<string>();
   for (const [key, row] of rows('alert-silenced')) {
     if (typeof row !== 'object' || row === null) continue;
@@ -16,8 +17,10 @@ export function* toFormat4(rows: (table: string) => StoreRows): Iterable<StoreWr
     yield { table: 'alert-silenced', key, value: null };
     yield { table: 'alert-held', key, value: Object.assign({ isSilenced: true }, row) };
   }
+
   for (const [key, row] of rows('alert-held-back')) {
     if (!isStoredRegister(row)) continue;
+
     const publication = publicationOf(row);
     const held = toStoredHeld({ publication, origin: null, isSilenced: false, heldWallMs: row.updatedWallMs });
     yield { table: 'alert-held-back', key, value: null };
@@ -31,12 +34,16 @@ function* bySource(all: readonly (readonly [string, JsonValue])[]): Iterable<Sto
   let newestMs = 0;
   for (const [key, row] of all) {
     if (!isStoredRegister(row)) continue;
+
     if (row.key !== '') newestMs = Math.max(newestMs, row.updatedWallMs);
+
     const newKey = joinKey([row.topic, row.event, fromWireRegister(row).source ?? '']);
     if (key === newKey || key === joinKey([row.topic, row.event])) continue;
+
     yield { table: 'alert-registers', key, value: null };
     yield { table: 'alert-registers', key: newKey, value: row };
   }
+
   if (newestMs > 0) yield { table: 'alert-expiry', key: 'all', value: { expiredMs: 0, syncedMs: { '': newestMs } } };
 }
 
@@ -46,5 +53,6 @@ function publicationOf(row: StoredRegister): Publication {
   const { task = '', node = 0, name = '', group = '', tags = {} } = origin ?? {};
   const state = { topic: row.topic, event: row.event, level, timeNs, placeNs, durationNs, message, details };
   const data = { series: [], fields: {}, recoverable: true, stateChangesOnly: false };
+
   return { ...ofNoNode, ...state, ...data, kind: 'unplaced', task, node, name, group, tags };
 }

@@ -12,17 +12,20 @@ export function* toFormat5(rows: (table: string) => StoreRows): Iterable<StoreWr
   for (const table of ['alert-deletions', 'alert-expiry'])
     for (const [, row] of rows(table))
       if (isObject(row)) heldWallMs = Math.max(heldWallMs, Number(row['atWallMs'] ?? row['expiredMs'] ?? 0) + 1);
+
   for (const [key, row] of rows('alert-held')) {
     const value = isObject(row) ? { heldWallMs, ...row } : null;
     if (!isStoredHeld(value)) continue;
     yield { table: 'alert-held', key, value: null };
     yield { table: 'alert-held', key: heldRowKey(value.publication), value };
   }
+
   // These rows don't have their handler's definition, so they join its queue when it starts.
   for (const [key, row] of rows('alert-collected')) {
     yield { table: 'alert-collected', key, value: null };
     yield { table: 'alert-retries', key: `collected ${key}`, value: Object.assign({ previousLevel: 'OK' }, row) };
   }
+
   for (const [key, row] of rows('history-blocks'))
     yield { table: 'history-names', key, value: namesOf(fromStoredBlock(row as StoredBlock)) };
 }

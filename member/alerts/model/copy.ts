@@ -1,15 +1,17 @@
-/** An event on its way to a topic's owners, or held back before it. */
+/**
+ * The forms that an event takes between its task and its topic's owners: a copy on its way to an owner (`EventCopy`),
+ * or an event that a silence or an inhibitor holds back (`Held`). `Provenance` says how it has reached its topic.
+ */
 import type { MemberId } from '../../base/ids.ts';
 import type { HandlingCause } from '../../base/observation.ts';
 import { joinKey } from './event-key.ts';
 import type { Level, Publication } from './publication.ts';
 
-/**
- * How a published event reached its topic. `via` lists the topics that it has already passed through. `ordinal` is a
- * sequence number that distinguishes otherwise identical events (rule D15).
- */
+/** How a published event reached its topic. */
 export interface Trail {
+  /** Tells otherwise identical events apart, and is part of the event's key (rule D15). Usually `0`. See `twinKey`. */
   readonly ordinal: string;
+  /** The topics that it has passed through, the first one first. Empty if it comes straight from a task. */
   readonly via: readonly string[];
   /**
    * If the event was forwarded from another topic, the reason why that topic's owner handled it. If it came straight
@@ -45,17 +47,22 @@ export interface Unsent {
 export interface Held extends Unsent {
   /** True if a silence or an acknowledgement holds it. Otherwise its alert node does, and publishes the level itself later. */
   readonly isSilenced: boolean;
-  /** When it was held back, by the wall clock of the member that did it, but after any deletion of its topic. */
+  /**
+   * When it was held back, by the wall clock of the member that did it, but after any deletion of its topic. In
+   * milliseconds since 1970.
+   */
   readonly heldWallMs: number;
 }
 
 /** One copy of a published event, as the publisher sends it to an owner. */
 export interface EventCopy {
+  /** Identifies the event on all members. See `eventKey`. */
   readonly key: string;
   readonly trail: Trail;
   readonly publication: Publication;
   /** The topic's owners, as the publisher knew them. An owner's position in this list is its rank. */
   readonly owners: readonly MemberId[];
+  /** `MembersView.ownersVersion` when that list was made. */
   readonly ownersVersion: number;
   /** When it was first published, if that was long before an owner got this copy. Only the history uses it. */
   readonly happenedWallMs?: number | null;
@@ -63,6 +70,7 @@ export interface EventCopy {
 
 type Source = Pick<Publication, 'task' | 'name' | 'group'>;
 
+/** The key of a held event. There is one for each alert and source. */
 export const heldRowKey = ({
   topic,
   event,

@@ -1,3 +1,8 @@
+/**
+ * Builds the keys by which members recognize the same event, and the same source. Several members run one task, and
+ * each publishes its own *twin* of an event. Equal keys are how the owners send only one of them (rule D15). Keys are
+ * stored and sent, so their form must never change.
+ */
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { textHash } from './murmur3.ts';
 import type { EventFacts, EventRef } from '../../base/observation.ts';
@@ -7,6 +12,7 @@ import { isNodeKind, type Publication } from './publication.ts';
 const longestKeyBytes = 1000;
 const encoder = new TextEncoder();
 
+/** Escapes the separator, so that different parts can't give the same key. */
 function escaped(part: string): string {
   return part.includes('|') || part.includes('\\') ? part.replace(/[\\|]/g, '\\$&') : part;
 }
@@ -39,6 +45,7 @@ export function eventKey(publication: Publication, ordinal: string): string {
   const { kind, timeNs, placeNs, afterNs } = publication;
   const twin = twinKey(publication, ordinal);
   const hasNodePlace = isNodeKind(kind) || kind === 'forwarded';
+
   return !hasNodePlace || (placeNs === timeNs && kind !== 'repeat')
     ? twin
     : `${twin}@${textHash(`${placeNs} ${afterNs}`)}`;
@@ -47,6 +54,7 @@ export function eventKey(publication: Publication, ordinal: string): string {
 /** The length of what `eventKey` appends. */
 const placeLength = 17;
 
+/** The `twinKey` within an `eventKey`. */
 export function twinKeyOf(key: string): string {
   return key.charAt(key.length - placeLength) === '@' ? key.slice(0, -placeLength) : key;
 }
@@ -63,6 +71,7 @@ export function sourceOf(source: Source): string {
   return source.task === '' ? groupOf(source) : `${groupOf(source)}|${source.node}@${source.task}`;
 }
 
+/** How observations name an event. */
 export function eventRef(
   key: string,
   event: { topic: string; event: string; level: string; timeNs: bigint },
@@ -70,15 +79,18 @@ export function eventRef(
   return { topic: event.topic, event: event.event, level: event.level, eventTime: formatRfc3339(event.timeNs), key };
 }
 
+/** What an observation says about an event, besides its `eventRef`. */
 export function eventFacts({ name, task, durationNs, tags, isStateOnly }: Publication): EventFacts {
   const facts = { name, task, duration: durationNs.toString(), tags };
   return isStateOnly ? { ...facts, isStateOnly } : facts;
 }
 
+/** Names one alert in maps: its topic and its ID. */
 export function alertKey({ topic, event }: Pick<Publication, 'topic' | 'event'>): string {
   return `${topic.length} ${topic}${event}`;
 }
 
+/** Padded, so that the store's order of keys is that of the numbers. */
 export function sequenceRowKey(sequence: number): string {
   return String(sequence).padStart(16, '0');
 }

@@ -1,3 +1,4 @@
+/** Converts between an alert's level and its *rank*, a number by which levels are compared. */
 import { levels, type Level } from './publication.ts';
 
 const ranks: Readonly<Record<Level, number>> = { OK: 0, INFO: 1, WARNING: 2, CRITICAL: 3 };

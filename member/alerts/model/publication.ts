@@ -1,6 +1,7 @@
 /**
- * A publication is an event in its original form, as created by a task on one member, before an owner is chosen to
- * handle it (see resources/docs/reference/glossary.md).
+ * A *publication* is an alert event as one member has raised it, before any owner has judged it. It is what an alert
+ * node hands to the alerts core, and what travels to the topic's owners. Its *source* is the alert node and the group
+ * that it comes from.
  */
 import type { Roster } from './roster.ts';
 
@@ -11,6 +12,7 @@ export const levels: readonly Level[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
 /** A field value in alert data. 64-bit integers are bigints, so that they can't be mistaken for floats. */
 export type DataValue = number | bigint | string | boolean | null;
 
+/** The points of one series, as handlers get them. */
 export interface DataSeries {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
@@ -57,6 +59,7 @@ export function isNodeKind(kind: EventKind): kind is NodeKind {
 
 export interface Publication {
   readonly topic: string;
+  /** The alert's ID. All events of one alert have the same. */
   readonly event: string;
   readonly level: Level;
   /** Event time in nanoseconds since 1970. Receivers see it, and it identifies twins (rule D15). It orders nothing. */
@@ -66,9 +69,11 @@ export interface Publication {
   readonly kind: EventKind;
   /** For a repeat, the place of its publisher's previous event. Otherwise 0. */
   readonly afterNs: bigint;
+  /** How long the alert has been open. */
   readonly durationNs: bigint;
   readonly message: string;
   readonly details: string;
+  /** The data that has caused the event. */
   readonly series: readonly DataSeries[];
   /**
    * `name` is the measurement, and `group` identifies the group by its tags. Both are part of the event's identity
@@ -80,10 +85,13 @@ export interface Publication {
   readonly fields: Readonly<Record<string, DataValue>>;
   /** The names of the fields that the node's conditions test. The history keeps their values. */
   readonly tested?: readonly string[];
+  /** Empty for an event that the member makes itself, such as a summary. */
   readonly task: string;
   /** Tells apart the task's alert nodes that publish to the same topic. The first one is 0. */
   readonly node: number;
+  /** For `.inhibit()`. Empty if the node has none. */
   readonly category: string;
+  /** False if no OK will be sent for this alert, as under `noRecoveries()`. */
   readonly recoverable: boolean;
   /** The alert node's `stateChangesOnly` setting. Owners judge an event by it only if the event is `unplaced`. */
   readonly stateChangesOnly: boolean;
@@ -118,6 +126,7 @@ export function movesHeadUnchanged({ kind, stateChangesIntervalNs }: Publication
   return kind === 'unplaced' && stateChangesIntervalNs === 0n;
 }
 
+/** The open alert that suppresses another one. */
 export interface InhibitingAlert {
   readonly task: string;
   readonly id: string;

@@ -6,9 +6,11 @@ import { levelOfRank, levelRank } from './level.ts';
 import { textHash } from './murmur3.ts';
 import type { Level } from './publication.ts';
 
+/** The alerts that one event of a group stands for. */
 export type Roster = {
-  /** The source topic, and the ID of its `group` handler. */
+  /** The topic whose alerts are grouped. */
   readonly topic: string;
+  /** The ID of its `group` handler. */
   readonly handler: string;
   readonly alerts: readonly Listed[];
   /** The alerts that have joined, recovered or changed their level since the last event. Members of 0.3.0 don't say. */
@@ -18,6 +20,7 @@ export type Roster = {
 /** An event of a group reports an alert's changes to this level between two times, which are those of the data. */
 export type Reported = Pick<Listed, 'key' | 'level'> & { readonly fromMs: number; readonly toMs: number };
 
+/** One alert in a roster. */
 export type Listed = {
   /** See `keyOf`. */
   readonly key: string;
@@ -33,6 +36,7 @@ export function keyOf(alertId: string): string {
   return textHash(alertId);
 }
 
+/** Whether the alert counts for its group's level. */
 export function isLive({ isStale, isHeld }: Listed): boolean {
   return !isStale && !isHeld;
 }
@@ -45,6 +49,7 @@ export function areAllStale(alerts: readonly Listed[]): boolean {
   return alerts.length > 0 && alerts.every(({ isStale }) => isStale);
 }
 
+/** OK for an empty list. */
 export function worstLevel(alerts: readonly { readonly level: Level }[]): Level {
   return levelOfRank(alerts.reduce((worst, { level }) => Math.max(worst, levelRank(level)), 0));
 }

@@ -1,4 +1,8 @@
-/** Works out when a silence holds alerts back. All times are wall-clock milliseconds. */
+/**
+ * Works out when a silence holds alerts back. A silence has a start and an end, and may apply only in a weekly window,
+ * such as each Sunday night in one time zone. The functions allow for changes to and from summer time. Times are in
+ * milliseconds since 1970.
+ */
 import { isZone, offsetMs } from '../../base/time-zone.ts';
 
 export type Weekly = {
@@ -15,9 +19,11 @@ export type Schedule = {
   readonly startMs: number;
   /** Only a weekly silence may have no end. */
   readonly endMs: number | null;
+  /** Null if the silence applies all the time from its start to its end. */
   readonly weekly: Weekly | null;
 };
 
+/** One span of time in which a silence applies. It includes its start, but not its end. */
 export interface Window {
   readonly startMs: number;
   readonly endMs: number;
@@ -25,31 +31,39 @@ export interface Window {
 
 export const weekDays: readonly string[] = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 
-const [minuteMs, dayMs] = [60_000, 86_400_000];
+const minuteMs = 60_000;
+const dayMs = 86_400_000;
 
 /** The window that contains `atMs`, or else the next one. Null if there is no such window. */
 export function windowAt({ startMs, endMs, weekly }: Schedule, atMs: number): Window | null {
   const fromMs = Math.max(atMs, startMs);
   const window = weekly === null ? { startMs, endMs: Infinity } : weeklyWindow(weekly, fromMs);
   if (window === null) return null;
+
   const cut = { startMs: Math.max(window.startMs, startMs), endMs: Math.min(window.endMs, endMs ?? Infinity) };
   return cut.endMs > Math.max(fromMs, cut.startMs) ? cut : null;
 }
 
+/** The first weekly window that ends after `atMs`. */
 function weeklyWindow({ days, from, to, zone }: Weekly, atMs: number): Window | null {
   // Another member's runtime may know a zone that this one doesn't. Holding nothing back is the safe choice.
   if (!isZone(zone)) return null;
+
   const today = Math.floor((atMs + offsetMs(zone, atMs)) / dayMs);
   for (let day = today - 1; day <= today + 14; day++) {
     // 1 January 1970 was a Thursday.
     if (!days.includes((day + 3) % 7)) continue;
-    const [fromMs, toMs] = [day * dayMs + from * minuteMs, (to > from ? day : day + 1) * dayMs + to * minuteMs];
+
+    const fromMs = day * dayMs + from * minuteMs;
+    const toMs = (to > from ? day : day + 1) * dayMs + to * minuteMs;
+
     // If the clocks skip only the start, the window opens when they jump. If they skip all of it, it moves forward.
     const shownMs = firstShown(zone, fromMs, toMs);
     const startMs = instantOf(zone, shownMs ?? fromMs);
     const endMs = shownMs === undefined ? startMs + toMs - fromMs : instantOf(zone, toMs);
     if (endMs > Math.max(atMs, startMs)) return { startMs, endMs };
   }
+
   return null;
 }
 
@@ -64,9 +78,11 @@ function firstShown(zone: string, fromMs: number, toMs: number): number | undefi
 
 /** When the zone's clocks show this time. A time that occurs twice means the first. A skipped one moves forward. */
 export function instantOf(zone: string, clockMs: number): number {
-  const [before, after] = [offsetMs(zone, clockMs - dayMs), offsetMs(zone, clockMs + dayMs)];
+  const before = offsetMs(zone, clockMs - dayMs);
+  const after = offsetMs(zone, clockMs + dayMs);
   const isAfterChange =
     before !== after && offsetMs(zone, clockMs - before) !== before && offsetMs(zone, clockMs - after) === after;
+
   return clockMs - (isAfterChange ? after : before);
 }
 
@@ -81,6 +97,7 @@ export function minutesOf(timeOfDay: string): number {
   return hours * 60 + minutes;
 }
 
+/** The reverse of `minutesOf`. */
 export function timeOfDay(minutes: number): string {
   return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
 }

@@ -1,4 +1,8 @@
-/** Which members have sent an alert's events to which handlers (see `ownership/corrections.ts`). */
+/**
+ * Records which members have sent an alert's events to which handlers. A member that was frozen may send an old level
+ * after another one has sent a newer one. It finds that out because its send is missing from the newer event's `Sends`,
+ * and then corrects the receiver (rule D31, `ownership/corrections.ts`).
+ */
 import type { Trail } from './copy.ts';
 import type { Publication } from './publication.ts';
 
@@ -26,7 +30,7 @@ export function hasSendAfter(sends: Sends, placeNs: bigint): boolean {
   return Object.values(sends).some((sentNs) => BigInt(sentNs) > placeNs);
 }
 
-/** Returns `sends` itself if the others add nothing. */
+/** The newest send for each member and handler. Returns `sends` itself if the others add nothing. */
 export function joinSends(sends: Sends, others: Sends): Sends {
   if (sends === noSends) return others;
   const added = Object.entries(others).filter(([key, placeNs]) => !covers(sends[key], placeNs));

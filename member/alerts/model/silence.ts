@@ -1,6 +1,9 @@
 /**
- * Silences and acknowledgements (rule D36). A record never changes, except that it can be ended. So any member can make
- * or end one without asking the others, and copies merge in any order.
+ * The records of silences and acknowledgements (rule D36). A *silence* holds back the alerts that it matches. An
+ * *acknowledgement* holds back the repeats of one alert.
+ *
+ * A record never changes, except that it can be ended. So any member can make or end one without asking the others, and
+ * copies merge in any order. Records are stored and sent. Their times are in milliseconds since 1970.
  */
 import type { PackedMatch } from '../matchers/packed-match.ts';
 import type { Level } from './publication.ts';
@@ -21,6 +24,7 @@ export type Acknowledgement = {
 /** Either `silence` or `acknowledgement` is set. */
 export type SilenceRecord = {
   readonly id: string;
+  /** Whatever name the caller has given. It is not checked. */
   readonly author: string;
   /** The login that made it. Missing or empty without logins, and from earlier versions. */
   readonly login?: string;

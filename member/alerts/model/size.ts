@@ -1,4 +1,7 @@
-/** Estimates event sizes without encoding the events. This is accurate enough for queue and message limits. */
+/**
+ * Estimates the size of an event without encoding it, for the limits of queues and messages. It also shortens an event
+ * that is too large to be sent to other members.
+ */
 import type { DataSeries, Publication } from './publication.ts';
 
 /** The estimated fixed size of an event, not counting its message, details and data. */
@@ -43,9 +46,11 @@ function valueBytes(value: unknown): number {
 export function fitForCluster(publication: Publication): Publication {
   const bytes = publicationBytes(publication);
   if (bytes <= largestEventBytes) return publication;
+
   const { message, details } = publication;
   const textLimit = largestEventBytes / 4;
   const note = `[Shortened from ${Math.round(bytes / 1e6)} MB: members of a cluster exchange events of at most ${largestEventBytes / 1e6} MB.]`;
+
   return {
     ...publication,
     message: message.slice(0, textLimit),

@@ -1,4 +1,8 @@
-/** Answers another owner's question about pending events (see `asking-owners.ts`). */
+/**
+ * Answers another owner that asks about pending events before it sends them (rule D19). For each event, the answer says
+ * whether it is complete, unknown or still pending here, and who should have the turn for each handler.
+ * `asking-owners.ts` is the other side.
+ */
 import type { MemberId } from '../../base/ids.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
@@ -10,6 +14,9 @@ import { noClaim } from './progress.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { releaseIfStuck } from './turns.ts';
 
+/**
+ * Besides the events' states, it gives the head of each alert, and the earlier events that the asking member may lack.
+ */
 export function answerAsk(
   state: OwnershipState,
   { keys, events, isCatchingUp = false }: AskRequest,
@@ -35,6 +42,10 @@ export function answerAsk(
   };
 }
 
+/**
+ * Being asked has effects: this member gives up the turns in which it is stuck, and remembers an event that it doesn't
+ * know.
+ */
 function stateOf(state: OwnershipState, key: string): AskedState {
   const pending = state.pending.get(key);
   const completion = state.completed.get(key) ?? pending?.completion ?? undefined;
@@ -48,17 +59,21 @@ function stateOf(state: OwnershipState, key: string): AskedState {
       register: register === undefined ? null : toWireRegister(topic, event, register),
     };
   }
+
   if (pending === undefined) {
     // The member that asked may now send the event. So if a copy of the event arrives here a little later, this member
     // must ask the other owners before it sends it.
     state.disclaimed.set(key, state.nowMs);
     return { key, state: 'unknown' };
   }
+
   releaseIfStuck(state, pending);
+
   const isLeaving = leavesToOthers(state, pending);
   const handlers = pending.deliveries
     .map(toHandlerProgress)
     .map((one) => (isLeaving ? { ...one, claim: noClaim } : one));
+
   return {
     key,
     state: handlers.some((one) => one.state === 'trying') ? 'handling' : 'waiting',
@@ -67,7 +82,7 @@ function stateOf(state: OwnershipState, key: string): AskedState {
   };
 }
 
-/** This member's claim to the event as a whole: the best of its claims for the handlers that still lack the event. */
+/** This member's priority for the event as a whole: its best one among the handlers that still lack the event. */
 export function claimOf({ deliveries, rank }: Pending): number {
   const claims = deliveries.filter(({ status }) => status !== 'finished').map(({ claim }) => claim);
   return claims.length === 0 ? rank : Math.min(...claims);

@@ -1,4 +1,8 @@
-/** The events that this member has kept for an owner that is catching up (see `peers/catching-up.ts`). */
+/**
+ * Tells an owner that is catching up, for example after a partition, which events this member still keeps for it (rule
+ * D38). That owner then waits for them, and doesn't send newer ones first. `answering-owners.ts` calls it, and
+ * `peers/catching-up.ts` is the other side.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { EventCopy } from '../model/copy.ts';
@@ -18,6 +22,7 @@ export function backlogAgeMs(state: OwnershipState, owner: MemberId): Millis {
     oldestWallMs = Math.min(oldestWallMs, publishedWallMs);
   for (const { union, receivedWallMs } of state.pending.values())
     if (union.has(owner)) oldestWallMs = Math.min(oldestWallMs, receivedWallMs);
+
   return ageMs(state, oldestWallMs);
 }
 
@@ -26,17 +31,16 @@ export function backlogOf(state: OwnershipState, owner: MemberId, events: readon
   const byId = new Map<string, EventCopy[]>();
   for (const { topic, event } of events) {
     const id = joinKey([topic, event]);
-    if (!byId.has(id))
-      byId.set(
-        id,
-        state.lanes
-          .get(topic)
-          ?.get(event)
-          ?.filter(({ union }) => union.has(owner)) ?? [],
-      );
+    if (byId.has(id)) continue;
+
+    const lane = state.lanes.get(topic)?.get(event) ?? [];
+    const owned = lane.filter(({ union }) => union.has(owner));
+    byId.set(id, owned);
   }
+
   for (const entry of unacknowledgedBy(state, owner))
     if (!state.pending.has(entry.key))
       byId.get(joinKey([entry.publication.topic, entry.publication.event]))?.push(entry);
+
   return [...byId.values()].flatMap((copies) => copies.slice(0, Math.ceil(namedLimit / byId.size)));
 }

@@ -1,4 +1,8 @@
-/** Remembers which events are complete, so that a late copy of one is not sent again (rule D21). */
+/**
+ * Remembers which events are complete, so that a late copy of one is not sent again (rule D21). An event is *complete*
+ * when every handler has got it or given it up. The records are stored, limited in number and age, and hashed by minute
+ * so that members can compare them when they sync.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { textHash } from '../model/murmur3.ts';
@@ -13,11 +17,13 @@ const minuteMs = 60_000;
 /** Approximate memory used by a completed event. */
 const completionBytes = 1000;
 
+/** Stores the record. If there are too many, the oldest tenth goes. */
 export function rememberCompletion({ state, out }: StepContext<OwnershipState>, completion: Completion): void {
   if (!state.completed.has(completion.key)) hashCompletion(state, completion, 1);
   state.completed.set(completion.key, completion);
   indexTwin(state, completion.key);
   out.write('alert-completed', completion.key, completion);
+
   const limit = completedLimit(state);
   if (state.completed.size > limit) forgetCompleted({ state, out }, Math.ceil(limit / 10));
 }
@@ -52,10 +58,12 @@ function forgetCompletion({ state, out }: StepContext<OwnershipState>, completio
 export function hashCompletion(state: OwnershipState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
   let minutes = state.completedHashes.get(topic);
   if (minutes === undefined) state.completedHashes.set(topic, (minutes = new Map()));
+
   const minute = Math.floor(atWallMs / minuteMs);
   const [high, low, count] = minutes.get(minute) ?? [0, 0, 0];
   const hash = textHash(key);
   const changed = count + sign;
+
   if (changed === 0) minutes.delete(minute);
   else
     minutes.set(minute, [
@@ -63,6 +71,7 @@ export function hashCompletion(state: OwnershipState, { topic, key, atWallMs }: 
       low ^ Number.parseInt(hash.slice(8), 16),
       changed,
     ]);
+
   if (minutes.size === 0) state.completedHashes.delete(topic);
 }
 
@@ -77,12 +86,15 @@ export function widenCompletion(
 ): void {
   const { state, out } = context;
   const added = owners.filter((id) => !completion.owners.includes(id));
+
   // The copy is acknowledged only when the completion is on disk.
   out.flush();
   if (added.length === 0) return;
+
   const wider = { ...completion, owners: [...completion.owners, ...added].sort() };
   state.completed.set(completion.key, wider);
   out.write('alert-completed', completion.key, wider);
+
   for (const id of added) {
     const peer = state.peers.get(id);
     if (peer !== undefined) tell(state, peer, completion.key, true);
@@ -102,6 +114,7 @@ export function completedKeptMs({ view, options }: StepState): Millis {
   return Math.max(2 * view.fullSyncIntervalMs, options.retentionMs);
 }
 
+/** Forgets the records that are older than `completedKeptMs`. */
 export function pruneCompleted(context: StepContext<OwnershipState>): void {
   const { state } = context;
   const keepMs = completedKeptMs(state);

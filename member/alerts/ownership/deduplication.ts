@@ -1,10 +1,14 @@
 /**
- * Deduplication on the owner's side: whether an event is still news. It decides as the table of rule D16 does.
- * `deduplication-facts.ts` gathers what it needs.
+ * Decides whether an event is still news, as the table of rule D16 does. Several members publish the same alert, and
+ * their events reach an owner in any order. So the owner compares each with the *head*, the last event of its source
+ * that was not dropped. This file keeps no state, and `deduplication-facts.ts` gathers what it needs.
  */
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';
 
+/**
+ * `late` means that a newer event or a twin has been sent. `no-change` means that the receiver has this level already.
+ */
 export type EventVerdict = 'send' | 'late' | 'no-change';
 export type Placed = Pick<Publication, 'level' | 'placeNs'>;
 type Event = Placed & Pick<Publication, 'kind' | 'afterNs' | 'isStateOnly'>;
@@ -24,29 +28,35 @@ export interface Facts {
   readonly mayHaveChanged: boolean;
 }
 
+/** `head` is null for a source's first event. */
 export function verdictOn(event: Event, head: Placed | null, facts: Facts): EventVerdict {
   const { kind, level, placeNs } = event;
   const { overtaker, isTwinSent } = facts;
   const heard = [head, overtaker].filter((one) => one !== null);
   const later = heard.filter((one) => one.placeNs > placeNs);
   if (facts.isExpired || (kind === 'point' && isTwinSent)) return 'late';
+
   // A summary speaks of other events than a later one does, so it is only left out if it would be a false recovery.
   if (kind === 'summary') return level === 'OK' && later.some((one) => one.level !== 'OK') ? 'late' : 'send';
   if (kind === 'correction') return overtaker !== null || later.length > 0 ? 'late' : 'send';
   // Several members may pass one clear on, each with the time of the last event that it knows.
   if (kind === 'cleared' && head?.level === 'OK' && head.placeNs === placeNs) return 'late';
+
   if (kind !== 'change' && kind !== 'repeat') {
     // A point or a passed-on event. Members may get different points, and all are reported, but only the newest one says
     // what the level is.
     const isOutranked = heard.some((one) => one.placeNs === placeNs && levelRank(one.level) > levelRank(level));
     return isOutranked || later.some((one) => one.level !== level) ? 'late' : 'send';
   }
+
   if (overtaker !== null || facts.isBegunInLaterPlace || (head !== null && head.placeNs >= placeNs)) return 'late';
+
   const hasHeadLevel = level === head?.level;
   // It tells nobody anything, but moves the head on, so that a member that lags can't reopen what was held back.
   if (event.isStateOnly) return hasHeadLevel || (level === 'OK' && !isTwinSent) ? 'send' : 'late';
   if (isTwinSent) return 'late';
   if (kind === 'change') return hasHeadLevel && !facts.mayHaveChanged ? 'no-change' : 'send';
+
   // A repeat that one handler has begun with becomes the head, so the others must not stay on another level.
   if (facts.hasBegun && !hasHeadLevel) return 'send';
   return head !== null && head.placeNs > event.afterNs ? 'no-change' : 'send';

@@ -10,13 +10,18 @@ import type { OwnershipState, Pending } from './state.ts';
 
 /** The last completion in a topic by an owner whose handlers were all getting through. */
 export interface Headway {
+  /** That owner. */
   readonly by: MemberId;
+  /** When its completion came. */
   readonly atMs: Millis;
   /** When this member had received that event. */
   readonly reachedMs: Millis;
 }
 
-/** The next owner asks one delay after it received the event, which may be a little before the first attempt. */
+/**
+ * An owner that has not got through for this share of a delay counts as stuck. It is less than a whole one, because the
+ * next owner asks one delay after it received the event, which may be a little before the first attempt.
+ */
 export const turnShareOfDelay = 0.75;
 
 /** Whether each of this member's handlers for the topic is getting through. */
@@ -34,6 +39,7 @@ export function noteHeadway(state: OwnershipState, by: MemberId, topic: string, 
   // An answer or a sync may have brought the completion already. It then says nothing about how far the owner is.
   const reachedMs =
     pending.get(key)?.receivedMs ?? (completed.has(key) ? (headways.get(topic)?.reachedMs ?? 0) : nowMs);
+
   if (wasSteady) headways.set(topic, { by, atMs: nowMs, reachedMs });
   else headways.delete(topic);
 }
@@ -47,8 +53,10 @@ export function workingTowards(
   // Members get events in slightly different orders, and completions travel in batches.
   const slackMs = view.delayPerMemberMs / 2;
   if (headway === undefined || !union.has(headway.by)) return undefined;
+
   const { by, atMs, reachedMs } = headway;
   if (nowMs >= atMs + slackMs || reachedMs >= receivedMs + slackMs) return undefined;
+
   const isLeftOut = by === options.self && (!hasHadTurn || deliveries.some(({ status }) => status === 'standby'));
   return isLeftOut ? undefined : { by, untilMs: atMs + slackMs };
 }

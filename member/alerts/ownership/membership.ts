@@ -1,4 +1,7 @@
-/** What a change of members means for the pending events. */
+/**
+ * What a change of members means for the pending events: new owners get a copy of them, and a member that leaves its
+ * cluster forgets them. `flows/membership.ts` calls both.
+ */
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
 import { removePending, sharePending } from './pending.ts';
@@ -10,6 +13,7 @@ export function shareWithNewOwners({ state, out }: StepContext<OwnershipState>):
   for (const pending of state.pending.values()) {
     const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
     if (added.length === 0) continue;
+
     for (const id of added) pending.union.add(id);
     state.changedPending.add(pending);
     sharePending(state, out, pending, added);

@@ -18,36 +18,43 @@ import type { OwnershipState, Pending } from './state.ts';
 export function takeProgress(state: DeliveryState, delivery: Delivery, known: HandlerProgress): boolean {
   delivery.timeouts = Math.max(delivery.timeouts, known.timeouts);
   delivery.sends = joinSends(delivery.sends, sendsOfEvent(delivery, known.sends));
+
   if (known.state === 'waiting' || known.state === 'trying') {
     if (known.claim < noClaim) delivery.highestClaim = Math.max(delivery.highestClaim, known.claim);
     if (known.refusedBy.length > 0) delivery.refusedBy = [...new Set([...delivery.refusedBy, ...known.refusedBy])];
     return false;
   }
+
   // A running attempt can't be taken back. Its own result ends the delivery.
   if (delivery.status === 'running' || delivery.status === 'finished') return false;
+
   delivery.sends = joinSends(delivery.sends, known.sends);
   unqueue(state, delivery, known.state);
   return true;
 }
 
-/** The claim of an owner that does not want the turn. */
+/** The priority of an owner that does not want the turn. Any other one beats it. */
 export const noClaim = 2 ** 32 - 1;
 
+/** Applies `takeProgress` to each of the event's deliveries. */
 export function mergeProgress(state: OwnershipState, pending: Pending, handlers: readonly HandlerProgress[]): void {
   let hasEnded = false;
   for (const delivery of pending.deliveries) {
     const known = handlers.find(({ handler }) => handler === delivery.line.queue.spec.id);
     if (known !== undefined && takeProgress(state, delivery, known)) hasEnded = true;
   }
+
   if (hasEnded) state.changedPending.add(pending);
 }
 
+/** Takes another member's news. An owner gets the handlers' progress, and any other member only the alert's level. */
 export function receiveProgress({ state, out }: StepContext<OwnershipState>, progress: EventProgress): void {
   const pending = state.pending.get(progress.key);
   if (pending !== undefined) mergeProgress(state, pending, progress.handlers);
   else if (progress.seen !== null) noteAnnounced(state, out, progress.seen);
 }
 
+/** Queues the event's progress for its other owners. */
 export function tellOwners(state: PeersState, { union, key }: Pending): void {
   for (const peer of state.peers.values()) if (union.has(peer.id)) tell(state, peer, key, true);
 }

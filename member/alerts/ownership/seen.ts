@@ -1,7 +1,9 @@
 /**
- * "Seen" and "delivered" are different facts (rule D23). A shared topic stores the last *complete* event of each ID,
- * and only that can make another event late. People and alert nodes want the newest level, delivered or not, so queries
- * put the events that are still on their way on top of the stored ones.
+ * Says which level an alert has now. "Seen" and "delivered" are different facts (rule D23). A shared topic stores the
+ * last *complete* event of each ID, and only that can make another event late.
+ *
+ * People and alert nodes want the newest level, delivered or not. So `seenState` puts the events that are still on
+ * their way on top of the stored ones, and `shownState` also adds those that are held back.
  */
 import { originOf } from '../delivery/origin.ts';
 import type { DeliveryState } from '../delivery/state.ts';
@@ -38,6 +40,7 @@ export function seenHead(state: OwnershipState, topic: Topic, event: string, sou
   return newestOf(state, topic, stored, announced?.source === source ? announced : undefined, pending);
 }
 
+/** The newest of the three. Events from before the topic was deleted don't count. */
 function newestOf(
   state: OwnershipState,
   topic: Topic,
@@ -49,6 +52,7 @@ function newestOf(
   const isAnnounced = announced !== undefined && announced.updatedWallMs > deletedMs && announced.key !== stored?.key;
   const newest = isAnnounced ? newerOf(stored, announced) : stored;
   if (pending === undefined || pending.updatedWallMs <= deletedMs) return newest;
+
   return newest !== undefined && isBefore(pending, newest)
     ? newest
     : stateOfPublication(state, pending.publication, pending.trail);
@@ -64,6 +68,7 @@ export function shownState(state: OwnershipState, topic: Topic, event: string): 
   const seen = seenState(state, topic, event);
   const held = heldStates(state, topic, event).at(-1);
   if (held === undefined || seen === undefined) return held ?? seen;
+
   const isOthers = seen.origin !== null && held.origin !== null && !isSameSource(seen.origin, held.origin);
   return isOthers && seen.timeNs > held.timeNs ? seen : held;
 }
@@ -81,11 +86,13 @@ export function shownAlert(
 export function heldStates(state: OwnershipState, topic: Topic, event: string): readonly SeenState[] {
   const all = heldOf(state, { topic: topic.id, event });
   if (all.length === 0) return none;
+
   const isOvertaken = ({ publication }: Held): boolean => {
     const seen = seenState(state, topic, event);
     const head = seen?.origin === null || topic.isInline ? seen : seenHead(state, topic, event, sourceOf(publication));
     return state.view.isInitialized && head !== undefined && head.placeNs > publication.placeNs;
   };
+
   return all
     .filter((one) => !isOvertaken(one))
     .map(({ publication, origin }) => stateOfPublication(state, publication, (origin ?? ofTask).trail))
@@ -103,8 +110,10 @@ export function otherOpenSources(
 ): readonly SeenState[] {
   const lane = laneOf(state, { topic: topic.id, event });
   if (topic.isInline || (!topic.events.has(event) && lane.length === 0)) return none;
+
   const sources = new Set([...lane, ...headsOf(topic, event)].map(({ source }) => source));
   if (last.origin !== null) sources.delete(sourceOf(last.origin));
+
   return [...sources]
     .flatMap((source) => (source === null ? [] : (seenHead(state, topic, event, source) ?? [])))
     .filter((head) => head.level !== 'OK' && head.origin !== null);
@@ -120,6 +129,7 @@ export function otherShownSources(
   const isSame = (a: SeenState, b: SeenState): boolean =>
     a.origin === null || b.origin === null ? a.origin === b.origin : isSameSource(a.origin, b.origin);
   const held = heldStates(state, topic, event).filter((one) => !isSame(one, last));
+
   const published = otherOpenSources(state, topic, event, last).filter(
     (one) => !held.some((other) => isSame(one, other)),
   );
@@ -132,6 +142,7 @@ export function possiblyOpen(state: OwnershipState, id: string): ReadonlySet<str
   const topic = state.topics.get(id);
   for (const [event, { level }] of topic?.events.outlines() ?? []) if (level !== 'OK') ids.add(event);
   for (const event of topic?.otherSources.keys() ?? []) ids.add(event);
+
   return ids;
 }
 
@@ -146,6 +157,7 @@ export function noteAnnounced(state: OwnershipState, out: Outgoing | null, wire:
   const topic = ensureTopic(state, wire.topic);
   const known = seenHead(state, topic, wire.event, register.source ?? '');
   if (topic.isInline || (out !== null && known !== undefined && known.placeNs >= register.placeNs)) return;
+
   const events = state.announced.get(wire.topic) ?? new Map();
   state.announced.set(wire.topic, events.set(wire.event, register));
   out?.write('alert-announced', joinKey([wire.topic, wire.event]), wire);
@@ -172,6 +184,7 @@ export function pruneAnnounced(state: OwnershipState, out: Outgoing, keepMs: num
       events.delete(event);
       out.write('alert-announced', joinKey([id, event]), null);
     }
+
     if (events.size === 0) state.announced.delete(id);
   }
 }

@@ -1,4 +1,7 @@
-/** The `Sends` of one delivery. */
+/**
+ * Builds and filters the `Sends` of one delivery: the record of which member has sent which event to its handler.
+ * `corrections.ts` uses them to notice that an old level may have reached the receiver after a newer one (rule D31).
+ */
 import type { MemberId } from '../../base/ids.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import type { Sends } from '../model/sends.ts';
@@ -16,10 +19,12 @@ export function sendOf(member: MemberId, delivery: Delivery): Sends {
   return { [sendKey(member, delivery)]: delivery.publication.placeNs.toString() };
 }
 
+/** Whether this member's attempt for the delivery's own event may have arrived. */
 export function hasSent(member: MemberId, delivery: Delivery): boolean {
   return delivery.sends[sendKey(member, delivery)] === delivery.publication.placeNs.toString();
 }
 
+/** The sends to this delivery's handler. */
 export function sendsTo({ line }: Delivery, sends: Sends): Sends {
   return filterSends(sends, (key) => handlerId(key) === line.queue.spec.id);
 }
@@ -36,6 +41,7 @@ export function sendsOfEvent({ publication }: Delivery, sends: Sends): Sends {
   return filterSends(sends, (_key, placeNs) => placeNs === publication.placeNs.toString());
 }
 
+/** Returns `sends` itself if all are kept. */
 function filterSends(sends: Sends, isKept: (key: string, placeNs: string) => boolean): Sends {
   const entries = Object.entries(sends);
   const kept = entries.filter(([key, placeNs]) => isKept(key, placeNs));

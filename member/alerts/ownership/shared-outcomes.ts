@@ -1,4 +1,8 @@
-/** Ends the deliveries of shared events, and works out which sends the receiver has had by then (see `corrections.ts`). */
+/**
+ * Ends one handler's delivery of a shared event, and completes the event if that was its last handler. It also works
+ * out which earlier sends the receiver has had by then, so that `corrections.ts` can find an old level that has arrived
+ * too late.
+ */
 import { holdsPlace, type Delivery } from '../delivery/delivery.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import { joinSends, noSends, type Sends } from '../model/sends.ts';
@@ -22,16 +26,19 @@ export function finishShared(
   const { state } = context;
   const pending = pendingOf(delivery);
   endDelivery(context, delivery, outcome, matchError);
+
   const isAccepted = delivery.outcome === 'accepted' && delivery.line.queue.prepared.effect.kind === 'send';
   const before = isAccepted ? delivery.sendsBefore : null;
   delivery.sends = joinSends(before ?? sendsBefore(state, delivery), delivery.sends);
   if (isAccepted || delivery.failure?.kind === 'timeout') mayHaveArrived(state, delivery);
   if (pending.completion !== null) return finishStraggler(context, pending);
   if (pending.deliveries.every(({ status }) => status === 'finished')) return complete(context, pending);
+
   state.changedPending.add(pending);
   tellOwners(state, pending);
 }
 
+/** Records this member as a sender of the event. */
 export function mayHaveArrived(state: TopicsState, delivery: Delivery): void {
   const pending = pendingOf(delivery);
   const { placeNs } = pending.publication;
@@ -47,10 +54,12 @@ export function sendsBefore(state: OwnershipState, delivery: Delivery): Sends {
   const pending = pendingOf(delivery);
   const isPlaced = (one: Pending): boolean => one.source === pending.source && placedIn(one, delivery) !== undefined;
   const last = lastComplete(state, pending);
+
   const sendsOf = (other: Pending | undefined): Sends =>
     other !== undefined && (last === undefined || other.publication.placeNs >= last.placeNs)
       ? (placedIn(other, delivery)?.sends ?? noSends)
       : sendsTo(delivery, last?.sends ?? noSends);
+
   const earlier = sendsOf(pendingBefore(state, pending, isPlaced));
   return delivery.outcome === 'late' ? joinSends(earlier, sendsOf(laterThan(state, pending).find(isPlaced))) : earlier;
 }

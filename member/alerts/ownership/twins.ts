@@ -1,4 +1,8 @@
-/** Finds the twins of an event: the same evaluation, which another member has given another place (rule D15). */
+/**
+ * Finds out whether a *twin* of an event has been sent (rule D15). Twins are the same evaluation, published by several
+ * members. Usually they have the same key. If the members have given them different places, their keys differ, and only
+ * this index connects them.
+ */
 import { twinKeyOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import { farNs } from '../publishing/place.ts';
@@ -9,6 +13,7 @@ import type { OwnershipState } from './state.ts';
 export function indexTwin({ twins, pending, completed }: OwnershipState, key: string): void {
   const twin = twinKeyOf(key);
   if (twin === key) return;
+
   const keys = (twins.get(twin) ?? []).filter((other) => other !== key);
   if (pending.has(key) || completed.has(key)) keys.push(key);
   if (keys.length === 0) twins.delete(twin);
@@ -29,7 +34,10 @@ export function isPlainTwinOverruled(event: Placed & { readonly timeNs: bigint }
   return head.placeNs > event.timeNs + farNs && levelRank(head.level) < levelRank(event.level);
 }
 
-/** The plain twin is the one whose place is its time. */
+/**
+ * Whether another twin of this event has been sent, or is being sent. The *plain* twin is the one whose place is its
+ * time.
+ */
 export function hasSentTwin(
   { twins, pending, completed }: OwnershipState,
   key: string,

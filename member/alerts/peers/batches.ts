@@ -1,4 +1,8 @@
-/** Takes as much from a peer's queues as fits into one call. */
+/**
+ * Takes as much from the queues for another member as fits into one call. `flows/peer-calls.ts` builds the calls from
+ * these batches. After failed calls the batches get smaller (`Peer.halvings`), so that one entry which the peer can't
+ * take doesn't block the rest.
+ */
 import { never } from '../../base/deadline.ts';
 import { heldRowKey, type Held } from '../model/copy.ts';
 import { noteBytes, type Note } from '../model/notes.ts';
@@ -21,6 +25,7 @@ const usualBatch: BatchLimit = { entries: batchLimit, bytes: 1_000_000 };
  */
 const completionsBatch: BatchLimit = { entries: 4_000, bytes: 4_000_000 };
 
+/** How many calls with questions may be under way to one peer. */
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 
@@ -41,6 +46,7 @@ export function takeHeld(peer: Peer, currentOf: (publication: Publication) => He
     if (current === undefined) peer.held.delete(key);
     else if (first.push(current) === batchLimit) break;
   }
+
   const batch = takeBatch(peer, first, ({ publication }) => publicationBytes(publication));
   for (const { publication } of batch.entries) peer.held.delete(heldRowKey(publication));
   return batch;
@@ -68,7 +74,11 @@ export const takeDeletions = ({ deletions }: Peer): readonly string[] => takeFir
 
 function takeFirst(queue: Set<string>, limit: number): readonly string[] {
   const first: string[] = [];
-  for (const entry of queue) if (first.push(entry) === limit) break;
+  for (const entry of queue) {
+    first.push(entry);
+    if (first.length === limit) break;
+  }
+
   for (const entry of first) queue.delete(entry);
   return first;
 }
@@ -86,14 +96,17 @@ function takeBatch<Entry>(
   const mostEntries = Math.min(queue.length, Math.max(1, limit.entries >> halvings));
   let bytes = 0;
   let count = 0;
+
   for (; count < mostEntries; count++) {
     const more = bytesOf(queue[count] as Entry);
     if (count > 0 && bytes + more > limit.bytes >> halvings) break;
     bytes += more;
   }
+
   return { entries: queue.splice(0, count), bytes };
 }
 
+/** Whether anything waits for the next call with completions. */
 export function hasNews({ tells, notes, held }: Peer): boolean {
   return tells.length + notes.length + held.size > 0;
 }

@@ -1,6 +1,7 @@
 /**
- * How long messages to other members wait for company. A call costs far more than an entry in it, so a busy member
- * trades a little time for far fewer calls. On a quiet one, the first entry after a pause goes at once.
+ * Says how long a message to another member waits, so that more can join it in the same call. A call costs far more
+ * than an entry in it, so a busy member trades a little time for far fewer calls. On a quiet one, the first entry after
+ * a pause goes at once.
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { PeersState } from './state.ts';
@@ -40,6 +41,7 @@ export function countEvent(state: PeersState): void {
   state.eventRate = { perSecond: rateOf(state) + 1, atMs: state.nowMs };
 }
 
+/** Events per second, averaged over about the last second. */
 function rateOf({ eventRate, nowMs }: PeersState): number {
   return eventRate.perSecond * Math.exp((eventRate.atMs - nowMs) / 1_000);
 }

@@ -1,4 +1,7 @@
-/** Keeps track of the calls that are under way, and retries with backoff until the peer responds. */
+/**
+ * Keeps track of the calls to other members that are under way, and chooses their timeouts. When a call fails, its
+ * entries go back into the peer's queues, and are sent again with backoff until the peer responds.
+ */
 import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { heldRowKey } from '../model/copy.ts';
@@ -36,6 +39,7 @@ export function timeoutMs(state: PeersState, { halvings }: Peer, bytes: number):
   return (2 * callTimeoutMs(state) + Math.floor(bytes / slowestBytesPerMs)) * 2 ** Math.min(halvings, 4);
 }
 
+/** Registers a call, and returns the output that makes it. */
 export function call(state: PeersState, details: Call, message: PeerRequest, timeoutMs: Millis): AlertsOutput {
   const token = state.nextToken++;
   state.calls.set(token, { ...details, dueMs: state.nowMs + timeoutMs });
@@ -49,7 +53,7 @@ function noteCall(state: PeersState, peer: Peer, details: Call): void {
     peer.publishAtMs = state.nowMs + waitMs(state, 'publish');
   } else if (details.kind === 'completions') {
     peer.isTelling = true;
-    if (details.keys.length + details.held.length > 0) peer.toldMs = state.nowMs;
+    if (details.keys.length + details.held.length > 0) peer.lastTellMs = state.nowMs;
   } else if (details.kind === 'ask') peer.askCalls++;
 }
 
@@ -62,6 +66,7 @@ export function endCall(
   const peer = details && state.peers.get(details.to);
   state.calls.delete(token);
   if (details === undefined || peer === undefined) return undefined;
+
   if (details.kind === 'publications') peer.isPublishing = false;
   if (details.kind === 'completions') peer.isTelling = false;
   if (details.kind === 'ask') peer.askCalls--;
@@ -74,6 +79,7 @@ export function peerAnswered({ nowMs }: StepState, peer: Peer, answered: Call): 
   peer.failing = null;
   peer.backoffMs = firstBackoffMs;
   peer.retryAtMs = Number.NEGATIVE_INFINITY;
+
   if (answered.kind === 'publications' || answered.kind === 'completions')
     peer.halvings = Math.max(0, peer.halvings - 1);
 }
@@ -82,6 +88,7 @@ export function peerAnswered({ nowMs }: StepState, peer: Peer, answered: Call): 
 export function resume({ calls, nowMs }: PeersState, peer: Peer): void {
   peer.retryAtMs = Math.min(peer.retryAtMs, nowMs);
   peer.halvings = 0;
+
   for (const [token, running] of calls) {
     // A retry has a long timeout, and may have gone to an address where the peer no longer is.
     if (running.to !== peer.id || running.kind !== 'publications' || running.halvings === 0) continue;
@@ -101,14 +108,17 @@ export function peerFailed(state: StepState, peer: Peer, failed: Call, isRejecte
   if (failed.kind === 'deletion') peer.deletions.add(failed.topic);
   if (failed.kind === 'silences') for (const id of failed.ids) peer.silences.add(id);
   if (failed.kind !== 'publications' && failed.kind !== 'completions') return;
+
   // If several concurrent calls fail, count them as one failure.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
   if (failed.kind === 'completions') peer.tellAtMs = state.nowMs;
+
   // A note that the peer can't read must not keep the completions from it.
   if (failed.kind === 'completions' && !isRejected) {
     peer.notes.unshift(...failed.notes);
     for (const one of failed.held) peer.held.set(heldRowKey(one.publication), one);
   }
+
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;
     if (isAlone) peer.publications.push(...failed.sequences);

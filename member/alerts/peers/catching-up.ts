@@ -1,6 +1,7 @@
 /**
- * While two members have no contact, one may keep events for the other. An owner that went on without them would make
- * them late. So until a peer has handed over its backlog, the owner asks it before sending anything (rule D38).
+ * Knows whether a peer may still have earlier events for this member (rule D38). While two members have no contact, one
+ * may keep events for the other. An owner that went on without them would make them late. So from a new contact until
+ * the peer has handed over its backlog, the owner is *catching up*, and asks that peer before sending anything.
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
@@ -8,6 +9,7 @@ import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
 import type { Peer, PeersState } from './state.ts';
 
+/** Call this when contact with the peer begins or returns. */
 export function beginCatchUp({ nowMs }: StepState, peer: Peer): void {
   peer.catchUp = { sinceMs: nowMs, advancedMs: nowMs, isBacklogOver: false };
 }

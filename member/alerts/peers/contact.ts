@@ -1,4 +1,8 @@
-/** Follows which peers there are, when contact with them was lost, and whether this member may be behind (rule D19). */
+/**
+ * Follows which other members (*peers*) there are, and when contact with each was lost or has returned. It also notices
+ * when this member itself was frozen or cut off. Other owners may have taken over meanwhile, so it must then ask before
+ * it sends (rule D19).
+ */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';
@@ -20,14 +24,19 @@ export function hear(state: PeersState, peer: Peer): boolean {
   const wasCutOff =
     state.nowMs - state.heardMs >= state.view.delayPerMemberMs &&
     [...state.peers.values()].every(({ failing, goneMs }) => failing !== null || goneMs !== null);
+
   state.heardMs = state.nowMs;
-  for (const back of wasCutOff ? state.peers.values() : peer.goneMs === null ? [] : [peer]) {
+
+  if (!wasCutOff && peer.goneMs === null) return false;
+
+  for (const back of wasCutOff ? state.peers.values() : [peer]) {
     back.goneMs = null;
     back.failing = null;
     back.backoffMs = firstBackoffMs;
     resume(state, back);
     beginCatchUp(state, back);
   }
+
   return wasCutOff;
 }
 
@@ -51,9 +60,11 @@ export function expectHeartbeat(state: PeersState): Millis {
   return state.expectedByMs;
 }
 
+/** This member has not run, or has heard nobody, for a while. */
 export function noteStall(state: PeersState): void {
   state.stalledMs = state.nowMs;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
+
   // A peer that was dead or had stopped may have come back and sent alerts while this member was stalled. Treat the
   // peer as if it had only just gone, so that alert levels confirmed before the stall are no longer trusted.
   for (const peer of state.peers.values()) {
@@ -73,6 +84,7 @@ export function addPeer(state: PeersState, id: MemberId, entries: Iterable<{ rea
   peer.publications = Array.from(entries, ({ sequence }) => sequence);
   beginCatchUp(state, peer);
   state.peers.set(id, peer);
+
   return peer;
 }
 
@@ -97,13 +109,16 @@ export function followStatus(
     peer.goneMs = state.nowMs;
     return 'gone';
   }
+
   peer.goneMs = null;
   if (status !== 'alive' || (before.isInitialized && was === 'alive')) return null;
+
   resume(state, peer);
   beginCatchUp(state, peer);
   return 'back';
 }
 
+/** Remembers the former owners, until this member has synced with each peer. */
 export function noteOwnersChanged({ peers, nowMs }: PeersState, before: MembersView): void {
   for (const peer of peers.values()) peer.formerViews = [...peer.formerViews, { view: before, replacedMs: nowMs }];
 }

@@ -1,4 +1,7 @@
-/** What is queued for each peer, and when it is due. `flows/peer-calls.ts` makes the calls. */
+/**
+ * Queues what this member has to send to each other member, and says when it is due. The queues mostly hold keys and
+ * sequence numbers. `flows/peer-calls.ts` looks up their present content when it makes the calls.
+ */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { heldRowKey, type EventCopy, type Held } from '../model/copy.ts';
@@ -33,12 +36,14 @@ export function queuePublication(
     sequence,
     publication: { topic },
   } = entry;
+
   const spareMs = isSpare ? waitMs(state, 'spare') : 0;
   if (spareMs > 0) {
     peer.spares.push({ sequence, atMs: state.nowMs + spareMs });
     peer.spareTopics.add(topic);
     return;
   }
+
   // The first owner usually runs the same task. If its copy arrives meanwhile, it needs none (see `noteHeldBy`).
   const burstMs = waitMs(state, entry.owners[0] !== peer.id ? 'backup' : entry.isStored ? 'burst' : 'echo');
   // A copy must not overtake an earlier one in its topic.
@@ -51,6 +56,7 @@ export function queuePublication(
 export function releaseSpares({ spares, spareTopics, publications }: Peer, upToMs: Millis, outbox: Sequences): void {
   const waiting = spares.findIndex(({ sequence, atMs }) => atMs > upToMs && outbox.has(sequence));
   if (waiting === 0) return;
+
   for (const { sequence } of spares.splice(0, waiting < 0 ? spares.length : waiting))
     if (outbox.has(sequence)) publications.push(sequence);
   if (spares.length === 0) spareTopics.clear();
@@ -62,6 +68,7 @@ export function publishAtMs(state: StepState, peer: Peer): Millis {
   return state.isStopping || peer.publications.length >= batchLimit ? 0 : peer.publishAtMs;
 }
 
+/** When the next call with completions is due. `never` if there is nothing to tell, or such a call is under way. */
 export function tellAtMs(state: StepState, peer: Peer): Millis {
   if (!hasNews(peer) || peer.isTelling) return never;
   return state.isStopping || peer.tells.length >= batchLimit ? 0 : peer.tellAtMs;
@@ -75,13 +82,14 @@ export function peersDeadlineMs(state: PeersState): Millis {
       peer.deletions.size + peer.silences.size > 0 ? 0 : Math.min(publishAtMs(state, peer), tellAtMs(state, peer));
     next = Math.min(next, Math.max(dueMs, peer.retryAtMs), peer.spares[0]?.atMs ?? never);
   }
+
   return next;
 }
 
 /** Queues the news about an event: its completion or, if it is still pending when the call is made, its progress. */
 export function tell(state: PeersState, peer: Peer, key: string, isOwner: boolean): void {
   peer.tells.push(key);
-  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, isOwner ? 'tellOwner' : 'tellOther'));
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.lastTellMs + waitMs(state, isOwner ? 'tellOwner' : 'tellOther'));
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 
@@ -94,7 +102,7 @@ export function queueNote(state: PeersState, peer: Peer, note: Note): void {
 export function queueHeld(state: PeersState, peer: Peer, one: Held): void {
   // A peer that is away for long gets the rest when it syncs.
   if (peer.held.size < tellLimit || peer.failing === null) peer.held.set(heldRowKey(one.publication), one);
-  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + waitMs(state, 'tellOwner'));
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.lastTellMs + waitMs(state, 'tellOwner'));
 }
 
 export function queueDeletion(peer: Peer, topic: string): void {

@@ -1,4 +1,8 @@
-/** Whether a peer is worth waiting for, by its status and by how the calls to it have gone (rule D19). */
+/**
+ * Says whether another member is worth waiting for (rule D19). That depends on its status in gossip, and on how this
+ * member's own calls to it have gone. Owners use it to skip a dead owner, and to choose whom they ask before they send
+ * an event.
+ */
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberStatus } from '../../base/observation.ts';

@@ -1,6 +1,7 @@
 /**
- * A member that gets too little processor time can't tell its own slowness from that of the others, so it distrusts its
- * timeouts (rule D19). Its measure is how late its timers have fired recently.
+ * Notices that this member is *starved*: it gets too little processor time. It then can't tell its own slowness from
+ * that of the others, so it distrusts its timeouts, and waits longer before it takes over (rule D19). The measure is
+ * how late its timers have fired recently.
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { StepState } from '../step/state.ts';

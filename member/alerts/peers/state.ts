@@ -1,4 +1,7 @@
-/** What this member knows about the others, and about its own health. Only this folder changes it. */
+/**
+ * What this member knows about each other member (a *peer*): what is queued for it, which calls are under way, and
+ * whether it answers. It also holds what the member knows about its own health. Only this folder changes it.
+ */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Held } from '../model/copy.ts';
@@ -7,14 +10,17 @@ import type { MembersView } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';
 
 export interface PeersState extends StepState {
+  /** All other members that have not been removed, including dead ones. */
   readonly peers: Map<MemberId, Peer>;
+  /** The calls that are under way, by their token. */
   readonly calls: Map<number, RunningCall>;
+  /** The token of the next call. */
   nextToken: number;
   /** A moving average of the shared events that this member publishes or completes (see `batching.ts`). */
   eventRate: { readonly perSecond: number; readonly atMs: Millis };
   /**
-   * When this member finished its first sync with all other live members after startup. Events published before then
-   * may already have been handled by those members (rule D19).
+   * When this member finished its first sync with all other live members after its start. Null before that. Events
+   * published before then may already have been handled by those members (rule D19).
    */
   syncedWallMs: number | null;
   /**
@@ -38,8 +44,9 @@ export interface PeersState extends StepState {
 /** The call state and outgoing queues for one peer. */
 export interface Peer {
   readonly id: MemberId;
-  /** The outbox entries to send, in order. */
+  /** The sequence numbers of the outbox entries to send, in order. */
   publications: number[];
+  /** True while a call with publications is under way. There is never more than one. */
   isPublishing: boolean;
   /** No call with publications is made before this time, so that more of them can share it. */
   publishAtMs: Millis;
@@ -47,16 +54,21 @@ export interface Peer {
   readonly spares: { readonly sequence: number; readonly atMs: Millis }[];
   /** The topics that have been in `spares` since it was last empty. */
   readonly spareTopics: Set<string>;
-  /** Keys of the events whose completion or progress the peer has not been told about yet. */
+  /** The keys of the events whose completion or progress the peer has yet to get. */
   readonly tells: string[];
-  /** When the last call with completions was sent, and when the next one is due. */
-  toldMs: Millis;
+  /** When the last call with completions was sent. */
+  lastTellMs: Millis;
+  /** When the next one is due. `never` while nothing waits. */
   tellAtMs: Millis;
+  /** True while such a call is under way. There is never more than one. */
   isTelling: boolean;
+  /** The keys of the pending events to ask about. */
   readonly asks: Set<string>;
+  /** How many calls with questions are under way. */
   askCalls: number;
   /** When the peer last answered a question. */
   answeredMs: Millis;
+  /** The topics whose deletion the peer has yet to get. */
   readonly deletions: Set<string>;
   /** The IDs of the silences and acknowledgements to send. */
   readonly silences: Set<string>;
@@ -64,7 +76,9 @@ export interface Peer {
   readonly notes: Note[];
   /** The held events to send, by `heldRowKey`. They go ahead of the completions, which may have caused them. */
   readonly held: Map<string, Held>;
+  /** After a failed call, nothing but questions is sent before this time. */
   retryAtMs: Millis;
+  /** The pause after the next failure. It doubles with each one, and a success resets it. */
   backoffMs: Millis;
   /**
    * How many times the batch size for this peer has been halved (and the timeout doubled). Goes up when a call that
@@ -80,6 +94,7 @@ export interface Peer {
   goneMs: Millis | null;
   /** True once a request from the peer has arrived. */
   hasCalled: boolean;
+  /** The state of the last new contact. Null before the first. */
   catchUp: CatchUp | null;
   /** The replaced lists of members under which the peer may have sent what this member has not heard of. */
   formerViews: readonly { readonly view: MembersView; readonly replacedMs: Millis }[];
@@ -91,9 +106,11 @@ export interface CatchUp {
   readonly sinceMs: Millis;
   /** When the peer last handed over a part of its backlog. */
   advancedMs: Millis;
+  /** True once the peer has said that it holds nothing from before the contact. */
   isBacklogOver: boolean;
 }
 
+/** What a call has carried, so that it can be queued again if the call fails. */
 export type Call = { readonly to: MemberId } & (
   | { readonly kind: 'publications'; readonly sequences: readonly number[]; readonly halvings: number }
   | {
@@ -120,7 +137,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     spares: [],
     spareTopics: new Set(),
     tells: [],
-    toldMs: Number.NEGATIVE_INFINITY,
+    lastTellMs: Number.NEGATIVE_INFINITY,
     tellAtMs: never,
     isTelling: false,
     asks: new Set(),

@@ -1,3 +1,7 @@
+/**
+ * The list behind `.inhibit()` and `.category()`: while one alert is open, it suppresses a category of others with the
+ * same tags. Alert nodes add their inhibitors, and look here before they publish.
+ */
 import { ownOf } from '../../base/own-members.ts';
 import type { InhibitingAlert } from '../model/publication.ts';
 
@@ -9,6 +13,7 @@ import type { InhibitingAlert } from '../model/publication.ts';
  */
 export interface Inhibitor {
   readonly category: string;
+  /** The alert that does the inhibiting. */
   readonly alert: InhibitingAlert;
   /**
    * The tag values that an event must have to be suppressed. They come from the group whose alert does the inhibiting.
@@ -20,6 +25,7 @@ export interface Inhibitor {
 }
 
 export class Inhibitors {
+  /** No set is empty. */
   readonly #byCategory = new Map<string, Set<Inhibitor>>();
 
   /** For each `.inhibit` call, an alert node creates one inhibitor per group. */
@@ -28,6 +34,7 @@ export class Inhibitors {
     const known = this.#byCategory.get(category);
     if (known === undefined) this.#byCategory.set(category, new Set([inhibitor]));
     else known.add(inhibitor);
+
     return inhibitor;
   }
 
@@ -41,6 +48,7 @@ export class Inhibitors {
   find(category: string, tags: Readonly<Record<string, string>>): InhibitingAlert | undefined {
     const known = this.#byCategory.get(category);
     if (known === undefined) return undefined;
+
     for (const inhibitor of known) {
       if (
         inhibitor.isActive() &&
@@ -48,6 +56,7 @@ export class Inhibitors {
       )
         return inhibitor.alert;
     }
+
     return undefined;
   }
 }

@@ -1,3 +1,7 @@
+/**
+ * Turns an alert's stored state back into an event. That is needed to correct a receiver, to send an alert again on
+ * request, and to carry a level into another topic.
+ */
 import { ofNoNode, type Publication } from '../model/publication.ts';
 import type { PlacedState } from '../model/register.ts';
 

@@ -1,4 +1,7 @@
-/** Puts the stored rows of the outbox back into memory. */
+/**
+ * Puts the stored rows of the outbox back into memory when the member starts, so that it goes on sending them to the
+ * owners that lack them. `restore.ts` calls it. A row that can't be read is skipped.
+ */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { twinKey } from '../model/event-key.ts';
 import { publicationBytes } from '../model/size.ts';
@@ -10,9 +13,11 @@ import type { OutboxEntry, OutboxState } from './state.ts';
 
 export function restoreOutbox(state: OutboxState, sequence: number, value: unknown): void {
   if (!Number.isSafeInteger(sequence) || !isStoredCopy(value)) return;
+
   const copy: PublicationCopy & { publishedWallMs?: unknown; targets?: unknown } = value;
   const restored = fromWireCopy(copy);
   const { publication } = restored;
+
   const entry: OutboxEntry = {
     ...restored,
     sequence,
@@ -21,10 +26,12 @@ export function restoreOutbox(state: OutboxState, sequence: number, value: unkno
     isStored: true,
     bytes: publicationBytes(publication),
   };
+
   holdEntry(state, entry);
   if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
   state.nextSequence = Math.max(state.nextSequence, sequence + 1);
   if (copy.via.length > 0 || entry.trail.corrects !== undefined) return;
+
   // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
   // that the next identical publication counts as a new event.
   const base = twinKey(publication, '');

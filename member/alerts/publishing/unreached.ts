@@ -1,4 +1,7 @@
-/** The events that this member has published, and that no owner of their topic has. Nothing sends them until one does. */
+/**
+ * Finds the events that this member has published, and that no owner of their topic has, for example because all owners
+ * are down. Nothing sends them until one returns. So the member warns of them, and lists them as firing.
+ */
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { canAnswer } from '../peers/reachability.ts';
 import { ageMs } from '../step/age.ts';
@@ -20,10 +23,12 @@ export function unreachedEvents(state: OutboxState): readonly OutboxEntry[] {
 export function unreachedWarnings(state: OutboxState): readonly Warning[] {
   const topics = [...new Set(unreachedEvents(state).map(({ publication }) => publication.topic))].sort();
   if (topics.length === 0) return [];
+
   const names = topics.slice(0, 3).map((topic) => JSON.stringify(topic));
   const which = (more: number | string): string =>
     `${topics.length === 1 ? 'topic' : 'topics'} ${names.join(', ')}${topics.length > 3 ? ` and ${more} more` : ''}`;
   const summary = `alerts are not being sent, because no owner of ${which(topics.length - 3)} answers`;
+
   return [
     { ...warning('no-owner', topics, summary, ': start an owner, or remove the dead ones'), idParts: [which('N')] },
   ];

@@ -1,7 +1,9 @@
 /**
- * Calculates an age from a wall-clock timestamp. If the clock is set forward while the member is running, the skipped
- * time is subtracted. In effect, running time is measured by the monotonic clock, and only downtime by the wall clock
- * (rule D17).
+ * Tells the age of a stored time, even if the wall clock has jumped since (rule D17). Otherwise, setting the clock
+ * forward would make all waiting events expire.
+ *
+ * Each step compares the two clocks, and records a forward jump as a *leap*. `ageMs` subtracts the leaps. In effect,
+ * running time is measured by the monotonic clock, and only downtime by the wall clock.
  */
 import { assert } from '../../base/assert.ts';
 import type { Now } from '../../base/core.ts';
@@ -13,19 +15,22 @@ import type { StepState } from './state.ts';
 /** Clock jumps shorter than this are ignored, because they are negligible compared with the one-hour retention time. */
 const smallestLeapMs = 1_000;
 
+/** How long ago this wall time was. Never negative. */
 export function ageMs({ wallMs, leaps }: StepState, sinceWallMs: number): Millis {
   let age = wallMs - sinceWallMs;
   for (const { fromWallMs, toWallMs } of leaps) age -= Math.max(0, toWallMs - Math.max(fromWallMs, sinceWallMs));
   return Math.max(0, age);
 }
 
-/** Returns how far the wall clock has jumped ahead of the monotonic one since the last step. */
+/** Begins a step. Returns how far the wall clock has jumped ahead of the monotonic one since the last step. */
 export function setClocks(state: StepState, out: Outgoing, { nowMs, wallMs }: Now): Millis {
   assert(nowMs >= state.nowMs, 'the monotonic clock never goes back');
+
   const isFirst = state.wallMs === 0;
   const jumpMs = wallMs - state.wallMs - (nowMs - state.nowMs);
   state.nowMs = nowMs;
   state.wallMs = wallMs;
+
   if (isFirst) state.startedMs = nowMs;
   else noteLeap(state, out, jumpMs);
   return jumpMs;
@@ -41,12 +46,14 @@ export function restoreLeaps(state: StepState, leaps: readonly Leap[]): void {
  */
 function noteLeap(state: StepState, out: Outgoing, byMs: Millis): void {
   if (Math.abs(byMs) < smallestLeapMs) return;
+
   const { wallMs, leaps } = state;
   // If the clock was set back, it will now run through times that an earlier forward jump skipped. Remove those times
   // from the recorded jumps.
   const passed = leaps
     .filter(({ fromWallMs }) => fromWallMs < wallMs)
     .map(({ fromWallMs, toWallMs }) => ({ fromWallMs, toWallMs: Math.min(toWallMs, wallMs) }));
+
   state.leaps = byMs > 0 ? [...passed, { fromWallMs: wallMs - byMs, toWallMs: wallMs }] : passed;
   writeLeaps(state, out);
 }

@@ -1,18 +1,24 @@
+/**
+ * Collects the outputs of one step of the alerts core. Every function that writes or sends gets it as `out`.
+ *
+ * It puts the outputs in order: first those that don't have to wait for the disk, then a single batch of writes, then
+ * those that depend on the writes (rule D21). So a page never waits for the disk, and an acknowledgement always does.
+ */
 import type { Observation } from '../../base/observation.ts';
 import type { JsonValue, StoreWrite } from '../../base/store.ts';
 import type { AlertsOutput, AlertsTable } from './alerts-io.ts';
 
-/**
- * Collects and orders the outputs of one `step` of the alerts core. Outputs that don't have to wait for the disk come
- * first, then a single batch of writes, then the outputs that depend on those writes (rule D21).
- */
 export class Outgoing {
+  /** The outputs that go at once. */
   readonly #before: AlertsOutput[] = [];
-  /** Null until needed, because most steps write nothing. */
+  /** By table and key. Null until needed, because most steps write nothing. */
   #writes: Map<string, StoreWrite> | null = null;
+  /** The outputs that wait for the disk. */
   readonly #after: AlertsOutput[] = [];
+  /** True once an output waits for the disk. */
   #mustSync = false;
 
+  /** Adds an output that need not wait for the disk. */
   now(output: AlertsOutput): void {
     this.#before.push(output);
   }
@@ -32,7 +38,7 @@ export class Outgoing {
     this.#writes ??= new Map();
   }
 
-  /** If a step writes the same row again, the last write wins. */
+  /** A null value deletes the row. If a step writes the same row again, the last write wins. */
   write(table: AlertsTable, key: string, value: JsonValue | null): void {
     this.include({ table, key, value });
   }
@@ -43,14 +49,17 @@ export class Outgoing {
     this.#writes.set(`${write.table} ${write.key}`, write);
   }
 
+  /** The step's outputs, in order. Call it once, at the end of the step. */
   finish(): readonly AlertsOutput[] {
     if (this.#writes === null || (this.#writes.size === 0 && !this.#mustSync))
       return this.#after.length === 0 ? this.#before : [...this.#before, ...this.#after];
+
     const durability = this.#mustSync ? 'sync' : 'group';
     // Appends to the existing array, because creating a new one in each step would be slower.
     const outputs = this.#before;
     outputs.push({ kind: 'persist', batch: { durability, writes: Array.from(this.#writes.values()) } });
     for (const output of this.#after) outputs.push(output);
+
     return outputs;
   }
 }

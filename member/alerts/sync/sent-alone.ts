@@ -1,6 +1,9 @@
 /**
- * Makes what a newcomer has sent alone end on the right level (rule D37). Its receivers may be the cluster's too, and
- * nobody knows which of the two they have heard last.
+ * Puts a receiver right after a member has joined a cluster (rule D37). While it was standalone, the member may have
+ * sent alerts to the same receivers as the cluster, and nobody knows which of the two they have heard last.
+ *
+ * So it keeps those states until its first sync, and compares them with the cluster's. If they differ, it sends the
+ * cluster's level again, or hands its open alert over to the cluster.
  */
 import { handlersOf } from '../delivery/handler-set.ts';
 import type { DeliveryState } from '../delivery/state.ts';
@@ -31,9 +34,11 @@ export function loneSendOf(state: DeliveryState, publication: Publication, last:
   return { level, name, group, tags, task, recoverable, sends: noSends };
 }
 
+/** Call this at the join, for each of the member's own states. It keeps those that may have been sent. */
 export function keepSentAlone({ state, out }: StepContext<SyncState>, one: SentAlone): void {
   const { topic, event, register } = one;
   if (register.ownSend === null || register.origin === null) return;
+
   state.sentAlone.push(one);
   out.write('alert-sent-alone', rowKey(one), toStoredRegister(topic, event, register));
   armSentAlone(state);
@@ -51,6 +56,7 @@ export function armSentAlone(state: StepState): void {
 export function reconcileSentAlone(context: StepContext<SyncState>): void {
   const { state, out } = context;
   if (!state.view.isInitialized) return;
+
   const isQueued = ({ topic, event }: SentAlone): boolean =>
     (state.handlers.get(topic) ?? []).some(({ lines }) => lines.has(event));
   for (const one of state.syncedWallMs === null ? [] : state.sentAlone.splice(0)) {
@@ -58,9 +64,11 @@ export function reconcileSentAlone(context: StepContext<SyncState>): void {
       state.sentAlone.push(one);
       continue;
     }
+
     reconcile(context, one);
     out.write('alert-sent-alone', rowKey(one), null);
   }
+
   if (state.sentAlone.length > 0) armSentAlone(state);
 }
 
@@ -78,13 +86,17 @@ function reconcile(context: StepContext<SyncState>, { topic, event, register }: 
   if (own === null || origin === null || own.level === (head?.level ?? 'OK')) return;
   if (head !== undefined && (head.level !== 'OK' || head.placeNs > register.placeNs))
     return correct(context, { topic, event }, own, head);
+
   // The cluster has no evidence of a recovery. It takes the alert over, even if it is silenced, so that it sends the OK.
   if (register.level === 'OK') return;
+
   const { name, group, tags, task, recoverable } = own;
   const from = { topic, event, task, node: origin.node, name, group, tags, recoverable, roster: origin.roster ?? null };
   const change = restatement('change', register, from);
+
   // What was forwarded is forwarded again, but would not get past a silence.
   if (origin.via !== null && silenceOf(state, change, state.wallMs) === undefined) return;
+
   const via = origin.via === null ? [] : [origin.via];
   const trail = { ordinal: ['0', ...via].join('<'), via, cause: 'membership-change' } as const;
   publishShared(context, allKnowPlaces(state.view) ? change : withoutPlace(change, undefined), trail);

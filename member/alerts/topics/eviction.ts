@@ -15,6 +15,7 @@ import { forgetEvent } from './topics.ts';
  */
 const slack = 0.1;
 
+/** One topic's states. */
 interface Holder {
   readonly id: string;
   readonly events: Registers;
@@ -29,10 +30,13 @@ interface Holder {
 export function boundStates(state: TopicsState, out: Outgoing | null): void {
   const limit = state.options.statesBytesLimit;
   if (state.newStatesBytes < limit * slack) return;
+
   state.newStatesBytes = 0;
+
   const holders = holdersOf(state);
   let bytes = 0;
   const ages: number[] = [];
+
   for (const { events, topic } of holders) {
     for (const [event, register] of events.outlines()) {
       bytes += registerBytes(event, register);
@@ -41,7 +45,9 @@ export function boundStates(state: TopicsState, out: Outgoing | null): void {
     for (const [event, others] of topic?.otherSources ?? [])
       for (const register of others.values()) bytes += registerBytes(event, register);
   }
+
   if (bytes <= limit) return;
+
   const surplus = Math.ceil(ages.length * (1 - (limit * (1 - slack)) / bytes));
   const youngest = Float64Array.from(ages).sort()[surplus - 1] ?? 0;
   forget(holders, out, surplus, youngest);
@@ -66,6 +72,7 @@ function ageOf({ level, updatedWallMs }: Outline): number {
   return level === 'OK' ? updatedWallMs - Number.MAX_SAFE_INTEGER : updatedWallMs;
 }
 
+/** Evicts up to `surplus` states whose `ageOf` is at most `youngest`. */
 function forget(holders: readonly Holder[], out: Outgoing | null, surplus: number, youngest: number): void {
   let left = surplus;
   for (const { id, events, topic } of holders) {

@@ -1,7 +1,9 @@
 /**
- * Forgets recovered alerts after `[alert] keep-recovered` (rule D23). A recovery is also what overrules the older levels
- * on other members. So a member that has not synced since before an expiry may hold alerts that have ended, and what it
- * alone has of that time is dropped.
+ * Forgets recovered alerts after `[alert] keep-recovered` (rule D23), so that a topic doesn't grow for ever.
+ *
+ * That needs care in a cluster, because a stored recovery is also what overrules the older levels on other members. A
+ * member that was away since before an expiry may still hold alerts that have ended. So members compare their times of
+ * expiry when they sync, and what only such a member has of that time is dropped.
  */
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
@@ -23,20 +25,25 @@ export function expireRecovered(
   isInUse: (topic: string, event: string) => boolean,
 ): void {
   if (!isExpiring(state)) return;
+
   let { expiredMs } = state.expiry;
   for (const topic of state.topics.values()) {
     if (topic.levelCounts.OK === 0) continue;
     for (const [event, newest] of topic.events.outlines()) {
       if (!isExpired(state, newest) || isInUse(topic.id, event)) continue;
+
       const heads = [newest, ...(topic.otherSources.get(event)?.values() ?? [])];
       if (!heads.every((head) => isExpired(state, head))) continue;
+
       if (!topic.isInline) expiredMs = Math.max(expiredMs, ...heads.map(({ completedMs }) => completedMs));
       forgetEvent(out, topic, event);
     }
   }
+
   for (const [id, events] of state.closedInline)
     for (const [event, register] of events.outlines())
       if (isExpired(state, register) && events.delete(event)) out.write('alert-inline', joinKey([id, event]), null);
+
   if (expiredMs > state.expiry.expiredMs) saveExpiry({ state, out }, { ...state.expiry, expiredMs });
 }
 
@@ -58,6 +65,7 @@ export function hasOutlivedRecoveries(state: PeersState, receivedWallMs: number)
 
 type Facts = Pick<SyncAnswer, 'expiredMs' | 'syncedMs'>;
 
+/** What a sync's answer says about expiry. */
 export function expiryFacts(state: TopicsState, peer: MemberId): Required<Facts> {
   return { expiredMs: state.expiry.expiredMs, syncedMs: lastSyncMs(state, peer) };
 }
@@ -68,6 +76,7 @@ function lastSyncMs({ expiry: { syncedMs }, wallMs }: TopicsState, peer: MemberI
   return ownOf(syncedMs, peer) ?? (all.length === 0 ? wallMs : Math.max(...all));
 }
 
+/** Whether the peer has expired recoveries that this member may never have got. */
 export function hasMissedExpiry(state: TopicsState, peer: MemberId, { expiredMs }: Facts): boolean {
   return lastSyncMs(state, peer) < (expiredMs ?? 0);
 }
@@ -95,14 +104,17 @@ export function followExpiry(
   const expiredMs = facts.expiredMs ?? 0;
   for (const topic of theirs === null ? [] : state.topics.values()) {
     if (topic.isInline) continue;
+
     const isEnded = (event: string): boolean => theirs?.has(alertKey({ topic: topic.id, event })) === false;
     for (const [event, { completedMs }] of topic.events.outlines())
       if (completedMs <= expiredMs && isEnded(event)) forgetEvent(out, topic, event);
+
     dropAllHeld(
       context,
       heldIn(state, topic.id).filter(({ publication }) => isEnded(publication.event)),
     );
   }
+
   const known = Object.entries(state.expiry.syncedMs).filter(([id]) => state.peers.has(memberId(id)));
   saveExpiry(context, {
     expiredMs: Math.max(state.expiry.expiredMs, expiredMs),

@@ -1,4 +1,8 @@
-/** Merges the states of complete events, with what is known about their sends (see `ownership/corrections.ts`). */
+/**
+ * Stores the state of a complete event as the *head* of its source, if it is the newer one. Members learn of
+ * completions in any order, so the two states' sends and followers are merged, whichever wins. The merge also notices
+ * if this member's own send was overtaken, which `ownership/corrections.ts` then corrects (rule D31).
+ */
 import { since } from '../../base/cluster-version.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
@@ -9,8 +13,9 @@ import type { TopicsState } from './state.ts';
 import { compareRegisters, findHead, mergeRegister, rewriteRegister } from './topics.ts';
 
 export interface Merged {
+  /** True if the new state has become the head. */
   readonly isStored: boolean;
-  /** This member's send of another level, which the new state's sender did not know of. */
+  /** This member's send of another level, which the new state's sender did not know of. Usually null. */
   readonly overtaken: OwnSend | null;
 }
 
@@ -18,23 +23,28 @@ export interface Merged {
 export function mergeHead(context: StepContext<TopicsState>, topic: string, event: string, register: Register): Merged {
   const { state, out } = context;
   if (state.held.size > 0) endHeld(context, { topic, event }, register);
+
   const known = findHead(state, topic, event, register.source);
   if (known === undefined) return { isStored: mergeRegister(state, out, topic, event, register), overtaken: null };
+
   const isNewer = compareRegisters(register, known) > 0;
   const [winner, loser] = isNewer ? [register, known] : [known, register];
   if (adoptFollowers(winner, loser) && !isNewer) rewriteRegister(state, out, topic, event, known);
+
   if (known.level === register.level) {
     // It doesn't matter in which order two sends of the same level have arrived.
     const before = winner.sends;
     winner.sends = joinSends(before, loser.sends);
     if (!isNewer && winner.sends !== before) rewriteRegister(state, out, topic, event, known);
   }
+
   const own = known.ownSend;
   // Each send is judged once, by the first later state with another level. Otherwise its correction would be corrected.
   const isJudged = own !== null && own.level !== register.level && !hasSendAfter(own.sends, register.placeNs);
   if (own !== null && !isJudged)
     register.ownSend =
       own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
+
   const isStored = isNewer && mergeRegister(state, out, topic, event, register);
   return { isStored, overtaken: isStored && isJudged && isUnknownTo(state, register, own) ? own : null };
 }
@@ -60,7 +70,10 @@ function adoptFollowers(winner: Register, loser: Register): boolean {
   return added.length > 0;
 }
 
-/** A member of 0.1.0 lists no sends at all, and can't be judged. */
+/**
+ * Whether the state's sender didn't know of this member's send. A member of 0.1.0 lists no sends at all, and can't be
+ * judged.
+ */
 export function isUnknownTo({ view }: TopicsState, { sends }: Register, own: OwnSend): boolean {
   return !coversSends(sends, own.sends) && (view.version >= since.corrections || Object.keys(sends).length > 0);
 }
@@ -71,6 +84,7 @@ function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | n
   return { ...(older.level === newer.level && older), ...newer, sends: joinSends(older.sends, newer.sends) };
 }
 
+/** See `Register.isOutdated`. */
 export function markOutdated(head: Pick<Register, 'isOutdated'>): void {
   head.isOutdated = true;
 }

@@ -1,8 +1,9 @@
 /**
- * Holding back is not forgetting (rule D36). An event that is silenced or inhibited is still the truth, so the topic
- * shows it. It is kept apart from the published states, which say what the handlers were last told. Every member keeps
- * a copy (see `silences/held-event-sharing.ts`). The later place wins, and a complete event from that place on ends it, so it needs no
- * tombstone.
+ * Stores the events that are *held back*, because they are silenced or inhibited (rule D36). Such an event is still the
+ * truth, so the topic shows it. It is kept apart from the published states, which say what the handlers have last got.
+ *
+ * There is at most one for each alert and source, and every member keeps a copy (see `silences/held-event-sharing.ts`).
+ * The later place wins, and a complete event from that place on ends it, so it needs no tombstone.
  */
 import { heldRowKey, isSameSource, type Held } from '../model/copy.ts';
 import { sourceOf } from '../model/event-key.ts';
@@ -33,10 +34,12 @@ export function heldOf({ held }: TopicsState, { topic, event }: Alert): readonly
   return held.get(topic)?.get(event) ?? none;
 }
 
+/** The held event of one source. */
 export function findHeld(state: TopicsState, of: Alert & Source): Held | undefined {
   return heldOf(state, of).find(({ publication }) => isSameSource(publication, of));
 }
 
+/** All held events of a topic. */
 export function heldIn({ held }: TopicsState, topic: string): readonly Held[] {
   return [...(held.get(topic)?.values() ?? [])].flat();
 }
@@ -47,20 +50,22 @@ export function allHeld(state: TopicsState): readonly Held[] {
 
 /** Replaces the source's held event on this member alone. */
 export function storeHeld({ state, out }: StepContext<TopicsState>, one: Held): void {
-  placeHeld(state, one);
+  setHeldInMemory(state, one);
   out.write('alert-held', heldRowKey(one.publication), toStoredHeld(one));
 }
 
 /** Like `storeHeld`, but only in memory. */
-export function placeHeld(state: TopicsState, one: Held): void {
+export function setHeldInMemory(state: TopicsState, one: Held): void {
   const { publication } = one;
   const { topic, event } = publication;
+
   // A task's own topic is listed only while the task runs.
   if (!topic.startsWith('main:')) ensureTopic(state, topic);
   const others = heldOf(state, publication).filter((other) => !isSameSource(other.publication, publication));
   state.held.set(topic, (state.held.get(topic) ?? new Map()).set(event, [...others, one]));
 }
 
+/** Removes the source's held event on this member alone. */
 export function dropHeld({ state, out }: StepContext<TopicsState>, { publication: of }: Held): void {
   const events = state.held.get(of.topic);
   const rest = heldOf(state, of).filter(({ publication }) => !isSameSource(publication, of));

@@ -1,7 +1,7 @@
 /**
- * The states of a topic's event IDs. Recovered alerts pile up, for example when containers come and go, and are rarely
- * looked at again. So most of them are *shelved*: memory keeps only an outline, and the rest is read from the store when
- * somebody asks for it.
+ * Holds the states of a topic's alerts, and keeps that cheap. Recovered alerts pile up, for example when containers
+ * come and go, and are rarely looked at again. So most of them are *shelved*: memory keeps only an outline, and the
+ * rest is read from the store when somebody asks for it.
  */
 import { present } from '../../base/assert.ts';
 import type { Millis } from '../../base/deadline.ts';
@@ -17,7 +17,9 @@ export type Outline = Pick<Register, 'level' | 'placeNs' | 'member' | 'updatedWa
 
 export const isWhole = (outline: Outline): outline is Register => 'message' in outline;
 
+/** One topic's states, by alert ID. It works like a map, but `get` may read from the store. */
 export class Registers {
+  /** A whole `Register`, or only the outline of a shelved one. An open alert is always whole. */
   readonly #entries = new Map<string, Outline>();
   readonly #shelf: Shelf;
   readonly #topic: string;
@@ -41,6 +43,7 @@ export class Registers {
     return this.#entries.keys();
   }
 
+  /** Never reads from the store. */
   outline(event: string): Outline | undefined {
     return this.#entries.get(event);
   }
@@ -53,6 +56,7 @@ export class Registers {
   get(event: string): Register | undefined {
     const known = this.#entries.get(event);
     if (known === undefined || isWhole(known)) return known;
+
     const register = { ...present(this.#read(event), 'a shelved state has a row'), confirmedMs: known.confirmedMs };
     this.#entries.set(event, register);
     this.#shelf.add(register, this, event, true);
@@ -81,9 +85,11 @@ export class Registers {
   shelve(event: string, register: Register): void {
     const { level, placeNs, updatedWallMs, completedMs, confirmedMs } = register;
     if (level !== 'OK' || this.#entries.get(event) !== register) return;
+
     this.#shelf.remove(register);
     // A row has neither of these.
     if (register.isOutdated === true || register.ownSend?.unchangedAfter !== undefined) return;
+
     const member = this.#shelf.sharedName(register.member);
     this.#entries.set(event, { level, placeNs, member, updatedWallMs, completedMs, confirmedMs });
   }
@@ -94,11 +100,13 @@ export class Registers {
   }
 }
 
+/** A recovered alert that is still whole in memory. */
 interface Recovered {
   readonly registers: Registers;
   readonly event: string;
   /** True if it was read from its row, and has not changed since. */
   readonly isRead: boolean;
+  /** When it was last needed. */
   readonly sinceMs: Millis;
 }
 
@@ -108,19 +116,22 @@ const writePatienceMs = 10_000;
 /** So that no step takes long. */
 const mostChecksPerStep = 50;
 
-/** Decides which recovered alerts of all topics are shelved: all but the `kept` that were needed last. */
+/** Decides which recovered alerts of all topics are shelved: all but the `limit` that were needed last. */
 export class Shelf {
   readonly readRow: ReadRow;
-  readonly #kept: number;
+  readonly #limit: number;
   /** The whole ones, oldest first. */
   readonly #recovered = new Map<Register, Recovered>();
+  /** One string for each member's ID. */
   readonly #names = new Map<string, string>();
+  /** The time of the last `tidy`. */
   #nowMs: Millis = 0;
+  /** Nothing is shelved before this time, because the oldest state had not reached the store yet. */
   #retryAtMs: Millis = 0;
 
-  constructor(readRow: ReadRow, kept: number) {
+  constructor(readRow: ReadRow, limit: number) {
     this.readRow = readRow;
-    this.#kept = kept;
+    this.#limit = limit;
   }
 
   add(register: Register, registers: Registers, event: string, isRead: boolean): void {
@@ -140,16 +151,19 @@ export class Shelf {
   /** Call this at the end of each step. */
   tidy(nowMs: Millis): void {
     this.#nowMs = nowMs;
-    if (this.#recovered.size <= this.#kept || nowMs < this.#retryAtMs) return;
+    if (this.#recovered.size <= this.#limit || nowMs < this.#retryAtMs) return;
+
     let checks = 0;
     for (const [register, { registers, event, isRead, sinceMs }] of this.#recovered) {
-      if (this.#recovered.size <= this.#kept) return;
+      if (this.#recovered.size <= this.#limit) return;
       if (!isRead && checks++ === mostChecksPerStep) return;
+
       if (isRead || registers.isStored(event, register)) registers.shelve(event, register);
       else if (nowMs - sinceMs < writePatienceMs) {
         this.#retryAtMs = nowMs + retryMs;
         return;
       }
+
       this.#recovered.delete(register);
     }
   }

@@ -1,3 +1,8 @@
+/**
+ * Converts events between their form in memory and the plain form in which they are stored and sent to other members.
+ * The plain form has 64-bit integers as text, and leaves out what earlier releases would reject. `messages.ts` declares
+ * it.
+ */
 import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { EventCopy, Held, Trail } from '../model/copy.ts';
@@ -24,6 +29,7 @@ export function fromWireValue(value: unknown): DataValue | undefined {
   if (typeof value !== 'object') return undefined;
   if ('i' in value && typeof value.i === 'string' && isInt64(value.i)) return BigInt(value.i);
   if ('f' in value && typeof value.f === 'string') return Number(value.f);
+
   return undefined;
 }
 
@@ -62,6 +68,7 @@ export function toWirePublication(publication: Publication): WirePublication {
     fields: mapValues(publication.fields, toWireValue),
   };
   if (publication.tested !== undefined) return Object.assign(wire, { tested: publication.tested });
+
   return publication.roster ? { ...wire, roster: publication.roster } : wire;
 }
 
@@ -98,6 +105,7 @@ export function fromWirePublication(wire: WirePublication, trail?: Trail): Publi
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
   if (wire.tested?.length) return Object.assign(publication, { tested: wire.tested });
+
   return wire.roster ? { ...publication, roster: wire.roster } : publication;
 }
 
@@ -108,6 +116,7 @@ function kindOf(wire: WirePublication, trail: Trail | undefined): EventKind {
   if (trail !== undefined && trail.via.length > 0) return 'forwarded';
   if (wire.isCleared === true) return 'cleared';
   if (wire.task === '' && !wire.roster) return 'summary';
+
   return wire.isSilent === true && wire.level !== 'OK' ? 'carried' : 'unplaced';
 }
 
@@ -125,6 +134,7 @@ export function toWireCopy(given: EventCopy): PublicationCopy {
     publication: toWirePublication(publication),
     ...(happenedWallMs !== null && { happenedWallMs }),
   };
+
   return only === undefined ? copy : { ...copy, only };
 }
 
@@ -133,6 +143,7 @@ export function fromWireCopy(wire: PublicationCopy): EventCopy {
   const trail =
     corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
   const copy = { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
+
   return typeof wire.happenedWallMs === 'number' ? { ...copy, happenedWallMs: wire.happenedWallMs } : copy;
 }
 

@@ -1,4 +1,7 @@
-/** The kinds of field that several messages between members have in common. */
+/**
+ * The kinds of field that several messages between members have in common. Each one both checks an incoming value and
+ * says how the field is encoded.
+ */
 import { matching, message, record, text, written } from '../../base/shape.ts';
 import type { Reported } from '../model/roster.ts';
 import { isLevel } from '../model/level.ts';

@@ -33,6 +33,7 @@ export function toWireRegister(topic: string, event: string, register: Register)
     sends: register.sends,
     origin: register.origin,
   };
+
   return register.followers.length === 0 ? wire : Object.assign(wire, { followers: register.followers });
 }
 
