@@ -49,6 +49,9 @@ export const evidenceVersion = 6;
 /** The version of a project's settings from which a warning about a task counts for the change of its template. */
 export const templateWarningsVersion = 7;
 
+/** The version of a project's settings from which `check` looks past every node that only passes points on. */
+export const passingNodesVersion = 7;
+
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */
 export function newerFile(format: keyof typeof formatVersions, content: unknown, key = 'version'): string | undefined {
   return newerFormat('the file', isObject(content) ? content[key] : undefined, formatVersions[format]);

@@ -33,6 +33,7 @@ import { queryTraps } from '../../pipeline/check/query-traps.ts';
 import { offsetOf, ScriptText } from '../../pipeline/check/script-text.ts';
 import { inputShapes } from '../../pipeline/check/shapes.ts';
 import { timingTraps } from '../../pipeline/check/timing-traps.ts';
+import { passingNodesVersion } from '../../base/format-version.ts';
 
 /** The findings, in the order of the text. `known` is the script as it compiles with these options. */
 export function findProblems(script: string, options: CheckOptions = {}, known?: Compiled): readonly Finding[] {
@@ -102,8 +103,21 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
     const position = definition.places.get(node.name);
     return (position && text.tokenAt(position)) ?? wordAt(text.script, firstWord(text.script));
   };
-  const inputOf = inputShapes(definition.nodes, options.names ?? noNames);
-  const checked: Checked = { definition, text, options, spanOf, inputOf };
+  const names = options.names ?? noNames;
+  const checked: Checked = { definition, text, options, spanOf, inputOf: inputShapes(definition.nodes, names) };
+  const findings = findTraps(checked);
+
+  const isPost = ({ kind }: PipelineNode): boolean => kind === 'http_post';
+  if (!definition.nodes.some(isPost)) return findings;
+
+  // Older projects have passed a check that knew no fields below `httpPost`, and must still pass.
+  const older = findTraps({ ...checked, inputOf: inputShapes(definition.nodes, names, isPost) });
+  const isOld = ({ rule, from }: Finding): boolean => older.some((one) => one.rule === rule && one.from === from);
+  return findings.map((finding) => (isOld(finding) ? finding : { ...finding, since: passingNodesVersion }));
+}
+
+function findTraps(checked: Checked): readonly Finding[] {
+  const { options } = checked;
   return [
     ...lambdaTraps(checked),
     ...alertTraps(checked),

@@ -69,8 +69,8 @@ export function warning(rule: string, { from, to }: Span, message: string, fix?:
   return { severity: 'warning', rule, from, to, message, ...(fix === undefined ? {} : { fix }) };
 }
 
-/** A new case of an old rule. */
-export const later = (finding: Finding): Finding => ({ ...finding, since: everyWayVersion });
+/** A new case of an old rule. One that came later still keeps its own version. */
+export const later = (finding: Finding): Finding => ({ ...finding, since: finding.since ?? everyWayVersion });
 
 /** An error that an older project has not had is only a note there. */
 export function laterError(finding: Finding, { version = everyWayVersion }: CheckOptions): Finding {

@@ -118,3 +118,13 @@ test.for([
 test('a rule that gets only the note keeps its level on steady data', () => {
   expect(levels(cut() + alert('"x" > 290'))).toBe('CRITICAL');
 });
+
+test.each(["|httpPost('http://receiver.test/')", '|barrier().idle(5m)'])(
+  'a harmless cut interval is a note below %s',
+  (node) => {
+    const query = "batch|query('SELECT sum(n) FROM d.r.m').period(5m).every(1m).groupBy(time(1m))";
+    const findings = findProblems(`${query}${node}|alert().crit(lambda: "sum" > 9).topic('t')`);
+
+    expect(findings.filter(({ rule }) => rule === 'cut-interval')).toMatchObject([{ severity: 'note' }]);
+  },
+);

@@ -57,3 +57,27 @@ test.each([
   expect(findings).toMatchObject([{ severity }, { severity }]);
   expect(laterWarningLines(findings)).toEqual(lines);
 });
+
+const post = "|httpPost('http://receiver.test/')";
+const means = "stream|from()|window().period(1m).every(1m)|mean('idle')";
+const oneRow = "batch|query('SELECT mean(idle) FROM d.r.cpu').period(1m).every(1m)";
+const lasting = `|stateCount(lambda: "mean" < 10)|alert().crit(lambda: "state_count" > 3).topic('t')`;
+const readsIdle = `|alert().crit(lambda: "idle" < 10).topic('t')`;
+
+test.each([
+  [`${means}${post}${readsIdle}`, ['note missing-field'], ['warning missing-field']],
+  [`${means}${readsIdle}${post}`, ['warning missing-field'], ['warning missing-field']],
+  [`${means}${post}.codeField('idle')${readsIdle}`, [], []],
+  [`${oneRow}${post}${lasting}`, ['note one-row'], ['warning one-row']],
+  [`${oneRow}|barrier().idle(5m)${lasting}`, ['note one-row'], ['warning one-row']],
+  [`${oneRow}|sample(2)${lasting}`, ['note one-row'], ['warning one-row']],
+  [`${oneRow}|log()${lasting}`, ['warning one-row'], ['warning one-row']],
+])('looks past the nodes that pass points on, and warns from version 7 on: %s', (script, before, since) => {
+  const found = (version: number) =>
+    checkFiles(filesBelow(projectFolder({ 'a.tick': script, 'kapacitor-lab.yaml': `version: ${version}` })).found, {})
+      .flatMap(({ findings }) => findings)
+      .filter(({ rule }) => rule === 'missing-field' || rule === 'one-row')
+      .map(({ severity, rule }) => `${severity} ${rule}`);
+
+  expect([found(6), found(7)]).toEqual([before, since]);
+});
