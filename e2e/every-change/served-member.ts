@@ -135,7 +135,7 @@ export class ServedMember {
         clock: { wallNs: member.clock.wallNs, monotonicMs: () => clock.nowMs(), zone: utc },
         random: seededRandom(1),
         alerts,
-        live: member.tasks.liveOf(id, (work) => tasks.act(id, work)),
+        live: member.tasks.liveOf(id, (work) => tasks.runInTask(id, work)),
         sharesHandler: sharesTasks ? () => true : undefined,
         http: { endpoint: () => undefined },
         log: () => undefined,

@@ -180,7 +180,7 @@ export class Cell {
       warnings: () => this.#warnings(member),
       tasks: () => [rule, neighbour].map((id) => definedTask(tasks, id, 'alerts')),
       obstacles: () => this.#obstacle,
-      lacks: () => [],
+      notReadyReasons: () => [],
       load: () => ({ cpu: 0, 'memory-bytes': 0 }),
     });
   }

@@ -207,7 +207,7 @@ export class SimulatedCluster {
       member.status.start({
         warnings: () => [...member.warnings(), ...this.planted.warnings],
         tasks: () => [definedTask(tasks, task, topic), ...this.rules.defined(tasks, target.name)],
-        lacks: () => (this.planted.unready === target.name ? ['it is warming up'] : []),
+        notReadyReasons: () => (this.planted.unready === target.name ? ['it is warming up'] : []),
         load: () => ({ cpu: 0, 'memory-bytes': 0 }),
       });
     });

@@ -17,7 +17,7 @@ async function watched(scripts: Record<string, string>, count = 1, settings = {}
     member.status.start({
       warnings: () => member.warnings(),
       tasks: () => Object.keys(scripts).map((id) => definedTask(tasks, id, 'alerts')),
-      lacks: () => [],
+      notReadyReasons: () => [],
       load: () => ({ cpu: 0, 'memory-bytes': 0 }),
     });
   };

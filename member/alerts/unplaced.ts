@@ -10,13 +10,14 @@ type Placed = Pick<Publication, 'level' | 'placeNs'>;
 
 /**
  * While some member knows no places, owners order events by their time, and drop only those of `stateChangesOnly`.
- * `told` is the last published state of the alert, if this event is a recovery.
+ * `lastNotified` is the last published state of the alert, if this event is a recovery.
  */
-export function withoutPlace(publication: Publication, told: EventState | undefined): Publication {
+export function withoutPlace(publication: Publication, lastNotified: EventState | undefined): Publication {
   const { kind, timeNs } = publication;
   if (!isNodeKind(kind)) return { ...publication, placeNs: timeNs };
   // Another member has ended the alert before, for example while this one was down.
-  const stateChangesOnly = publication.stateChangesOnly || (told?.level === 'OK' && told.timeNs < timeNs);
+  const stateChangesOnly =
+    publication.stateChangesOnly || (lastNotified?.level === 'OK' && lastNotified.timeNs < timeNs);
   return { ...publication, placeNs: timeNs, kind: 'unplaced', afterNs: 0n, stateChangesOnly };
 }
 

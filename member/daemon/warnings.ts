@@ -119,9 +119,14 @@ export function publicWarnings(warnings: readonly string[], { http }: Pick<Membe
 }
 
 /** The same for `/ready`, whose reasons can name tasks. */
-export function publicLacks(lacks: readonly string[], { http }: Pick<MemberConfig, 'http'>): readonly string[] {
-  if (lacks.length === 0 || isOpen(http)) return lacks;
-  return [lacks.includes(lacksUsers) ? lacksUsers : 'this member is still joining, catching up or warming up'];
+export function publicNotReadyReasons(
+  notReadyReasons: readonly string[],
+  { http }: Pick<MemberConfig, 'http'>,
+): readonly string[] {
+  if (notReadyReasons.length === 0 || isOpen(http)) return notReadyReasons;
+  return [
+    notReadyReasons.includes(lacksUsers) ? lacksUsers : 'this member is still joining, catching up or warming up',
+  ];
 }
 
 /** Anybody may read this, because nobody can log in to ask. */

@@ -74,7 +74,7 @@ test.each([
   );
   onTestFinished(() => measureWorkWith(() => 0));
 
-  runner.act(id, () => spend(work));
+  runner.runInTask(id, () => spend(work));
 
   expect(runner.isExecuting(id)).toBe(survives);
 });

@@ -59,7 +59,7 @@ test('a member with a new volume joins before DNS knows it', async () => {
   bench.cluster.crash(2);
   bench.cluster.installSeeker(2, []);
   await bench.wait(3_000);
-  expect(bench.cluster.member(2).lacks()).toEqual([]);
+  expect(bench.cluster.member(2).notReadyReasons()).toEqual([]);
   await bench.wait(15_000);
   expect(sizes(bench)).toEqual([3, 3, 3]);
 });
@@ -150,8 +150,8 @@ test('a removed member is not ready and sends nothing, until its old cluster is 
   );
   await bench.feed(200, { a: 1, b: 9 });
   expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'b=CRITICAL']);
-  expect(cluster.member(2).lacks()).toEqual(['this member was removed from its cluster']);
+  expect(cluster.member(2).notReadyReasons()).toEqual(['this member was removed from its cluster']);
   for (const index of [0, 1]) cluster.crash(index);
   await bench.wait(20_000);
-  expect([bench.told().slice(3), cluster.member(2).lacks()]).toEqual([['b=CRITICAL'], []]);
+  expect([bench.told().slice(3), cluster.member(2).notReadyReasons()]).toEqual([['b=CRITICAL'], []]);
 });

@@ -25,7 +25,7 @@ test.each([[[0]], [[0, 1, 2]]])(
     await bench.feed(10, { a: 20 });
 
     const { tasks } = bench.cluster.member(0);
-    expect(tasks.lacks()).toEqual([]);
+    expect(tasks.notReadyReasons()).toEqual([]);
     expect(tasks.warmUpWarnings().map(namedSummary).join()).toMatch(/^1 task is warming up: t \(until .* UTC\)$/);
 
     await bench.feed(25, { a: 20 });

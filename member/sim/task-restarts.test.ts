@@ -310,7 +310,7 @@ test('refused points end no alert, and leave the member ready', async () => {
   const { tasks } = bench.cluster.member(0);
   for (let second = 0; second <= 60; second += 10) await bench.write(second, { a: 9 });
   tasks.dataRefused(source.db, source.rp);
-  expect([tasks.warmUpWarnings().length, tasks.lacks()]).toEqual([1, []]);
+  expect([tasks.warmUpWarnings().length, tasks.notReadyReasons()]).toEqual([1, []]);
   for (let second = 110; second <= 200; second += 10) await bench.write(second, { a: 9 });
   expect(bench.toldAt()).toEqual(['a=CRITICAL@50']);
 });

@@ -48,10 +48,10 @@ test('a restarted member is warm at once, and ready after its second copy', asyn
   expect(tasks.warmAtMs('t')).toBeNull();
 
   await bench.feed(25, { a: 1 });
-  expect(tasks.lacks()).toEqual([expect.stringContaining('is copying')]);
+  expect(tasks.notReadyReasons()).toEqual([expect.stringContaining('is copying')]);
 
   await bench.feed(3, { a: 1 });
-  expect(tasks.lacks()).toEqual([]);
+  expect(tasks.notReadyReasons()).toEqual([]);
 });
 
 test('a task that is rolled out member by member keeps no member unready until its second copy', async () => {
@@ -61,5 +61,5 @@ test('a task that is rolled out member by member keeps no member unready until i
 
   bench.cluster.define('t', windowed, [0]);
   await bench.feed(2, { a: 1 });
-  expect(bench.cluster.member(0).tasks.lacks()).toEqual([]);
+  expect(bench.cluster.member(0).tasks.notReadyReasons()).toEqual([]);
 });

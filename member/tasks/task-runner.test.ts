@@ -130,11 +130,11 @@ test('only the task whose node throws is stopped, whatever the node was doing', 
     write: { run: { write: broken }, work: (id) => runner.deliver(id, body) },
     wake: { run: { wake: broken, nextDeadline: () => 1 }, work: () => runner.wake(1) },
     finish: { run: { finish: broken }, work: (id) => runner.finish(id) },
-    answer: { run: {}, work: (id) => runner.act(id, broken) },
+    answer: { run: {}, work: (id) => runner.runInTask(id, broken) },
     stats: { run: { stats: broken }, work: (id) => [runner.stats(id), runner.deliver(id, body)] },
     snapshot: { run: { prepareSnapshot: broken }, work: (id) => [runner.prepareSnapshot(id, broken), runner.wake(1)] },
     close: { run: { close: broken }, work: (id) => runner.stop(id) },
-    'answer after its end': { run: {}, work: (id) => [runner.stop(id), runner.act(id, broken)] },
+    'answer after its end': { run: {}, work: (id) => [runner.stop(id), runner.runInTask(id, broken)] },
   };
   for (const [id, { run, work }] of Object.entries(works)) {
     const { definition } = puppet(run);

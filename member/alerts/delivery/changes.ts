@@ -5,12 +5,12 @@
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { Level } from '../model/publication.ts';
-import type { Delivery, HandlerQueue, Line } from './delivery.ts';
+import type { Delivery, HandlerQueue, AlertQueue } from './delivery.ts';
 import type { DeliveryState } from './state.ts';
 
 /** Call this after any change to the alert's deliveries. */
-export function markLine({ changedLines }: DeliveryState, line: Line): void {
-  changedLines.add(line);
+export function markAlertQueue({ changedAlertQueues }: DeliveryState, alertQueue: AlertQueue): void {
+  changedAlertQueues.add(alertQueue);
 }
 
 /** Call this when the handler may be able to start an attempt. */
@@ -18,9 +18,9 @@ export function markQueue({ changedQueues }: DeliveryState, queue: HandlerQueue)
   changedQueues.add(queue);
 }
 
-/** Also yields the lines that change meanwhile. */
-export function* takeChangedLines({ changedLines }: DeliveryState): Iterable<Line> {
-  for (const line of changedLines) if (changedLines.delete(line)) yield line;
+/** Also yields the alert queues that change meanwhile. */
+export function* takeChangedAlertQueues({ changedAlertQueues }: DeliveryState): Iterable<AlertQueue> {
+  for (const alertQueue of changedAlertQueues) if (changedAlertQueues.delete(alertQueue)) yield alertQueue;
 }
 
 export function* takeChangedQueues({ changedQueues }: DeliveryState): Iterable<HandlerQueue> {
@@ -32,14 +32,14 @@ export function activate(state: DeliveryState, delivery: Delivery): void {
   delivery.status = 'queued';
   delivery.turnSinceMs = state.nowMs;
   delivery.failure = null;
-  markLine(state, delivery.line);
+  markAlertQueue(state, delivery.alertQueue);
 }
 
 /** It is another owner's turn. */
 export function standBy(state: DeliveryState, delivery: Delivery): void {
   delivery.status = 'standby';
   delivery.isCollected = false;
-  markLine(state, delivery.line);
+  markAlertQueue(state, delivery.alertQueue);
 }
 
 /** No attempt starts before this time. */

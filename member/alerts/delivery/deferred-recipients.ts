@@ -5,7 +5,7 @@
  */
 import type { Delivery } from './delivery.ts';
 
-/** Whether an event has joined the line since the last attempt for its partly delivered first event. */
+/** Whether an event has joined the alert queue since the last attempt for its partly delivered first event. */
 export function hasNewFollower(first: Delivery): boolean {
   return followersOf(first).some(({ wasOffered }) => !wasOffered);
 }
@@ -20,7 +20,7 @@ export function offerFollowers(first: Delivery): readonly Delivery[] {
 /**
  * The later events behind a partly delivered one. They end before the first event whose turn this member doesn't have.
  */
-function followersOf({ failure, line: { deliveries } }: Delivery): readonly Delivery[] {
+function followersOf({ failure, alertQueue: { deliveries } }: Delivery): readonly Delivery[] {
   if (failure?.isPartial !== true) return [];
   const end = deliveries.findIndex(({ status }) => status === 'standby');
   return deliveries.slice(1, end === -1 ? undefined : end);

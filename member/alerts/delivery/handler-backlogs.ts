@@ -61,11 +61,11 @@ function waitingIn(queue: HandlerQueue): number {
 }
 
 function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
-  const { spec, lines, lastFailure, givenUp } = queue;
+  const { spec, alertQueues, lastFailure, givenUp } = queue;
   let oldest: HandlerBacklog['oldest'] = null;
   let waitingError: string | null = null;
 
-  for (const { deliveries } of isAggregate(queue) ? [] : lines.values()) {
+  for (const { deliveries } of isAggregate(queue) ? [] : alertQueues.values()) {
     const [first] = deliveries;
     if (first === undefined) continue;
 

@@ -123,8 +123,8 @@ function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void 
 
 /** Another owner gets each handler's progress. Any other member gets only the alert's new level. */
 function progressOf(state: DeliveryState, pending: Pending, peer: Peer): EventProgress {
-  const { key, publication, source, deliveries, union, updatedWallMs } = pending;
-  if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
+  const { key, publication, source, deliveries, knownOwners, updatedWallMs } = pending;
+  if (knownOwners.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
 
   const register = registerOf(publication, {
     member: state.options.self,
@@ -134,7 +134,7 @@ function progressOf(state: DeliveryState, pending: Pending, peer: Peer): EventPr
     completedMs: updatedWallMs,
     source,
     confirmedMs: null,
-    origin: originOf(state, publication, pending.trail),
+    origin: originOf(state, publication, pending.provenance),
     followers: noFollowers,
     sends: noSends,
     ownSend: null,

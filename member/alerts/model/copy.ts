@@ -8,7 +8,7 @@ import { joinKey } from './event-key.ts';
 import type { Level, Publication } from './publication.ts';
 
 /** How a published event reached its topic. */
-export interface Trail {
+export interface Provenance {
   /** Tells otherwise identical events apart, and is part of the event's key (rule D15). Usually `0`. See `twinKey`. */
   readonly ordinal: string;
   /** The topics that it has passed through, the first one first. Empty if it comes straight from a task. */
@@ -29,12 +29,12 @@ export interface Trail {
  * ID's previous level in the forwarding topic.
  */
 export interface Origin {
-  readonly trail: Trail;
+  readonly provenance: Provenance;
   readonly previousLevel: Level;
 }
 
 /** The origin of an event that comes directly from a task. */
-export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
+export const ofTask: Origin = { provenance: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
 
 /** An event that has not been published in its topic. */
 export interface Unsent {
@@ -58,7 +58,7 @@ export interface Held extends Unsent {
 export interface EventCopy {
   /** Identifies the event on all members. See `eventKey`. */
   readonly key: string;
-  readonly trail: Trail;
+  readonly provenance: Provenance;
   readonly publication: Publication;
   /** The topic's owners, as the publisher knew them. An owner's position in this list is its rank. */
   readonly owners: readonly MemberId[];

@@ -3,7 +3,7 @@
  * after another one has sent a newer one. It finds that out because its send is missing from the newer event's `Sends`,
  * and then corrects the receiver (rule D31, `ownership/corrections.ts`).
  */
-import type { Trail } from './copy.ts';
+import type { Provenance } from './copy.ts';
 import type { Publication } from './publication.ts';
 
 /**
@@ -16,7 +16,7 @@ export type Sends = { readonly [memberAndHandler: string]: string };
 export type OwnSend = Pick<Publication, 'level' | 'name' | 'group' | 'tags' | 'task' | 'recoverable'> & {
   readonly sends: Sends;
   /** The last change that was dropped as a repeat of this send while another owner was silent. Only in memory. */
-  readonly unchangedAfter?: { readonly publication: Publication; readonly trail: Trail };
+  readonly unchangedAfter?: { readonly publication: Publication; readonly provenance: Provenance };
 };
 
 export const noSends: Sends = {};

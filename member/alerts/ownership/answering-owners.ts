@@ -10,7 +10,7 @@ import { toWireRegister } from '../wire/registers.ts';
 import { backlogAgeMs, backlogOf } from './backlog.ts';
 import { leavesToOthers } from './graceful-stop.ts';
 import { laneOf, toHandlerProgress } from './pending.ts';
-import { noClaim } from './progress.ts';
+import { noPriority } from './progress.ts';
 import type { OwnershipState, Pending } from './state.ts';
 import { releaseIfStuck } from './turns.ts';
 
@@ -72,20 +72,20 @@ function stateOf(state: OwnershipState, key: string): AskedState {
   const isLeaving = leavesToOthers(state, pending);
   const handlers = pending.deliveries
     .map(toHandlerProgress)
-    .map((one) => (isLeaving ? { ...one, claim: noClaim } : one));
+    .map((one) => (isLeaving ? { ...one, claim: noPriority } : one));
 
   return {
     key,
     state: handlers.some((one) => one.state === 'trying') ? 'handling' : 'waiting',
-    rank: isLeaving ? noClaim : claimOf(pending),
+    rank: isLeaving ? noPriority : priorityOf(pending),
     handlers,
   };
 }
 
 /** This member's priority for the event as a whole: its best one among the handlers that still lack the event. */
-export function claimOf({ deliveries, rank }: Pending): number {
-  const claims = deliveries.filter(({ status }) => status !== 'finished').map(({ claim }) => claim);
-  return claims.length === 0 ? rank : Math.min(...claims);
+export function priorityOf({ deliveries, rank }: Pending): number {
+  const priorities = deliveries.filter(({ status }) => status !== 'finished').map(({ priority }) => priority);
+  return priorities.length === 0 ? rank : Math.min(...priorities);
 }
 
 /**

@@ -20,8 +20,8 @@ export function backlogAgeMs(state: OwnershipState, owner: MemberId): Millis {
   let oldestWallMs = state.wallMs;
   for (const { publishedWallMs } of unacknowledgedBy(state, owner))
     oldestWallMs = Math.min(oldestWallMs, publishedWallMs);
-  for (const { union, receivedWallMs } of state.pending.values())
-    if (union.has(owner)) oldestWallMs = Math.min(oldestWallMs, receivedWallMs);
+  for (const { knownOwners, receivedWallMs } of state.pending.values())
+    if (knownOwners.has(owner)) oldestWallMs = Math.min(oldestWallMs, receivedWallMs);
 
   return ageMs(state, oldestWallMs);
 }
@@ -34,7 +34,7 @@ export function backlogOf(state: OwnershipState, owner: MemberId, events: readon
     if (byId.has(id)) continue;
 
     const lane = state.lanes.get(topic)?.get(event) ?? [];
-    const owned = lane.filter(({ union }) => union.has(owner));
+    const owned = lane.filter(({ knownOwners }) => knownOwners.has(owner));
     byId.set(id, owned);
   }
 

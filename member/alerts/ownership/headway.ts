@@ -47,12 +47,12 @@ export function noteHeadway(state: OwnershipState, by: MemberId, topic: string, 
 /** The owner that is still on its way to this event, and until when that can be assumed. */
 export function workingTowards(
   { headways, nowMs, view, options }: OwnershipState,
-  { publication, receivedMs, union, hasHadTurn, deliveries }: Pending,
+  { publication, receivedMs, knownOwners, hasHadTurn, deliveries }: Pending,
 ): { readonly by: MemberId; readonly untilMs: Millis } | undefined {
   const headway = headways.get(publication.topic);
   // Members get events in slightly different orders, and completions travel in batches.
   const slackMs = view.delayPerMemberMs / 2;
-  if (headway === undefined || !union.has(headway.by)) return undefined;
+  if (headway === undefined || !knownOwners.has(headway.by)) return undefined;
 
   const { by, atMs, reachedMs } = headway;
   if (nowMs >= atMs + slackMs || reachedMs >= receivedMs + slackMs) return undefined;

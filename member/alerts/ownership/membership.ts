@@ -11,10 +11,10 @@ import type { OwnershipState } from './state.ts';
 /** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
 export function shareWithNewOwners({ state, out }: StepContext<OwnershipState>): void {
   for (const pending of state.pending.values()) {
-    const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
+    const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.knownOwners.has(id));
     if (added.length === 0) continue;
 
-    for (const id of added) pending.union.add(id);
+    for (const id of added) pending.knownOwners.add(id);
     state.changedPending.add(pending);
     sharePending(state, out, pending, added);
   }

@@ -76,7 +76,7 @@ export function reportMissedChanges(context: StepContext<OwnershipState>): void 
 }
 
 function lateQueues({ deliveries }: Pending): readonly HandlerQueue[] {
-  return deliveries.filter(({ outcome }) => outcome === 'late').map(({ line }) => line.queue);
+  return deliveries.filter(({ outcome }) => outcome === 'late').map(({ alertQueue }) => alertQueue.queue);
 }
 
 /** The event that has made another one late for a quick handler may still wait for a slow one. */

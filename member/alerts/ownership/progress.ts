@@ -20,7 +20,7 @@ export function takeProgress(state: DeliveryState, delivery: Delivery, known: Ha
   delivery.sends = joinSends(delivery.sends, sendsOfEvent(delivery, known.sends));
 
   if (known.state === 'waiting' || known.state === 'trying') {
-    if (known.claim < noClaim) delivery.highestClaim = Math.max(delivery.highestClaim, known.claim);
+    if (known.claim < noPriority) delivery.worstPriority = Math.max(delivery.worstPriority, known.claim);
     if (known.refusedBy.length > 0) delivery.refusedBy = [...new Set([...delivery.refusedBy, ...known.refusedBy])];
     return false;
   }
@@ -34,13 +34,13 @@ export function takeProgress(state: DeliveryState, delivery: Delivery, known: Ha
 }
 
 /** The priority of an owner that does not want the turn. Any other one beats it. */
-export const noClaim = 2 ** 32 - 1;
+export const noPriority = 2 ** 32 - 1;
 
 /** Applies `takeProgress` to each of the event's deliveries. */
 export function mergeProgress(state: OwnershipState, pending: Pending, handlers: readonly HandlerProgress[]): void {
   let hasEnded = false;
   for (const delivery of pending.deliveries) {
-    const known = handlers.find(({ handler }) => handler === delivery.line.queue.spec.id);
+    const known = handlers.find(({ handler }) => handler === delivery.alertQueue.queue.spec.id);
     if (known !== undefined && takeProgress(state, delivery, known)) hasEnded = true;
   }
 
@@ -55,13 +55,13 @@ export function receiveProgress({ state, out }: StepContext<OwnershipState>, pro
 }
 
 /** Queues the event's progress for its other owners. */
-export function tellOwners(state: PeersState, { union, key }: Pending): void {
-  for (const peer of state.peers.values()) if (union.has(peer.id)) tell(state, peer, key, true);
+export function tellOwners(state: PeersState, { knownOwners, key }: Pending): void {
+  for (const peer of state.peers.values()) if (knownOwners.has(peer.id)) tell(state, peer, key, true);
 }
 
 /** Tells the members that don't own the topic about an event that is taking long, so that they show its level too. */
 export function announce(state: PeersState, pending: Pending): void {
   if (pending.isAnnounced) return;
   pending.isAnnounced = true;
-  for (const peer of state.peers.values()) if (!pending.union.has(peer.id)) tell(state, peer, pending.key, false);
+  for (const peer of state.peers.values()) if (!pending.knownOwners.has(peer.id)) tell(state, peer, pending.key, false);
 }

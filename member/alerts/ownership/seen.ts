@@ -7,7 +7,7 @@
  */
 import { originOf } from '../delivery/origin.ts';
 import type { DeliveryState } from '../delivery/state.ts';
-import { isSameSource, ofTask, type Held, type Trail } from '../model/copy.ts';
+import { isSameSource, ofTask, type Held, type Provenance } from '../model/copy.ts';
 import { joinKey, sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { EventOrigin, PlacedState, Register } from '../model/register.ts';
@@ -55,12 +55,12 @@ function newestOf(
 
   return newest !== undefined && isBefore(pending, newest)
     ? newest
-    : stateOfPublication(state, pending.publication, pending.trail);
+    : stateOfPublication(state, pending.publication, pending.provenance);
 }
 
-export function stateOfPublication(state: DeliveryState, publication: Publication, trail: Trail): SeenState {
+export function stateOfPublication(state: DeliveryState, publication: Publication, provenance: Provenance): SeenState {
   const { level, timeNs, placeNs, durationNs, message, details } = publication;
-  return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(state, publication, trail) };
+  return { level, timeNs, placeNs, durationNs, message, details, origin: originOf(state, publication, provenance) };
 }
 
 /** The state that people are shown. It includes a level that is held back. */
@@ -95,7 +95,7 @@ export function heldStates(state: OwnershipState, topic: Topic, event: string): 
 
   return all
     .filter((one) => !isOvertaken(one))
-    .map(({ publication, origin }) => stateOfPublication(state, publication, (origin ?? ofTask).trail))
+    .map(({ publication, origin }) => stateOfPublication(state, publication, (origin ?? ofTask).provenance))
     .sort((a, b) => Number(a.timeNs - b.timeNs));
 }
 
@@ -195,6 +195,6 @@ export function isUnderWay(
   topic: string,
   event: string,
 ): boolean {
-  const isQueued = handlers.get(topic)?.some(({ lines }) => lines.has(event)) === true;
+  const isQueued = handlers.get(topic)?.some(({ alertQueues }) => alertQueues.has(event)) === true;
   return isQueued || [lanes, announced, held].some((events) => events.get(topic)?.has(event) === true);
 }

@@ -27,7 +27,7 @@ export function finishShared(
   const pending = pendingOf(delivery);
   endDelivery(context, delivery, outcome, matchError);
 
-  const isAccepted = delivery.outcome === 'accepted' && delivery.line.queue.prepared.effect.kind === 'send';
+  const isAccepted = delivery.outcome === 'accepted' && delivery.alertQueue.queue.prepared.effect.kind === 'send';
   const before = isAccepted ? delivery.sendsBefore : null;
   delivery.sends = joinSends(before ?? sendsBefore(state, delivery), delivery.sends);
   if (isAccepted || delivery.failure?.kind === 'timeout') mayHaveArrived(state, delivery);
@@ -64,9 +64,9 @@ export function sendsBefore(state: OwnershipState, delivery: Delivery): Sends {
   return delivery.outcome === 'late' ? joinSends(earlier, sendsOf(laterThan(state, pending).find(isPlaced))) : earlier;
 }
 
-/** The event's delivery to the same handler, if it has taken its place in the order of the line. */
-export function placedIn({ deliveries }: Pending, { line: { queue } }: Delivery): Delivery | undefined {
+/** The event's delivery to the same handler, if it has taken its place in the order of the alert queue. */
+export function placedIn({ deliveries }: Pending, { alertQueue: { queue } }: Delivery): Delivery | undefined {
   return deliveries.find(
-    ({ line, outcome, isCollected }) => line.queue === queue && (isCollected || holdsPlace(outcome)),
+    ({ alertQueue, outcome, isCollected }) => alertQueue.queue === queue && (isCollected || holdsPlace(outcome)),
   );
 }

@@ -30,7 +30,7 @@ export function restoreOutbox(state: OutboxState, sequence: number, value: unkno
   holdEntry(state, entry);
   if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
   state.nextSequence = Math.max(state.nextSequence, sequence + 1);
-  if (copy.via.length > 0 || entry.trail.corrects !== undefined) return;
+  if (copy.via.length > 0 || entry.provenance.corrects !== undefined) return;
 
   // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
   // that the next identical publication counts as a new event.

@@ -58,7 +58,7 @@ export function reconcileSentAlone(context: StepContext<SyncState>): void {
   if (!state.view.isInitialized) return;
 
   const isQueued = ({ topic, event }: SentAlone): boolean =>
-    (state.handlers.get(topic) ?? []).some(({ lines }) => lines.has(event));
+    (state.handlers.get(topic) ?? []).some(({ alertQueues }) => alertQueues.has(event));
   for (const one of state.syncedWallMs === null ? [] : state.sentAlone.splice(0)) {
     if (isQueued(one) || isHeadChanging(state, one)) {
       state.sentAlone.push(one);
@@ -98,8 +98,8 @@ function reconcile(context: StepContext<SyncState>, { topic, event, register }: 
   if (origin.via !== null && silenceOf(state, change, state.wallMs) === undefined) return;
 
   const via = origin.via === null ? [] : [origin.via];
-  const trail = { ordinal: ['0', ...via].join('<'), via, cause: 'membership-change' } as const;
-  publishShared(context, allKnowPlaces(state.view) ? change : withoutPlace(change, undefined), trail);
+  const provenance = { ordinal: ['0', ...via].join('<'), via, cause: 'membership-change' } as const;
+  publishShared(context, allKnowPlaces(state.view) ? change : withoutPlace(change, undefined), provenance);
 }
 
 function rowKey({ topic, event, register }: SentAlone): string {

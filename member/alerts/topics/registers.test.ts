@@ -118,7 +118,7 @@ test('what only memory knows of a state outlasts further sends and the shelf, an
   member.publish('abcde', 'OK');
   const { events } = member.state.topics.get('cpu');
   const own = { level: 'OK', name: 'cpu', group: '', tags: {}, task: 't', recoverable: true, sends: {} };
-  const unchangedAfter = { publication: publication({ topic: 'cpu', event: 'b', level: 'OK' }), trail: {} };
+  const unchangedAfter = { publication: publication({ topic: 'cpu', event: 'b', level: 'OK' }), provenance: {} };
   events.get('a').isOutdated = true;
   events.get('b').ownSend = { ...own, unchangedAfter };
   addOwnSend({ state: member.state, out: new Outgoing() }, unchangedAfter.publication, events.get('b'), own, true);

@@ -5,7 +5,7 @@
  */
 import { setOwn } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { EventCopy, Held, Trail } from '../model/copy.ts';
+import type { EventCopy, Held, Provenance } from '../model/copy.ts';
 import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../model/publication.ts';
 import { fitForCluster } from '../model/size.ts';
 import type { StoredHeld } from './message-reader.ts';
@@ -77,7 +77,7 @@ export function toWirePlace({ timeNs, placeNs }: Pick<Publication, 'timeNs' | 'p
 }
 
 /** Converts a validated message back to a publication. */
-export function fromWirePublication(wire: WirePublication, trail?: Trail): Publication {
+export function fromWirePublication(wire: WirePublication, provenance?: Provenance): Publication {
   const publication: Publication = {
     topic: wire.topic,
     event: wire.event,
@@ -97,7 +97,7 @@ export function fromWirePublication(wire: WirePublication, trail?: Trail): Publi
     isCleared: wire.isCleared ?? false,
     timeNs: BigInt(wire.timeNs),
     placeNs: BigInt(wire.placeNs ?? wire.timeNs),
-    kind: wire.kind ?? kindOf(wire, trail),
+    kind: wire.kind ?? kindOf(wire, provenance),
     afterNs: BigInt(wire.afterNs ?? 0),
     durationNs: BigInt(wire.durationNs),
     stateChangesIntervalNs: BigInt(wire.stateChangesIntervalNs),
@@ -110,10 +110,10 @@ export function fromWirePublication(wire: WirePublication, trail?: Trail): Publi
 }
 
 /** Earlier versions reject a call with a kind that they don't know, so the others are told by the event's fields. */
-function kindOf(wire: WirePublication, trail: Trail | undefined): EventKind {
-  if (trail?.corrects !== undefined) return trail.only === undefined ? 'correction' : 'resent';
+function kindOf(wire: WirePublication, provenance: Provenance | undefined): EventKind {
+  if (provenance?.corrects !== undefined) return provenance.only === undefined ? 'correction' : 'resent';
   if (wire.stateChangesOnly) return 'unplaced';
-  if (trail !== undefined && trail.via.length > 0) return 'forwarded';
+  if (provenance !== undefined && provenance.via.length > 0) return 'forwarded';
   if (wire.isCleared === true) return 'cleared';
   if (wire.task === '' && !wire.roster) return 'summary';
 
@@ -121,8 +121,8 @@ function kindOf(wire: WirePublication, trail: Trail | undefined): EventKind {
 }
 
 export function toWireCopy(given: EventCopy): PublicationCopy {
-  const { key, trail, owners, ownersVersion, publication, happenedWallMs = null } = given;
-  const { ordinal, via, cause, corrects = null, only } = trail;
+  const { key, provenance, owners, ownersVersion, publication, happenedWallMs = null } = given;
+  const { ordinal, via, cause, corrects = null, only } = provenance;
   const copy = {
     key,
     ordinal,
@@ -140,22 +140,33 @@ export function toWireCopy(given: EventCopy): PublicationCopy {
 
 export function fromWireCopy(wire: PublicationCopy): EventCopy {
   const { key, ordinal, via, cause, corrects = null, only = null, owners, ownersVersion, publication } = wire;
-  const trail =
+  const provenance =
     corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects, ...(only !== null && { only }) };
-  const copy = { key, trail, owners, ownersVersion, publication: fromWirePublication(publication, trail) };
+  const copy = { key, provenance, owners, ownersVersion, publication: fromWirePublication(publication, provenance) };
 
   return typeof wire.happenedWallMs === 'number' ? { ...copy, happenedWallMs: wire.happenedWallMs } : copy;
 }
 
 export function toWireHeld({ publication, origin, isSilenced, heldWallMs }: Held): WireHeld {
-  const { trail = { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel = 'OK' } = origin ?? {};
-  const copy = toWireCopy({ key: '', trail, publication: fitForCluster(publication), owners: [], ownersVersion: 0 });
+  const { provenance = { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel = 'OK' } = origin ?? {};
+  const copy = toWireCopy({
+    key: '',
+    provenance,
+    publication: fitForCluster(publication),
+    owners: [],
+    ownersVersion: 0,
+  });
   return { copy, previousLevel, isSilenced, heldWallMs };
 }
 
 export function fromWireHeld({ copy, previousLevel, isSilenced, heldWallMs }: WireHeld): Held {
-  const { publication, trail } = fromWireCopy(copy);
-  return { publication, origin: trail.via.length === 0 ? null : { trail, previousLevel }, isSilenced, heldWallMs };
+  const { publication, provenance } = fromWireCopy(copy);
+  return {
+    publication,
+    origin: provenance.via.length === 0 ? null : { provenance, previousLevel },
+    isSilenced,
+    heldWallMs,
+  };
 }
 
 function toWireSeries(series: DataSeries): WireSeries {

@@ -34,7 +34,7 @@ export type PublicationCopy = {
   /** The topics that the event has already passed through, from first to last. */
   readonly via: readonly string[];
   readonly cause: HandlingCause;
-  /** See `Trail`. */
+  /** See `Provenance`. */
   readonly corrects?: Level | null;
   readonly only?: string | null;
   /** See `EventCopy`. */
@@ -83,6 +83,7 @@ export type EventProgress = {
 export type HandlerProgress = {
   readonly handler: string;
   readonly state: 'waiting' | 'trying' | Outcome;
+  /** The sender's `Delivery.priority`. */
   readonly claim: number;
   readonly timeouts: number;
   readonly refusedBy: readonly MemberId[];
@@ -199,7 +200,7 @@ export type AskedState =
       readonly register: WireRegister | null;
     }
   /**
-   * The peer has the event. `handling` means that it has the turn for at least one handler, and `rank` is its claim to
+   * The peer has the event. `handling` means that it has the turn for at least one handler, and `rank` is its priority for
    * the next turn. Members running earlier versions send no `handlers`.
    */
   | ({ readonly state: 'waiting' | 'handling'; readonly rank: number } & Omit<EventProgress, 'seen'>)

@@ -64,14 +64,14 @@ export interface FoundIncident {
 }
 
 /** A series with its join partners, and what their normal values do. */
-interface Leads {
+interface Candidate {
   readonly lead: RealSeries;
   readonly series: readonly RealSeries[];
   readonly calm: Played;
 }
 
 const clockFunctions = ['minute', 'hour', 'weekday', 'day', 'month', 'year', 'now'];
-const mostLeads = 8;
+const mostCandidates = 8;
 const mostSearches = 2;
 const mostNeighbours = 4;
 /** After n steady points, `sigma` can reach about the root of n. */
@@ -139,8 +139,8 @@ function drillWith(player: Player, order: DrillOrder): DrillResult {
   let result: DrillResult | undefined;
   let searches = 0;
 
-  for (const leads of leadsToTry(player, sources)) {
-    const { series, calm } = leads;
+  for (const candidate of candidatesToTry(player, sources)) {
+    const { series, calm } = candidate;
     if (calm.failure !== undefined) return result ?? { kind: 'failing', error: calm.failure };
     if (calm.wasFiring) return result ?? { kind: 'always-firing' };
 
@@ -157,7 +157,7 @@ function drillWith(player: Player, order: DrillOrder): DrillResult {
         return level < (earlier?.level ?? 0);
       });
 
-      const whole = playWithNeighbours(player, sources, leads, nearestIncident(player, series, found));
+      const whole = playWithNeighbours(player, sources, candidate, nearestIncident(player, series, found));
       return whole.kind === 'fired' ? { ...whole, hasMoved } : whole;
     }
 
@@ -169,20 +169,20 @@ function drillWith(player: Player, order: DrillOrder): DrillResult {
 }
 
 /** Those whose normal points reach the alert at the level OK come first. Those that a filter stops count only if no other fires or fails. */
-function* leadsToTry(player: Player, sources: DrillOrder['sources']): Generator<Leads> {
+function* candidatesToTry(player: Player, sources: DrillOrder['sources']): Generator<Candidate> {
   const [candidates = []] = sources;
-  const stride = Math.ceil(candidates.length / mostLeads);
-  const filteredOut: Leads[] = [];
-  const unfit: Leads[] = [];
+  const stride = Math.ceil(candidates.length / mostCandidates);
+  const filteredOut: Candidate[] = [];
+  const unfit: Candidate[] = [];
 
   for (const lead of candidates.filter((_, index) => index % stride === 0)) {
     const series = withPartners(lead, sources);
     const calm = player.play(series);
-    const leads = { lead, series, calm };
+    const candidate = { lead, series, calm };
 
-    if (calm.wasFiring || calm.failure !== undefined) unfit.push(leads);
-    else if (calm.flow.points === 0) filteredOut.push(leads);
-    else yield leads;
+    if (calm.wasFiring || calm.failure !== undefined) unfit.push(candidate);
+    else if (calm.flow.points === 0) filteredOut.push(candidate);
+    else yield candidate;
   }
 
   yield* unfit.length > 0 ? unfit : filteredOut;
@@ -191,31 +191,33 @@ function* leadsToTry(player: Player, sources: DrillOrder['sources']): Generator<
 function playWithNeighbours(
   player: Player,
   sources: DrillOrder['sources'],
-  leads: Leads,
+  candidate: Candidate,
   found: FoundIncident,
 ): DrillResult {
   const { incident, played: alone } = found;
-  const neighbours = findNeighbours(leads.lead, sources[0] ?? []).flatMap((series) => withPartners(series, sources));
-  const cast = [...new Set([...leads.series, ...neighbours])];
+  const neighbours = findNeighbours(candidate.lead, sources[0] ?? []).flatMap((series) =>
+    withPartners(series, sources),
+  );
+  const playedSeries = [...new Set([...candidate.series, ...neighbours])];
   const withRecovery = { after: 2 };
 
   // A neighbour may have a real incident.
-  let together = player.play(cast, incident, withRecovery);
-  if (together.wasFiring) together = player.play(leads.series, incident, withRecovery);
+  let together = player.play(playedSeries, incident, withRecovery);
+  if (together.wasFiring) together = player.play(candidate.series, incident, withRecovery);
 
   const needsAll = together.level < alone.level;
   if (needsAll) {
-    const targets = cast.filter(({ name }) => incident.targets.some((target) => target.name === name));
-    together = player.play(cast, { ...incident, targets }, withRecovery);
+    const targets = playedSeries.filter(({ name }) => incident.targets.some((target) => target.name === name));
+    together = player.play(playedSeries, { ...incident, targets }, withRecovery);
   }
   if (together.level === 0) return { kind: 'silent', endsAt: together.flow.endsAt };
 
   let ending: FiredDrill['ending'] = together.isOpen ? 'stuck' : 'recovers';
   if (together.oks >= 3 && alone.oks <= 1) ending = 'undone';
 
-  const { endsAt } = leads.calm.flow;
+  const { endsAt } = candidate.calm.flow;
   const mixed = findMixedGroup(player, {
-    lead: leads.lead,
+    lead: candidate.lead,
     candidates: sources[0] ?? [],
     found,
     needsAll,

@@ -36,8 +36,12 @@ export function limitRange(limits: readonly number[]) {
 }
 
 /** The likeliest come first. The fields take turns, so that each is tried before the list ends. */
-export function proposeIncidents(path: AlertPath, leads: readonly RealSeries[], margin: Margin): readonly Incident[] {
-  const fields = leads.flatMap((series) =>
+export function proposeIncidents(
+  path: AlertPath,
+  candidates: readonly RealSeries[],
+  margin: Margin,
+): readonly Incident[] {
+  const fields = candidates.flatMap((series) =>
     series.fields.filter(({ name }) => namesField(path.nodes, name)).map((field) => ({ series, field })),
   );
   const largest = Math.max(0, ...fields.map(({ field }) => Number(field.value) || 0));
@@ -53,12 +57,12 @@ export function proposeIncidents(path: AlertPath, leads: readonly RealSeries[], 
 
   const distinct = new Map(fields.map(({ field }) => [field.name, fieldChanges(path, field, largest, 'wide')]));
   const combined = [0, 1, 2, 3].map((turn) => ({
-    targets: leads,
+    targets: candidates,
     changes: [...distinct.values()].flatMap((changes) => changes[turn] ?? changes[0] ?? []),
   }));
 
   const changed = [...single.slice(0, mostIncidents), ...(fields.length > 1 ? combined : [])];
-  const gap = { targets: leads, changes: [] };
+  const gap = { targets: candidates, changes: [] };
   return path.nodes.some(({ kind }) => kind === 'stats') ? [gap, ...changed] : [...changed, gap];
 }
 

@@ -47,8 +47,8 @@ export function findMixedGroup(player: Player, search: Search): MixedGroup | und
   const lowest = Math.min(normal, change.value) >= 0 ? 0 : -Infinity;
   const value = Number(Math.max(lowest, Math.min(highest, needed)).toPrecision(3));
 
-  const cast = [...new Set([lead, ...others.slice(0, mostPlayed - 1)].flatMap(search.withPartners))];
-  const played = player.play(cast, { targets: [lead], changes: [{ name: change.name, value }] });
+  const playedSeries = [...new Set([lead, ...others.slice(0, mostPlayed - 1)].flatMap(search.withPartners))];
+  const played = player.play(playedSeries, { targets: [lead], changes: [{ name: change.name, value }] });
   const fires = played.level >= found.played.level;
   const isProven = !played.wasFiring && (!fires || group.series <= mostPlayed);
   return { ...group, value, firesAlone: isProven ? fires : undefined };

@@ -120,10 +120,10 @@ export class Player {
     };
   }
 
-  #makeUpPoints(cast: readonly RealSeries[], incident: Incident | undefined, phases: Phases, length: number) {
+  #makeUpPoints(playedSeries: readonly RealSeries[], incident: Incident | undefined, phases: Phases, length: number) {
     const tagTable = new TagTable();
 
-    return cast.flatMap((series) => {
+    return playedSeries.flatMap((series) => {
       const changes = incident?.targets.includes(series) ? incident.changes : undefined;
 
       return partsOfSeries(series).map((own) => {

@@ -50,9 +50,9 @@ export function phaseSeconds(path: AlertPath, everySeconds: number, spareTicks: 
 
 /** How many earlier points a node such as `movingAverage` needs. */
 export function keptPoints(node: PipelineNode): number {
-  const { recall } = node;
-  if (node instanceof StateNode || typeof recall !== 'object' || !('points' in recall)) return 0;
-  return recall.points;
+  const { lookback } = node;
+  if (node instanceof StateNode || typeof lookback !== 'object' || !('points' in lookback)) return 0;
+  return lookback.points;
 }
 
 /** The longest time that a condition may ask a state to last. */

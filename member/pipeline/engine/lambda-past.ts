@@ -1,12 +1,15 @@
 /** The running totals of `count()`, `sigma()` and `spread()`. */
 import { newFunctionState, type FunctionState, type LambdaStates } from '../../tick/lambda/state.ts';
 import type { Group } from './groups.ts';
-import { areNumbers, noPast, type Past, type PastValues } from './past.ts';
+import { areNumbers, emptySnapshot, type StateSnapshots, type SnapshotValues } from './past.ts';
 
 const numbersPerState = 6;
 
 /** For lambdas with a state for each group. Undefined if there are none. */
-export function pastOfLambdas(lambdas: readonly LambdaStates[], onTaken: (group: Group) => void): Past | undefined {
+export function snapshotsOfLambdas(
+  lambdas: readonly LambdaStates[],
+  onTaken: (group: Group) => void,
+): StateSnapshots | undefined {
   if (lambdas.length === 0) return undefined;
 
   return {
@@ -14,7 +17,7 @@ export function pastOfLambdas(lambdas: readonly LambdaStates[], onTaken: (group:
 
     give(group) {
       const states = lambdas.map((lambda) => lambda.find(group));
-      if (states.every((state) => state === undefined)) return noPast;
+      if (states.every((state) => state === undefined)) return emptySnapshot;
       return { values: listTotals(states.map((state) => state ?? newFunctionState())) };
     },
 
@@ -36,14 +39,14 @@ export function pastOfLambdas(lambdas: readonly LambdaStates[], onTaken: (group:
 }
 
 /** For lambdas whose groups all share one state, as those of an alert do. Undefined if there are none. */
-export function pastOfUngroupedLambdas(lambdas: readonly LambdaStates[]): Past | undefined {
+export function snapshotsOfUngroupedLambdas(lambdas: readonly LambdaStates[]): StateSnapshots | undefined {
   if (lambdas.length === 0) return undefined;
 
   const states = lambdas.flatMap((lambda) => [lambda.of(0), ...lambda.shared]);
-  return { shared: sharedTotals(states), give: () => noPast, read: () => () => undefined };
+  return { shared: sharedTotals(states), give: () => emptySnapshot, read: () => () => undefined };
 }
 
-function sharedTotals(states: readonly FunctionState[]): NonNullable<Past['shared']> {
+function sharedTotals(states: readonly FunctionState[]): NonNullable<StateSnapshots['shared']> {
   return {
     give: () => listTotals(states),
     read: (values) =>
@@ -51,7 +54,7 @@ function sharedTotals(states: readonly FunctionState[]): NonNullable<Past['share
   };
 }
 
-function listTotals(states: readonly FunctionState[]): PastValues {
+function listTotals(states: readonly FunctionState[]): SnapshotValues {
   return states.flatMap(({ count, sigma, spread }) => [count, sigma.mean, sigma.m2, sigma.n, spread.min, spread.max]);
 }
 

@@ -14,7 +14,7 @@ import { JoinNode } from '../nodes/join/join.ts';
 import type { RunCopy } from './copy/run-copy.ts';
 
 /** What a stopped run leaves for the task's next run. */
-export interface KeptState {
+export interface CarriedOverState {
   /** See `RunOptions`. */
   readonly edition: string;
   /** The next run must use this table, because the nodes know their groups by number. */
@@ -28,45 +28,45 @@ export interface KeptState {
 }
 
 /** The nodes that a later run may go on with. `machines` must list parents before children. */
-export function nodesToKeep(
+export function nodesToCarryOver(
   machines: ReadonlyMap<PipelineNode, Machine>,
   dbrps: readonly Dbrp[],
-  isSpoiled: (machine: Machine) => boolean = () => false,
-): KeptState['nodes'] {
+  isInvalidated: (machine: Machine) => boolean = () => false,
+): CarriedOverState['nodes'] {
   const hashState = stateHashes(dbrps);
-  const kept: KeptState['nodes'][number][] = [];
+  const carriedOver: CarriedOverState['nodes'][number][] = [];
   // The old and the new results of a total that starts again don't belong in one window or average.
   const restarting = new Set<PipelineNode>();
 
   for (const [node, machine] of machines) {
     const followsRestart = node.parents.some((parent) => restarting.has(parent));
-    const isKept = !followsRestart && canMove(node, machine) && !isSpoiled(machine);
+    const isCarriedOver = !followsRestart && canMove(node, machine) && !isInvalidated(machine);
 
-    if (isKept) kept.push({ hash: hashState(node), machine });
+    if (isCarriedOver) carriedOver.push({ hash: hashState(node), machine });
     else if (followsRestart ? !isRateOfStats(node) : isTotal(node)) restarting.add(node);
   }
-  return kept;
+  return carriedOver;
 }
 
 /** Call this before the machines start, and after they have got their warm-up. Returns whether any state was kept. */
 export function takeOverState(
-  kept: KeptState,
+  carriedOver: CarriedOverState,
   machines: ReadonlyMap<PipelineNode, Machine>,
   dbrps: readonly Dbrp[],
 ): boolean {
-  const unclaimed = [...kept.nodes];
+  const unclaimed = [...carriedOver.nodes];
 
-  for (const { hash, machine } of nodesToKeep(machines, dbrps)) {
+  for (const { hash, machine } of nodesToCarryOver(machines, dbrps)) {
     const at = unclaimed.findIndex((one) => one.hash === hash);
     const old = at < 0 ? undefined : unclaimed.splice(at, 1)[0]?.machine;
     if (old === undefined) continue;
 
     machine.takeOver(old);
     const { warmUp } = old.context;
-    if (warmUp?.filling)
-      machine.context.warmUp?.filling?.takeOver(warmUp.filling, kept.wasFirstRun && !warmUp.hadGap());
+    if (warmUp?.progress)
+      machine.context.warmUp?.progress?.takeOver(warmUp.progress, carriedOver.wasFirstRun && !warmUp.hadGap());
   }
-  return unclaimed.length < kept.nodes.length;
+  return unclaimed.length < carriedOver.nodes.length;
 }
 
 /** Whether the node can hand its state to an equal node. */
@@ -74,7 +74,7 @@ function canMove(node: PipelineNode, machine: Machine): boolean {
   if (node instanceof JoinNode) return node.dimensions.length === 0 && !node.flushesHalves;
   // Saved state comes back from the task's memory.
   if (node.remembers === 'state') return false;
-  return machine.past() !== undefined;
+  return machine.stateSnapshots() !== undefined;
 }
 
 /** Whether the node turns the counters of `stats` into a rate, as in a deadman. That rate survives their restart. */

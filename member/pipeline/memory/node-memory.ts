@@ -16,16 +16,16 @@ export interface NodeMemoryOptions extends Omit<GroupStoreOptions, 'stateOf'> {
   /** Whether healthy groups have state too. */
   readonly isPaged: boolean;
   /** `same` if the node has run here before, `edited` if it had other lambdas or parameters then, and else `none`. */
-  readonly past: 'none' | 'same' | 'edited';
+  readonly lastRun: 'none' | 'same' | 'edited';
   /** Equal for two nodes that get the same points in the same groups. */
-  readonly lineage: string;
+  readonly upstreamHash: string;
   /** Asks the run for a save within seconds. */
   readonly saveSoon: () => void;
 }
 
 export class NodeMemory {
-  readonly past: NodeMemoryOptions['past'];
-  readonly lineage: string;
+  readonly lastRun: NodeMemoryOptions['lastRun'];
+  readonly upstreamHash: string;
   /** The groups from the earlier run, until `restore` takes them. */
   readonly stored: StoredGroup[] = [];
   /** How many of the earlier run's pages could not be read. Their groups are missing in `stored`. */
@@ -42,9 +42,9 @@ export class NodeMemory {
   /** The node's function, from `restore` on. */
   private stateOf: (group: number) => JsonValue | null = () => null;
 
-  constructor({ isPaged, past, lineage, saveSoon, slot, groups, set }: NodeMemoryOptions) {
-    this.past = past;
-    this.lineage = lineage;
+  constructor({ isPaged, lastRun, upstreamHash, saveSoon, slot, groups, set }: NodeMemoryOptions) {
+    this.lastRun = lastRun;
+    this.upstreamHash = upstreamHash;
     this.groups = groups;
     this.saveSoon = saveSoon;
 

@@ -5,7 +5,7 @@ import { isValueType, type Cell, type ValueType } from '../../tick/lambda/column
 import type { Group } from '../engine/groups.ts';
 import { decodeCell, encodeCell, isJsonCell } from '../engine/json-cells.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import { pastOfStates, type Past } from '../engine/past.ts';
+import { snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -95,10 +95,10 @@ class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
     this.dropStates(({ isRestored }) => isRestored);
   }
 
-  override past(): Past | undefined {
+  override stateSnapshots(): StateSnapshots | undefined {
     if (this.node.wants !== 'stream') return undefined;
 
-    return pastOfStates(this.states, {
+    return snapshotsOfStates(this.states, {
       list: listValues,
       parse: (values) => this.readValues(values),
       onTaken: ({ number }) => this.noteChange(number),

@@ -14,7 +14,7 @@ import { MomentMachine } from '../engine/moment-machine.ts';
 import type { Moment } from '../engine/moment-machine.ts';
 import { tagsAt } from '../engine/rows.ts';
 import { addingAll, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
-import { momentRecall, PipelineNode } from '../graph/node.ts';
+import { momentLookback, PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
 import { durationField, intField, listOf, textField } from '../graph/own-field.ts';
 
@@ -68,8 +68,8 @@ class CombineNode extends PipelineNode {
     return isDoubled ? 'cannot use the same prefix name see .as() property method' : undefined;
   }
 
-  override get recall() {
-    return this.wants === 'stream' ? momentRecall(this.toleranceNs) : undefined;
+  override get lookback() {
+    return this.wants === 'stream' ? momentLookback(this.toleranceNs) : undefined;
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {

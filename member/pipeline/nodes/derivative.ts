@@ -2,7 +2,7 @@ import { ok } from '../../base/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { goTypeOfCell } from '../../tick/lambda/functions/refusal.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import { areNumbers, pastOfStates, type Past } from '../engine/past.ts';
+import { areNumbers, snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { AddedField } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
@@ -44,7 +44,7 @@ export class DerivativeNode extends PipelineNode {
     this.as = fieldName;
   }
 
-  override get recall() {
+  override get lookback() {
     return this.wants === 'stream' ? { points: 2 } : undefined;
   }
 
@@ -77,10 +77,10 @@ class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
     return { isKnown: false, value: Number.NaN, seconds: 0, nanos: 0, atMs: 0 };
   }
 
-  override past(): Past | undefined {
+  override stateSnapshots(): StateSnapshots | undefined {
     if (this.node.wants !== 'stream') return undefined;
 
-    return pastOfStates(this.states, {
+    return snapshotsOfStates(this.states, {
       list: ({ isKnown, value, seconds, nanos }) => [Number(isKnown), value, seconds, nanos],
       parse(values) {
         if (!areNumbers(values, 4)) return undefined;

@@ -9,7 +9,7 @@ import { Expressions } from '../engine/expressions.ts';
 import type { Evaluated } from '../engine/expressions.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
 import type { Group } from '../engine/groups.ts';
-import { pastOfLambdas } from '../engine/lambda-past.ts';
+import { snapshotsOfLambdas } from '../engine/lambda-past.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
 import { columnNamed, fieldOf, isPresent, withFields } from '../engine/rows.ts';
 import type { RowField, Rows, RowSelection } from '../engine/rows.ts';
@@ -96,8 +96,8 @@ class EvalMachine extends GroupMachine<EvalNode> {
     this.emitBatch(new PartBatch(batch.header, made));
   }
 
-  override past() {
-    return pastOfLambdas(this.expressions.totals, (group) => this.see(group));
+  override stateSnapshots() {
+    return snapshotsOfLambdas(this.expressions.totals, (group) => this.see(group));
   }
 
   override *heldGroups(): Iterable<number> {

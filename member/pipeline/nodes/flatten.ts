@@ -14,7 +14,7 @@ import { isPresent, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { isEarlier } from '../engine/times.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
-import { momentRecall, PipelineNode } from '../graph/node.ts';
+import { momentLookback, PipelineNode } from '../graph/node.ts';
 import { durationField, listOf, textField } from '../graph/own-field.ts';
 
 const flattenDefinition: ObjectDefinition<FlattenNode> = nodeDefinition({
@@ -47,8 +47,8 @@ class FlattenNode extends PipelineNode {
   toleranceNs = 0n;
   dropsFieldName = false;
 
-  override get recall() {
-    return this.wants === 'stream' ? momentRecall(this.toleranceNs) : undefined;
+  override get lookback() {
+    return this.wants === 'stream' ? momentLookback(this.toleranceNs) : undefined;
   }
 
   override createMachine(context: MachineContext) {

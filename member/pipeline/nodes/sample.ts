@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
-import { pastOfStates, type Past } from '../engine/past.ts';
+import { snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { Rows } from '../engine/rows.ts';
 import { TimeGrid } from '../engine/times.ts';
@@ -50,10 +50,10 @@ class SampleMachine extends PointwiseMachine<SampleNode, Counted> {
     return { count: 0 };
   }
 
-  override past(): Past | undefined {
+  override stateSnapshots(): StateSnapshots | undefined {
     if (this.node.wants !== 'stream' || this.grid !== undefined) return undefined;
 
-    return pastOfStates(this.states, {
+    return snapshotsOfStates(this.states, {
       list: ({ count }) => [count],
       parse: ([count]) => (typeof count === 'number' ? { count } : undefined),
     });

@@ -6,7 +6,7 @@ import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
 import type { Group } from '../engine/groups.ts';
-import { pastOfLambdas } from '../engine/lambda-past.ts';
+import { snapshotsOfLambdas } from '../engine/lambda-past.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
 import { Predicate } from '../engine/predicate.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -59,8 +59,8 @@ class WhereMachine extends GroupMachine<WhereNode> {
     this.emitBatch(new PartBatch(batch.header, parts));
   }
 
-  override past() {
-    return pastOfLambdas(this.predicate.totals, (group) => this.see(group));
+  override stateSnapshots() {
+    return snapshotsOfLambdas(this.predicate.totals, (group) => this.see(group));
   }
 
   override *heldGroups(): Iterable<number> {

@@ -6,7 +6,7 @@ const [hour, day] = [3_600, 86_400];
 /** Watches the databases `main` and `job` in steps of ten seconds. */
 function watching() {
   let [sources, now] = [new Sources(undefined), 0];
-  const states = ['main', 'job'].map((name) => ({ name, writtenMs: null, isBlind: false }));
+  const states = ['main', 'job'].map((name) => ({ name, writtenMs: null, isMissingData: false }));
   const stateOf = (name: string) =>
     sources.lackOf(
       states.filter((one) => one.name === name),

@@ -14,10 +14,10 @@ export interface PrivateRunOptions {
   readonly task: Task;
   readonly definition: PipelineDefinition;
   /**
-   * Creates the run's environment. The environment must deliver responses to nodes from inside an `act` callback, so
+   * Creates the run's environment. The environment must deliver responses to nodes from inside an `runInTask` callback, so
    * that the runner notices any failure or new deadline.
    */
-  readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
+  readonly environment: (runInTask: (work: () => void) => void) => PipelineEnvironment;
   readonly nowMs: () => number;
   /** Aborted when the member stops. */
   readonly signal: AbortSignal;
@@ -47,11 +47,11 @@ export class PrivateRun {
 
   start(): Result<void, string> {
     const { task, definition, environment } = this.options;
-    const act = (work: () => void): void => {
-      this.runner.act(task.id, work);
+    const runInTask = (work: () => void): void => {
+      this.runner.runInTask(task.id, work);
       this.settle();
     };
-    const started = this.runner.start({ id: task.id, dbrps: task.dbrps }, definition, environment(act), null);
+    const started = this.runner.start({ id: task.id, dbrps: task.dbrps }, definition, environment(runInTask), null);
     this.settle();
     return started;
   }

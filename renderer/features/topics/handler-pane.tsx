@@ -8,7 +8,7 @@ import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import { changedLines } from '../../ui/editor/changed-lines.ts';
+import { changedAlertQueues } from '../../ui/editor/changed-lines.ts';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../ui/editor/yaml-language.ts';
 import { Icon } from '../../ui/icon.tsx';
@@ -53,7 +53,7 @@ export function HandlerPane({
   }, [refusal]);
 
   const extensions = useMemo(
-    () => (isNew ? yamlLanguage : [yamlLanguage, changedLines(savedText)]),
+    () => (isNew ? yamlLanguage : [yamlLanguage, changedAlertQueues(savedText)]),
     [isNew, savedText],
   );
   const shown = read.ok ? read.value : editing.valid;

@@ -225,7 +225,7 @@ export class ProjectRun {
       soon(() => this.#tasks.write({ db, rp }, body));
       return ok(undefined);
     };
-    const effects = effectPorts('', unwatched, (answer) => soon(() => this.#tasks.act(id, answer)), sideload);
+    const effects = effectPorts('', unwatched, (answer) => soon(() => this.#tasks.runInTask(id, answer)), sideload);
     return { ...effects, loopback: { write } };
   }
 }

@@ -15,7 +15,7 @@ import type { InputGate } from './input-gate.ts';
  */
 export interface StateAges {
   /** Since when the state has had all data. Each gap moves it to the present. */
-  unbrokenSinceMs: Millis;
+  gaplessSinceMs: Millis;
   /** Since when the state has had data, with gaps or without. It is never after `gaplessSinceMs`. */
   heldSinceMs: Millis;
 }

@@ -14,7 +14,7 @@ import type { CopiedRun } from './copied-run.ts';
 import { packPoints } from './packed-points.ts';
 import type { CopyRecord, EndRecord, GroupRecord, StartRecord } from './records.ts';
 
-/** A group is taken in one step, and a larger one would hold up the taker's alerts. */
+/** A group is taken in one step, and a larger one would hold up the requester's alerts. */
 const mostPointsInGroup = 500_000;
 
 /** `wanted` has the IDs of the groups to give. If it is empty, all are given. */
@@ -39,35 +39,35 @@ function startRecord({ nodes }: CopiedRun, share: number): StartRecord {
     0,
   );
 
-  const shared = nodes.map(({ past }) => past.shared?.give().map(encodeCell) ?? []);
+  const shared = nodes.map(({ snapshots }) => snapshots.shared?.give().map(encodeCell) ?? []);
   return { kind: 'start', bytes: share * bytes, shared };
 }
 
 /** Yields the group's points, and then its state. Returns false, and yields nothing, if the group can't be given. */
 function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRecord, boolean> {
   const { number, space, dimensions } = group;
-  const pointCount = nodes.reduce((sum, { past }) => sum + (past.countPoints?.(number) ?? 0), 0);
+  const pointCount = nodes.reduce((sum, { snapshots }) => sum + (snapshots.countPoints?.(number) ?? 0), 0);
   // With a tag that is named twice, a window's results are in another group than its points.
   if (pointCount > mostPointsInGroup || space.keys.length < dimensions.tagNames.length) return false;
 
   // Everything is read before the first `yield`, because the run may get points at each one.
-  const pasts = nodes.map(({ past }) => past.give(number));
+  const groupSnapshots = nodes.map(({ snapshots }) => snapshots.give(number));
   const record: GroupRecord = {
     kind: 'group',
     group: namesOf(group),
     pointCount,
-    nodes: pasts.map(({ values }, index) => ({
+    nodes: groupSnapshots.map(({ values }, index) => ({
       values: values.map(encodeCell),
-      filling: nodes[index]?.filling?.saveGroup(number).map(encodeCell) ?? [],
+      filling: nodes[index]?.progress?.saveGroup(number).map(encodeCell) ?? [],
     })),
     marks: gates.map((gate) => {
-      const { newest, count, previousCount, hasLate } = gate.mark(number);
-      const holdsAllAfter = nodes[gate.entry.nodeIndex]?.past.holdsAllAfter?.(number) ?? Number.POSITIVE_INFINITY;
+      const { newest, count, previousCount, hasLate } = gate.watermark(number);
+      const holdsAllAfter = nodes[gate.entry.nodeIndex]?.snapshots.holdsAllAfter?.(number) ?? Number.POSITIVE_INFINITY;
       return [newest, count, previousCount, Number(hasLate), holdsAllAfter].map(encodeCell);
     }),
   };
 
-  for (const [node, { points = [] }] of pasts.entries()) {
+  for (const [node, { points = [] }] of groupSnapshots.entries()) {
     for (const [source, held] of points.entries()) {
       for (const packed of packPoints(held)) yield { kind: 'points', node, source, ...packed };
     }
@@ -79,10 +79,10 @@ function* giveGroup({ nodes, gates }: CopiedRun, group: Group): Generator<CopyRe
 
 function endRecord(run: CopiedRun, leftOut: number): EndRecord {
   const nowMs = run.clock.monotonicMs();
-  const nodes = run.nodes.map(({ machine, filling }) => ({
+  const nodes = run.nodes.map(({ machine, progress }) => ({
     missed: machine instanceof JoinMachine ? machine.saveMissed().map(encodeCell) : [],
-    filling: filling?.saveWhole(nowMs, run.hasMissedNothing()).map(encodeCell) ?? [],
+    filling: progress?.saveWhole(nowMs, run.hasMissedNothing()).map(encodeCell) ?? [],
   }));
 
-  return { kind: 'end', ageMs: nowMs - run.ages.unbrokenSinceMs, leftOut, nodes };
+  return { kind: 'end', ageMs: nowMs - run.ages.gaplessSinceMs, leftOut, nodes };
 }

@@ -17,11 +17,11 @@ export function withLongestRuns(context: MachineContext, state: AlertState, rows
   const [group, time] = [state.group.number, timeAt(rows, row)];
   if (warmUp === undefined || !hasMissedData(context, state) || warmUp.isColdBesidesRuns(group, time)) return undefined;
   let worst: Rows | undefined;
-  for (const { node, filling } of warmUp.runs) {
+  for (const { node, progress } of warmUp.runs) {
     const machine = context.machineOf(node.name);
     // The script may ask for a longer run than the warm-up lasts.
-    const isCutByEdit = memory?.past === 'edited' && machine instanceof StateMachine && machine.hasAlwaysHeld(group);
-    if (!isCutByEdit && !filling.isCold(group, time)) continue;
+    const isCutByEdit = memory?.lastRun === 'edited' && machine instanceof StateMachine && machine.hasAlwaysHeld(group);
+    if (!isCutByEdit && !progress.isCold(group, time)) continue;
     const isCount = node.kind === 'state_count';
     const values = Float64Array.of(isCount ? longestRun.points : longestRun.ns / Number(node.unitNs));
     worst = withField(worst ?? compacted(rows, rowRange(row, row + 1), 1), node.as, {

@@ -76,11 +76,11 @@ export class PartialWindows {
     if (writer !== this.options.writer()) return [];
     const numbers = context.groups.numbersById();
     // A task's first window is short on every member. Only one that began earlier counts, so that somebody writes.
-    const isUnbroken = (context.memory?.past === 'none' && !warmUp.hadGap()) || warmUp.isUnbroken();
+    const isGapless = (context.memory?.lastRun === 'none' && !warmUp.hadGap()) || warmUp.isGapless();
     return results.flatMap(({ group, time, warmAt }, position) => {
       const number = numbers.get(group);
       if (number === undefined) return [];
-      return !warmUp.isCold(number, time) || (isUnbroken && warmUp.warmAt(number) < warmAt) ? position : [];
+      return !warmUp.isCold(number, time) || (isGapless && warmUp.warmAt(number) < warmAt) ? position : [];
     });
   }
 

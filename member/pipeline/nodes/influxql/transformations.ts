@@ -2,7 +2,7 @@
 import { timeNs } from '../../../influx/block.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
-import type { PastValues } from '../../engine/past.ts';
+import type { SnapshotValues } from '../../engine/past.ts';
 import { minus, numbersOnly, plus, toFloat, toInt } from './aggregates.ts';
 
 export interface TransformedPoint {
@@ -18,9 +18,9 @@ export interface Transformer {
   add(value: Cell, seconds: number, nanos: number): void;
   /** Undefined if there is no result yet. */
   result(): TransformedPoint | undefined;
-  save(): PastValues;
+  save(): SnapshotValues;
   /** Takes what `save` has returned. Returns false for anything else. */
-  load(values: PastValues): boolean;
+  load(values: SnapshotValues): boolean;
 }
 
 export interface Transformation {
@@ -50,11 +50,11 @@ export function movingAverage(window: number): Transformation {
   return { points: window, resultType: toFloat, create: (type) => new MovingAverage(window, type) };
 }
 
-function savePoint(point: TransformedPoint | undefined): PastValues {
+function savePoint(point: TransformedPoint | undefined): SnapshotValues {
   return point === undefined ? [] : [point.value, point.seconds, point.nanos];
 }
 
-function loadPoint([value = null, seconds, nanos]: PastValues): TransformedPoint | undefined {
+function loadPoint([value = null, seconds, nanos]: SnapshotValues): TransformedPoint | undefined {
   if (value === null || typeof seconds !== 'number' || typeof nanos !== 'number') return undefined;
   return { value, seconds, nanos };
 }
@@ -86,11 +86,11 @@ class Elapsed implements Transformer {
     return { ...current, value: intFromBig(value) };
   }
 
-  save(): PastValues {
+  save(): SnapshotValues {
     return [this.previous ?? null, ...savePoint(this.current)];
   }
 
-  load([previous, ...current]: PastValues): boolean {
+  load([previous, ...current]: SnapshotValues): boolean {
     this.previous = typeof previous === 'bigint' ? previous : undefined;
     this.current = loadPoint(current);
     return this.current !== undefined;
@@ -124,11 +124,11 @@ class Difference implements Transformer {
     return { ...current, value: minus(this.type, current.value, previous) };
   }
 
-  save(): PastValues {
+  save(): SnapshotValues {
     return savePoint(this.current);
   }
 
-  load(values: PastValues): boolean {
+  load(values: SnapshotValues): boolean {
     this.current = loadPoint(values);
     return isNumeric(this.current?.value);
   }
@@ -150,11 +150,11 @@ class CumulativeSum implements Transformer {
     return this.current;
   }
 
-  save(): PastValues {
+  save(): SnapshotValues {
     return savePoint(this.current);
   }
 
-  load(values: PastValues): boolean {
+  load(values: SnapshotValues): boolean {
     this.current = loadPoint(values);
     return isNumeric(this.current?.value);
   }
@@ -188,11 +188,11 @@ class MovingAverage implements Transformer {
     return { value: Number(this.sum) / this.window, seconds: this.seconds, nanos: this.nanos };
   }
 
-  save(): PastValues {
+  save(): SnapshotValues {
     return [this.position, this.sum, this.seconds, this.nanos, ...this.held];
   }
 
-  load([position, sum, seconds, nanos, ...held]: PastValues): boolean {
+  load([position, sum, seconds, nanos, ...held]: SnapshotValues): boolean {
     if (typeof position !== 'number' || typeof seconds !== 'number' || typeof nanos !== 'number') return false;
     if (!isNumeric(sum) || !held.every(isNumeric) || held.length > this.window) return false;
 

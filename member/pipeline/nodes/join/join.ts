@@ -94,7 +94,7 @@ export class JoinNode extends PipelineNode {
   }
 
   /** The first point after a restart may have lost its partners. A shifted join drops such points instead. */
-  override get recall() {
+  override get lookback() {
     const fillsLostPartners = this.wants === 'stream' && this.passesHalves && this.leadSeconds === 0;
     return fillsLostPartners ? { points: this.parents.length } : undefined;
   }

@@ -12,7 +12,7 @@ export interface HealthApi {
   /** Problems that don't make the member unhealthy, such as a receiver that is down. */
   warnings(): readonly string[];
   /** What this member still lacks after its start, before another one may be stopped. */
-  lacks(): readonly string[];
+  notReadyReasons(): readonly string[];
   statistics(): readonly Statistic[];
 }
 
@@ -36,7 +36,7 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       isForEverybody: true,
       needsNoLogin: true,
       handle: () => {
-        const reasons = [...api.problems(), ...api.lacks()];
+        const reasons = [...api.problems(), ...api.notReadyReasons()];
         return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
       },
     },

@@ -128,7 +128,8 @@ class RollingPlayer {
 
   async #awaitReady(): Promise<boolean> {
     const cluster = this.#cluster;
-    const isReady = (member: number): boolean => cluster.isReady(member) && cluster.member(member).lacks().length === 0;
+    const isReady = (member: number): boolean =>
+      cluster.isReady(member) && cluster.member(member).notReadyReasons().length === 0;
 
     for (let waited = 0; waited < readyWithin; waited++) {
       await this.#pass(1);
