@@ -5,7 +5,7 @@ import { isValueType, type Cell, type ValueType } from '../../tick/lambda/column
 import type { Group } from '../engine/groups.ts';
 import { decodeCell, encodeCell, isJsonCell } from '../engine/json-cells.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import { snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
+import { snapshotsOfStates, type StateSnapshots } from '../engine/snapshots.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';

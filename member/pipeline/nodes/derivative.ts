@@ -2,7 +2,7 @@ import { ok } from '../../base/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { goTypeOfCell } from '../../tick/lambda/functions/refusal.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import { areNumbers, snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
+import { areNumbers, snapshotsOfStates, type StateSnapshots } from '../engine/snapshots.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { AddedField } from '../engine/pointwise-machine.ts';
 import { fieldOf, isPresent } from '../engine/rows.ts';

@@ -9,7 +9,7 @@ import { Expressions } from '../engine/expressions.ts';
 import type { Evaluated } from '../engine/expressions.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
 import type { Group } from '../engine/groups.ts';
-import { snapshotsOfLambdas } from '../engine/lambda-past.ts';
+import { snapshotsOfLambdas } from '../engine/lambda-snapshots.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
 import { columnNamed, fieldOf, isPresent, withFields } from '../engine/rows.ts';
 import type { RowField, Rows, RowSelection } from '../engine/rows.ts';

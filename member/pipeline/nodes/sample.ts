@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
-import { snapshotsOfStates, type StateSnapshots } from '../engine/past.ts';
+import { snapshotsOfStates, type StateSnapshots } from '../engine/snapshots.ts';
 import { PointwiseMachine } from '../engine/pointwise-machine.ts';
 import type { Rows } from '../engine/rows.ts';
 import { TimeGrid } from '../engine/times.ts';

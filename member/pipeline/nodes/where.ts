@@ -6,7 +6,7 @@ import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
 import type { Group } from '../engine/groups.ts';
-import { snapshotsOfLambdas } from '../engine/lambda-past.ts';
+import { snapshotsOfLambdas } from '../engine/lambda-snapshots.ts';
 import type { Machine, MachineContext } from '../engine/machine.ts';
 import { Predicate } from '../engine/predicate.ts';
 import type { Rows } from '../engine/rows.ts';

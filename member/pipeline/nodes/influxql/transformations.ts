@@ -2,7 +2,7 @@
 import { timeNs } from '../../../influx/block.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
-import type { SnapshotValues } from '../../engine/past.ts';
+import type { SnapshotValues } from '../../engine/snapshots.ts';
 import { minus, numbersOnly, plus, toFloat, toInt } from './aggregates.ts';
 
 export interface TransformedPoint {

@@ -1,7 +1,7 @@
 /** The running totals of `count()`, `sigma()` and `spread()`. */
 import { newFunctionState, type FunctionState, type LambdaStates } from '../../tick/lambda/state.ts';
 import type { Group } from './groups.ts';
-import { areNumbers, emptySnapshot, type StateSnapshots, type SnapshotValues } from './past.ts';
+import { areNumbers, emptySnapshot, type StateSnapshots, type SnapshotValues } from './snapshots.ts';
 
 const numbersPerState = 6;
 
