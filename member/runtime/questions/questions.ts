@@ -96,7 +96,8 @@ export interface Answerers {
   copyPage(question: PageQuestion): string;
 }
 
-export function answerQuestions(request: OpinionsRequest, answerers: Answerers): OpinionsAnswer {
+/** Fills every field of the answer, so a new one does not compile until it has a line here. */
+export function answerQuestions(request: OpinionsRequest, answerers: Answerers): Required<OpinionsAnswer> {
   const { questions, sources, wantsWitnesses, groupsOf, writes, runsOf = [], offersOf = [], pageOf } = request;
   const answerSource = (source: Source): Arrival =>
     source.db === '' ? { agoMs: answerers.inputAgeMs(source.rp) ?? -1 } : answerers.arrival(source);
