@@ -36,6 +36,7 @@ interface Incident {
   beganMs: number;
   /** When it recovered, or when the next one began without a recovery. */
   untilMs: number;
+  /** True only if it has recovered. */
   hasEnded: boolean;
   /** Null while it is open, or if its beginning is unknown. */
   lastedMs: number | null;

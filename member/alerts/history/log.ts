@@ -56,6 +56,7 @@ export class HistoryLog {
   #blocks: BlockSummary[] = [];
   /** Always the sum of the blocks' `bytes`. */
   #bytes = 0;
+  /** Higher than the number of any block so far. */
   #nextBlock = 0;
   /** The notes that are in no block yet, oldest first. */
   #tail: Note[] = [];

@@ -57,7 +57,9 @@ export class Tally {
   /** The tag values that steps refer to by position. `#valueNumbers` is the reverse. */
   readonly #values = [''];
   readonly #valueNumbers = new Map([['', 0]]);
+  /** How many lanes have got a number. */
   #laneCount = 0;
+  /** All steps, each as `stepLength` numbers. */
   #numbers = new Float64Array(1_024 * stepLength);
   /** How much of `#numbers` is in use. */
   #end = 0;

@@ -1,4 +1,8 @@
-/** Migrates the rows of the alerts core from store format 3 to 4. */
+/**
+ * Migrates the rows of the alerts core from store format 3 to 4.
+ *
+ * It runs once, when a member opens an older store, and yields the writes that convert it.
+ */
 import type { JsonValue, StoreRows, StoreWrite } from '../../base/store.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';

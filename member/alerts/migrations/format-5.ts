@@ -1,4 +1,8 @@
-/** Migrates the rows of the alerts core from store format 4 to 5. */
+/**
+ * Migrates the rows of the alerts core from store format 4 to 5.
+ *
+ * It runs once, when a member opens an older store, and yields the writes that convert it.
+ */
 import { isObject } from '../../base/shape.ts';
 import type { StoreRows, StoreWrite } from '../../base/store.ts';
 import { fromStoredBlock, type StoredBlock } from '../history/block.ts';

@@ -76,7 +76,7 @@ export interface Peer {
   readonly notes: Note[];
   /** The held events to send, by `heldRowKey`. They go ahead of the completions, which may have caused them. */
   readonly held: Map<string, Held>;
-  /** After a failed call, nothing but questions is sent before this time. */
+  /** After a failed call, the queues wait until this time. Only questions don't. */
   retryAtMs: Millis;
   /** The pause after the next failure. It doubles with each one, and a success resets it. */
   backoffMs: Millis;

@@ -56,10 +56,12 @@ export async function searchPage(given: Search, askAll: AskAll, hasLeft: () => b
       mergeInto(merged, note);
     }
 
+    // A change that some member has dated later has been on an earlier page.
     const unchecked = [...merged].filter(([identity]) => !isOnEarlierPage.has(identity));
     const later = await withLaterDate(given, new Map(unchecked), askAll);
     for (const [identity] of unchecked) isOnEarlierPage.set(identity, later.has(identity));
 
+    // Only the stretch that all members have searched is complete.
     found = Array.from(positions, ([identity, position]) => ({ identity, position }))
       .filter(({ identity, position }) => {
         const note = merged.get(identity);
