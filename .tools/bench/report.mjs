@@ -46,6 +46,7 @@ const tables = [
   {
     title: 'Points per second',
     about: 'How many points the program processes when they are written as fast as it takes them. More is better.',
+    extraColumn: { title: 'per second of CPU time', figure: 'pointsPerCpuSec' },
     rows: Object.entries(rates).map(([name, [gate, goal]]) => ({
       ...row(name, 'pointsPerSec', gate, goal),
       isAbove: true,
@@ -53,6 +54,7 @@ const tables = [
   },
   {
     title: 'Points per second of CPU time',
+    isOnlyForTargets: true,
     about:
       'The points of the same runs, divided by the CPU time used. Other programs on the machine change this figure less.',
     rows: Object.entries(rates).map(([name, bounds]) => ({
@@ -111,6 +113,7 @@ function nodeMajor() {
 /** `report` is the benchmark's `--json` output, which lists Kapacitor 1.5.4 first and our member second. The manual shows no targets. */
 export function reportOf(report, { hasTargets = true } = {}) {
   const measured = tables
+    .filter(({ isOnlyForTargets }) => hasTargets || !isOnlyForTargets)
     .map((table) => ({ ...table, rows: table.rows.flatMap((wanted) => measure(wanted, report) ?? []) }))
     .filter(({ rows }) => rows.length > 0);
   const missed = measured.flatMap(({ title, rows }) =>
@@ -121,24 +124,39 @@ export function reportOf(report, { hasTargets = true } = {}) {
   );
   const verdict =
     missed.length === 0 ? ['Every figure is as good as required.'] : ['Worse than required:', '', ...missed];
-  const line = (cells) => `| ${cells.slice(0, hasTargets ? 7 : 4).join(' | ')} |`;
   const { cpus, node, load } = report.machine;
   return [
     `Measured on ${cpus} cores with Node ${node}. The load average was ${load[0].toFixed(1)} at the start. Runs of each program: ${report.runs}.`,
     ...(hasTargets ? ['', ...verdict] : []),
     ...(failed.length === 0 ? [] : ['', 'Runs that failed:', '', ...failed]),
     '',
-    ...measured.flatMap(({ title, about, rows }) => [
-      `### ${title}`,
+    ...measured.flatMap((table) => [
+      `### ${table.title}`,
       '',
-      about,
+      table.about,
       '',
-      line(['case', 'original', 'ours', 'ours ÷ original', 'required', 'goal', 'reached']),
-      line(['---', '--:', '--:', '--:', '--:', '--:', '---']),
-      ...rows.map(cellsOf).map(line),
+      ...linesOf(table, report, hasTargets),
       '',
     ]),
   ].join('\n');
+}
+
+/** Without the targets, a table has room for the ratio of a second figure. */
+function linesOf({ rows, extraColumn }, report, hasTargets) {
+  const lines = [
+    ['case', 'original', 'ours', 'ours ÷ original', 'required', 'goal', 'reached'],
+    ['---', '--:', '--:', '--:', '--:', '--:', '---'],
+    ...rows.map(cellsOf),
+  ].map((cells) => (hasTargets ? cells : cells.slice(0, 4)));
+
+  if (!hasTargets && extraColumn !== undefined) {
+    const ratios = rows.map((wanted) => measure({ ...wanted, figure: extraColumn.figure }, report)?.ratio);
+    const column = [extraColumn.title, '--:', ...ratios.map(short)];
+
+    for (const [index, cell] of column.entries()) lines[index].push(cell);
+  }
+
+  return lines.map((cells) => `| ${cells.join(' | ')} |`);
 }
 
 function measure(wanted, report) {

@@ -1,4 +1,4 @@
-/** Situations in which alerts used to be lost, late or sent twice (cluster.md#who-sends-an-alert). */
+/** Situations in which alerts used to be lost, late or sent twice (delivery.md#who-sends-an-alert). */
 import { describe, expect, test } from 'vitest';
 import { DeliveryLab, topic } from './testing/delivery-lab.ts';
 

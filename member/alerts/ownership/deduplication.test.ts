@@ -37,7 +37,7 @@ const conditions = {
 };
 
 function readTable() {
-  const manual = readFileSync(new URL('../../../resources/docs/internals/cluster.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../resources/docs/internals/delivery.md', import.meta.url), 'utf8');
   const lines = manual.slice(manual.indexOf('| the event | if | verdict |')).split(/\r?\n/);
   return lines.slice(2, lines.indexOf('')).map((line) => {
     const [events, condition, verdict] = line.slice(2, -2).split(' | ');
