@@ -107,6 +107,18 @@ describe.for([1, 3].flatMap((count) => ['silence', 'inhibition'].map((how) => [c
   },
 );
 
+test('a page that the receiver keeps failing stays failing while the owners take turns', async () => {
+  const { bench, cluster, write, deliveries } = await open(3);
+  cluster.world.receiver.faults.add({ mode: 'status-503', member: null, handler: 'alerts/pager' });
+  await write(critical);
+  await bench.wait(30_000);
+
+  for (let second = 0; second < 120; second++) {
+    await bench.wait(1_000);
+    expect(deliveries()).toEqual(new Set(['failing']));
+  }
+});
+
 test('a member that has missed the repair sends nothing twice, and stops listing the recovery', async () => {
   const { bench, cluster, write, refuse, sendRefused, recoveries } = await open(3);
   await write(critical);

@@ -140,6 +140,18 @@ test('the heartbeat reaches its receiver once a minute', async () => {
   expect(times).toEqual([1, 2, 3].map((minute) => `1970-01-01T00:0${minute}:00Z`));
 });
 
+test('the heartbeat of a member that is not in the cluster is not listed as firing', async () => {
+  const [api] = (await watched(2)).apis;
+  const { server_id: own } = await api.get('/debug/vars');
+  await define(api, 'heartbeat/heartbeat');
+  const lines = [`health,host=gone,server_id=removed warnings=0i`, `health,host=here,server_id=${own} warnings=0i`];
+  await api.write(lines.join('\n'), { db: '_kapacitor', rp: 'autogen' });
+
+  const read = async () =>
+    (await api.get('/alerts/firing')).alerts.flatMap(({ id, topic }) => (topic === 'heartbeat' ? id : []));
+  expect(await until(read, (ids) => ids.includes('heartbeat of here'))).toEqual(['heartbeat of here']);
+});
+
 test.runIf(hasInfluxd)("the figures from [stats] reach InfluxDB's database _kapacitor", async () => {
   const influxd = await startInfluxd();
   onTestFinished(() => influxd.dispose());
