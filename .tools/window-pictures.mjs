@@ -40,7 +40,7 @@ const shots = {
     'scene=links&still',
     (page) =>
       page
-        .getByRole('button', { name: /^Slow: / })
+        .getByRole('button', { name: /^Delay: / })
         .first()
         .click(),
   ],
@@ -67,16 +67,12 @@ const shots = {
   'topology-down-remote': ['scene=remote-down&still'],
   'topology-member': ['scene=topology&still&member=kapacitor-1'],
   home: ['scene=remote&still&labs'],
-  connections: ['scene=remote&still&labs=prod-eu'],
-  'connection-member': [
-    'scene=remote&still&labs=prod-eu',
-    (page) => page.getByRole('button', { name: 'kapacitor-3' }).click(),
-  ],
+  'connection-member': ['scene=remote&still&member=kapacitor-3'],
   'connection-topology': ['scene=remote&still'],
   'copy-to-lab': [
-    'scene=remote&still&labs=prod-eu',
+    'scene=remote&still',
     async (page) => {
-      await page.getByRole('button', { name: 'Copy into a lab' }).click();
+      await chooseInMenu(page, 'Connection prod-eu', 'Copy into a lab…');
       await page.getByRole('group', { name: 'What to copy' }).waitFor();
     },
   ],
@@ -185,16 +181,16 @@ const shots = {
   'configuration-stale': ['scene=topology&still&screen=configuration&lost', (page) => page.waitForTimeout(400)],
   'configuration-calm': ['scene=topology&still&screen=configuration'],
   'what-if': ['scene=topology&still&screen=configuration', openTab('What if', moveSliders)],
-  differences: ['scene=topology&still&screen=tasks', openTab(/^Differences/)],
+  differences: ['scene=topology&still&screen=differences'],
   scenarios: ['scene=topology&still&screen=scenarios'],
   'scenario-card': ['scene=topology', runScenario],
   'scenario-presenter': ['scene=topology&scenario&present', presentTo(3)],
   presenter: ['scene=topology&present', (page) => page.waitForTimeout(400)],
   'roll-out': ['scene=remote-well&still&screen=tasks', compareWithLab],
   'roll-out-blocked': ['scene=remote-open&still&screen=tasks', compareWithLab],
-  'roll-out-apply': ['scene=rolling-out&still&screen=tasks', openTab('Roll out')],
-  'roll-out-back': ['scene=rolled-back&still&screen=tasks', openTab('Roll out')],
-  'roll-out-stuck': ['scene=rollout-stuck&still&screen=tasks', openTab('Roll out')],
+  'roll-out-apply': ['scene=rolling-out&still&screen=tasks', openRollout],
+  'roll-out-back': ['scene=rolled-back&still&screen=tasks', openRollout],
+  'roll-out-stuck': ['scene=rollout-stuck&still&screen=tasks', openRollout],
   'connection-many': ['scene=remote-many&still'],
   'tasks-define-refused': [
     'scene=define-refused&still&screen=tasks',
@@ -219,7 +215,7 @@ const shots = {
   ...beforeReading('error', 'unreadable'),
   ...beforeReading('slow', 'slow', (page) => page.waitForTimeout(2_500)),
   'roll-out-loading': ['scene=reading-remote&still&screen=tasks', compareWithLab],
-  'roll-out-empty': ['scene=remote-well&still&screen=tasks', openTab('Roll out')],
+  'roll-out-empty': ['scene=remote-well&still&screen=tasks', openRollout],
   settings: ['scene=topology&still&screen=settings'],
   palette: ['scene=topology&still', openPalette('cra')],
   keys: ['scene=topology&still', (page) => page.keyboard.press('?')],
@@ -239,7 +235,7 @@ function beforeReading(state, scene, wait) {
   return {
     [`tasks-${state}`]: at('tasks'),
     [`recordings-${state}`]: at('tasks', openRecordings()),
-    [`differences-${state}`]: at('tasks', openTab(/^Differences/)),
+    [`differences-${state}`]: at('differences'),
     [`topics-${state}`]: at('topics'),
     [`inbox-${state}`]: at('alerts', openTab(/^Inbox/)),
     [`configuration-${state}`]: at('configuration'),
@@ -434,9 +430,13 @@ async function moveSliders(page) {
   for (let step = 0; step < 2; step++) await page.getByRole('slider', { name: 'delay-per-member' }).press('ArrowRight');
 }
 
+function openRollout(page) {
+  return page.getByRole('button', { name: 'Roll out', exact: true }).click();
+}
+
 async function compareWithLab(page) {
-  await page.getByRole('tab', { name: 'Roll out' }).click();
-  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption('triangle-mon');
+  await openRollout(page);
+  await chooseInMenu(page, 'Choose a lab', 'triangle-mon');
 }
 
 function openPalette(text) {

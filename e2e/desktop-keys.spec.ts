@@ -157,7 +157,7 @@ test('in Present, Escape closes a menu and stays in full screen, and then leaves
   x(app, 'key', 'F11');
   await expect.poll(height).toBe(720);
   await page.getByRole('button', { name: /^kapacitor-3, / }).click();
-  await page.getByRole('button', { name: /^Split the cluster: / }).click();
+  await page.getByRole('button', { name: /^Network partition: / }).click();
   const menu = page.getByRole('dialog').or(page.getByRole('menu'));
   await expect(menu).toBeVisible();
   x(app, 'key', 'Escape');

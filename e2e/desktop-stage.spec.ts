@@ -155,9 +155,9 @@ test('six members are split with one action, and the owners stay marked', async 
   for (const rank of ['1st', '2nd']) await expect(lab.topology.map.getByText(rank)).toBeVisible();
   await lab.runFromPalette('Present', 'Present');
   await button(lab, 'Faults').click();
-  await page.getByRole('button', { name: /^Split the cluster: / }).click();
+  await page.getByRole('button', { name: /^Network partition: / }).click();
   await page.getByRole('radio', { name: 'An owner on each side' }).click();
-  await page.getByRole('switch', { name: 'Split the cluster' }).click();
+  await page.getByRole('switch', { name: 'Network partition' }).click();
   await button(lab, 'Faults').click();
   await expect(page.getByRole('group', { name: /^Side of / })).toHaveCount(2, { timeout: 90_000 });
   await button(lab, 'Raise an alert').click();

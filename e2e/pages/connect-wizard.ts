@@ -52,16 +52,36 @@ export async function connect(page: Page, facts: ConnectionFacts, atLastStep?: (
   await wizard.getByRole('button', { name: 'Connect', exact: true }).click();
 }
 
-/** Opens the page with the members and the settings of the only connection. */
-export async function openConnectionPage(page: Page): Promise<void> {
-  // A new connection's tab comes to the front only once its dialog has closed.
-  await expect(page.getByRole('navigation', { name: 'Main' })).toBeVisible();
-  await page.getByRole('tab', { name: 'Home' }).click();
+/** Chooses an item in the menu of the connection that is in front. */
+export async function chooseForConnection(page: Page, item: string): Promise<void> {
   await page
-    .getByRole('list', { name: 'Connections' })
-    .getByRole('button', { name: /^More for / })
+    .getByRole('navigation', { name: 'Main' })
+    .getByRole('button', { name: /^Connection / })
     .click();
-  await page.getByRole('menuitem', { name: 'Members and settings' }).click();
+  await page.getByRole('menu').getByText(item, { exact: true }).click();
+}
+
+export async function allowChanges(page: Page): Promise<void> {
+  await chooseForConnection(page, 'Read-only');
+  await expect(page.getByRole('tab', { name: /, read-only/, selected: true })).toHaveCount(0);
+}
+
+export async function markAsProduction(page: Page): Promise<void> {
+  await chooseForConnection(page, 'Edit connection…');
+  const wizard = page.getByRole('dialog', { name: /^Edit / });
+  const production = wizard.getByRole('switch', { name: 'Production' });
+  await expect(async () => {
+    if (!(await production.isVisible())) await wizard.getByRole('button', { name: 'Next' }).click({ timeout: 1_000 });
+    await expect(production).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await production.click();
+  await wizard.getByRole('button', { name: 'Save', exact: true }).click();
+  await expect(wizard).toBeHidden();
+}
+
+export async function openRollout(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Tasks' }).click();
+  await page.getByRole('button', { name: 'Roll out', exact: true }).click();
 }
 
 async function throughTunnel(wizard: Locator, tunnel: NonNullable<ConnectionFacts['tunnel']>): Promise<void> {

@@ -1,7 +1,7 @@
 /** The screens that somebody on call uses: Firing, History, Silences and the health of the tasks. */
 import type { Locator, Page } from '@playwright/test';
 import type { Estate } from '../fixtures/estate.ts';
-import { connect, openConnectionPage } from './connect-wizard.ts';
+import { allowChanges, connect } from './connect-wizard.ts';
 import { Tasks } from './tasks.ts';
 
 export class OnCall {
@@ -37,14 +37,12 @@ export class OnCall {
     return connect(this.page, { name: 'prod', addresses, members: members.length });
   }
 
-  async allowChanges(): Promise<void> {
-    await openConnectionPage(this.page);
-    await this.page.getByRole('switch', { name: 'Read-only' }).click();
-    await this.page.getByRole('button', { name: 'Open prod' }).click();
+  allowChanges(): Promise<void> {
+    return allowChanges(this.page);
   }
 
   async open(screen: string, view: string): Promise<void> {
-    await (screen === 'Tasks' ? this.openTasks() : this.link(screen).click());
+    await this.link(screen).click();
     await this.view(view).click();
   }
 

@@ -26,7 +26,7 @@ export class Tasks {
   /** Goes there from any view of the screen Tasks. */
   async showList(): Promise<void> {
     await this.page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Tasks' }).click();
-    await expect(this.page.getByRole('tab', { name: 'Scripts', selected: true })).toBeVisible();
+    await expect(this.page.getByRole('heading', { name: 'Tasks', level: 1 })).toBeVisible();
   }
 
   /** Saves the new rule whose page is open, and goes back to the list. */

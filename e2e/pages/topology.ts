@@ -1,7 +1,7 @@
 /** The map with its members and links, and the inspector beside it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
-type MemberFault = 'Crash' | 'Freeze' | 'Stop' | 'No data' | 'Wrong clock' | 'Split the cluster';
+type MemberFault = 'Crash' | 'Freeze' | 'Stop' | 'No data' | 'Wrong clock' | 'Network partition';
 
 /** Waits until the lab has answered, and the switch is in this position. */
 export async function settled(toggle: Locator, isOn: boolean): Promise<void> {

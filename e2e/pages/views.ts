@@ -31,10 +31,32 @@ export async function* eachView(page: Page, screens: readonly ScreenName[] = scr
       .getByRole('tablist', { name: name === 'Topology' ? /^(Inspector|Dock)$/ : 'Views' });
     const views = await tabs.getByRole('tab').all();
     if (views.length === 0) yield name;
+    if (name === 'Tasks') yield* comparingViews(page);
     for (const view of views) {
       await view.click();
       await contentShown(page);
       yield `${name}, ${await view.innerText()}`;
     }
   }
+}
+
+export async function compareMembers(page: Page): Promise<void> {
+  await page
+    .getByRole('navigation', { name: 'Main' })
+    .getByRole('button', { name: /^(Lab|Connection) / })
+    .click();
+  await page.getByRole('menuitem', { name: 'Compare members' }).click();
+}
+
+async function* comparingViews(page: Page): AsyncGenerator<string> {
+  const rollOut = page.getByRole('button', { name: 'Roll out', exact: true });
+  if (await rollOut.isVisible()) {
+    await rollOut.click();
+    await expect(page.getByRole('button', { name: 'Copy into a lab' })).toBeVisible();
+    yield 'Roll out';
+  }
+
+  await compareMembers(page);
+  await contentShown(page);
+  yield 'Differences';
 }

@@ -45,7 +45,7 @@ test('topology: normal, with a member and a link selected, with a fault’s edit
   await page.keyboard.press('Enter');
   await expectNoViolation(page, 'a link selected');
   await topology.member('kapacitor-2').click({ button: 'right' });
-  await page.getByRole('switch', { name: 'Lossy' }).press('Enter');
+  await page.getByRole('switch', { name: 'Loss' }).press('Enter');
   await expectNoViolation(page, 'the editor of a fault');
   await page.keyboard.press('Escape');
   await topology.flip('kapacitor-2', 'Freeze');

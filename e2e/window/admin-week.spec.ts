@@ -58,6 +58,8 @@ async function changeKey(page, members) {
       await press(page, button).then(() => confirm(page));
   };
   await page.getByRole('link', { name: 'Configuration' }).click();
+  await press(page, 'PagerDuty');
+  await press(page, 'Replace routing-key');
   await tryKey('mistyped');
   await expect(dialog).toContainText('The test has failed');
   await press(page, 'Back to the form');
@@ -72,7 +74,7 @@ async function changeKey(page, members) {
   await press(page, 'Done');
   expect(await works()).toEqual([true, true, true]);
   await press(page, 'rpc');
-  await expect(page.getByText(`rpc.bind-address = "${members[0].rpc}"`)).toBeVisible();
+  await expect(page.getByText(`bind-address = "${members[0].rpc}"`)).toBeVisible();
 }
 
 async function workInTerminal(page, { members, spare }) {

@@ -10,6 +10,7 @@ import { run, type ReadyMember } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';
+import { compareMembers } from '../pages/views.ts';
 
 const editorOf = ({ page }: LabWindow, member: string): Locator =>
   page.getByRole('textbox', { name: `kapacitor.conf of ${member}` });
@@ -111,23 +112,19 @@ test('shows what one member has differently, and one click brings it in line', a
   await labCommand(home, 'config', 'kapacitor-3', 'logging.level=DEBUG');
   const task = await (await fetch(`${api}/kapacitor/v1/tasks/cpu_high?script-format=raw`)).json();
   expect((await change('cpu_high', { script: `${task.script}\n// only here\n` })).status).toBe(200);
-  await lab.goTo('Tasks');
-  await page.getByRole('tab', { name: /^Differences/ }).click();
-  const table = page.getByRole('table', { name: 'Members compared' });
-  const cell = (item: string, text: string): Locator =>
-    table.getByRole('row', { name: new RegExp(`^${item} `) }).getByRole('cell', { name: text });
-  await expect(cell('cpu_high', 'kapacitor-3: changed')).toBeVisible();
-  await expect(cell('cpu_high', 'kapacitor-1: same')).toBeVisible();
-  await expect(cell('logging.level', 'kapacitor-3: differs')).toBeVisible();
+  await compareMembers(page);
+  const rows = page.getByRole('list', { name: 'Differences' });
+  await expect(rows).toContainText('cpu_high Last changed on kapacitor-3');
+  await expect(rows).toContainText('kapacitor-3 has "DEBUG", the others "INFO"');
   await expect(page.getByRole('region', { name: 'Difference in cpu_high' })).toContainText('// only here');
-  await page.getByRole('button', { name: 'Give it to the others' }).click();
-  await expect(cell('cpu_high', 'kapacitor-3: same')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('radio', { name: /^kapacitor-3 newest/ })).toBeChecked();
+  await rows.getByRole('checkbox', { name: 'cpu_high' }).check();
+  await page.getByRole('button', { name: 'Sync 3 members' }).click();
+  await expect(page.getByText('All members match')).toBeVisible({ timeout: 90_000 });
   const first = await member(lab, 'kapacitor-1');
   expect(await (await fetch(`${first.api}/kapacitor/v1/tasks/cpu_high?script-format=raw`)).text()).toContain(
     'only here',
   );
-  await page.getByRole('button', { name: 'Sync kapacitor-3' }).click();
-  await expect(page.getByText('All members match')).toBeVisible({ timeout: 60_000 });
   expect(await labCommand(home, 'config', 'kapacitor-3')).toContain('level = "INFO"');
 
   // The command line can also make one member match another.

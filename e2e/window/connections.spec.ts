@@ -12,7 +12,7 @@ import { run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test as base } from '../fixtures/app-test.ts';
-import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
+import { allowChanges, chooseForConnection, connect, openRollout } from '../pages/connect-wizard.ts';
 
 const test = base.extend<{
   readonly remote: LabProcess;
@@ -51,15 +51,16 @@ test('one address is enough to see a whole cluster, and a member that dies says 
   await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0);
 
   process.kill(remote.ready.members[2]?.pid ?? 0, 'SIGKILL');
-  await openConnectionPage(page);
-  const table = page.getByRole('table', { name: 'Members of prod-eu' });
-  await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(
-    /nothing is listening.*\d\ss ago/,
+  await page
+    .getByRole('navigation', { name: 'Main' })
+    .getByRole('link', { name: new RegExp(`:${new URL(remote.ready.members[2].api).port} `) })
+    .click();
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText(
+    /nothing is listening.*port failed.*\d\ss ago/,
   );
 
   // When all members stop responding, the map still shows each member along with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
-  await tab.click();
   await page.getByRole('button', { name: 'Topic shown' }).click();
   await page.getByRole('menuitem', { name: 'cpu-alerts' }).click();
   await expect(
@@ -76,7 +77,8 @@ test.describe('with an SSH host', () => {
     await connect(page, { ...prodEu(remote.ready.members[1]?.api), tunnel: sshd.settings });
     const members = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ });
     await expect(members).toHaveCount(3);
-    await openConnectionPage(page);
+    await members.first().click();
+    await page.getByText('Connection checks').click();
     await expect(page.getByText('SSH tunnel via 127.0.0.1.')).toBeVisible();
   });
 });
@@ -109,9 +111,9 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   const { page, home } = await fresh();
   await definePaging(remote.ready.members[0]?.api ?? '', receiver.url);
   await connect(page, prodEu(remote.ready.members[0]?.api));
-  await openConnectionPage(page);
-  await page.getByRole('button', { name: 'Copy into a lab' }).click();
+  await chooseForConnection(page, 'Copy into a lab…');
   const copy = page.getByRole('dialog', { name: 'Copy prod-eu into a lab' });
+  await copy.getByRole('button', { name: /^\d+ tasks?, / }).click();
   await expect(copy.getByRole('checkbox', { name: 'cpu_high' })).toBeChecked();
   await expect(copy.getByRole('checkbox', { name: 'httppost/pager' })).toBeChecked();
   await expect(copy).toContainText('config slack/ops: url');
@@ -144,9 +146,8 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   const { page, home } = await fresh();
   const [api = ''] = remote.ready.members.map((member) => member.api);
   await connect(page, prodEu(api));
-  await openConnectionPage(page);
-  await page.getByRole('switch', { name: 'Read-only' }).click();
-  await page.getByRole('button', { name: 'Copy into a lab' }).click();
+  await allowChanges(page);
+  await chooseForConnection(page, 'Copy into a lab…');
   await page.getByRole('button', { name: 'Copy into a new lab' }).click();
   const done = page.getByRole('dialog', { name: / is ready$/ });
   const lab =
@@ -162,20 +163,15 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   const body = JSON.stringify({ script: changed });
   expect((await fetch(`${ofCopy?.api}/kapacitor/v1/tasks/cpu_high`, { method: 'PATCH', body })).status).toBe(200);
 
-  await page.getByRole('button', { name: 'Open prod-eu' }).click();
-  await page.getByRole('link', { name: 'Tasks' }).click();
-  await page.getByRole('tab', { name: 'Roll out' }).click();
-  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption(copy);
+  await openRollout(page);
   await expect(page.getByRole('list', { name: 'Changes' }).getByRole('listitem')).toHaveCount(1);
   await page.getByRole('button', { name: 'Roll out 1 change' }).click();
   const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
   await order.nth(0).getByRole('button', { name: 'Continue now' }).click({ timeout: 30_000 });
   await expect(order.nth(1)).toContainText('being monitored');
 
-  await openConnectionPage(page);
-  await page.getByRole('switch', { name: 'Read-only' }).click();
+  await chooseForConnection(page, 'Read-only');
   await expect(page.getByText('a rollout to prod-eu is running').first()).toBeVisible();
-  await page.getByRole('button', { name: 'Open prod-eu' }).click();
 
   const [first, second] = remote.ready.members;
   process.kill(second?.pid ?? 0, 'SIGKILL');
@@ -203,16 +199,10 @@ test('a project is rolled out as apply would, with an environment and pruning', 
   await lab('up', 'dev', '--members', '1', '--data', 'none', '--ui', 'none', '--project', rules, '--detach');
   try {
     await connect(page, prodEu(apis[0]));
-    await openConnectionPage(page);
-    await page.getByRole('switch', { name: 'Read-only' }).click();
-    await page.getByRole('button', { name: 'Open prod-eu' }).click();
-    await page.getByRole('link', { name: 'Tasks' }).click();
-    await page.getByRole('tab', { name: 'Roll out' }).click();
-    const from = page.getByRole('combobox', { name: 'Lab to roll out from' });
-    await expect(from).toBeVisible();
-    // The connection begins anew with its changed settings, and takes no requests until then.
-    await expect(page.getByText('prod-eu is read-only')).toHaveCount(0);
-    await from.selectOption('dev');
+    await allowChanges(page);
+    await openRollout(page);
+    await page.getByRole('button', { name: 'Choose a lab' }).click();
+    await page.getByRole('menuitem', { name: 'dev' }).click();
     await expect(page.getByRole('list', { name: 'About the project' })).toContainText(
       'no file in environments/ is used',
     );
@@ -221,7 +211,7 @@ test('a project is rolled out as apply would, with an environment and pruning', 
     await page.getByRole('combobox', { name: 'Environment' }).selectOption('prod');
     await expect(page.getByRole('group', { name: 'Definition' })).toContainText('var limit: 7');
     await page.getByRole('checkbox', { name: 'Prune what has no file' }).click();
-    await expect(page.getByRole('list', { name: 'Changes' })).toContainText('task, will be deleted');
+    await expect(page.getByRole('list', { name: 'Changes' })).toContainText('Will be deleted');
     await expectNoViolation(page, 'the plan of a project');
     await page.getByRole('button', { name: 'Roll out 1 change' }).click();
     const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');

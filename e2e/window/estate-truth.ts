@@ -9,6 +9,7 @@ import { kapacitor } from '../fixtures/lab-process.ts';
 import { originalKapacitord, withoutOriginal } from '../fixtures/secured-member.ts';
 import { expect } from '../fixtures/app-test.ts';
 import { Keyboard } from '../pages/keyboard.ts';
+import { compareMembers } from '../pages/views.ts';
 import { OnCall } from '../pages/on-call.ts';
 
 for (const areOriginals of [false, true]) {
@@ -38,6 +39,7 @@ for (const areOriginals of [false, true]) {
           .getByRole('row', { name: /^check_/ })
           .first()
           .click();
+      else if (view === 'Differences') await compareMembers(page);
       else await (view === undefined ? onCall.link(screen).click() : onCall.open(screen, view));
       // This view reads everything once, and is at rest after that.
       if (view === 'Differences')

@@ -42,19 +42,19 @@ test('the switches of links change the links, and follow a command', async ({ la
   const [{ api }] = await runningMembers(lab.home);
   const faults = await topology.faultsOfLink('kapacitor-1', 'kapacitor-3');
   const link = topology.link('kapacitor-1', 'kapacitor-3');
-  const drawn = async () => /cut|slow|lossy/.exec(await link.getAttribute('aria-label'))?.[0];
-  for (const name of ['Cut', 'Slow', 'Lossy'])
+  const drawn = async () => /cut|delay|loss/.exec(await link.getAttribute('aria-label'))?.[0];
+  for (const name of ['Cut', 'Delay', 'Loss'])
     await onAndOff(faults.getByRole('switch', { name }), drawn, name.toLowerCase(), undefined);
   await labCommand(lab.home, 'fault', 'delay', 'kapacitor-1', 'kapacitor-3', '40ms', '--one-way');
-  await faults.getByRole('button', { name: 'Slow: 40 ms towards 3' }).click();
+  await faults.getByRole('button', { name: 'Delay: 40 ms towards 3' }).click();
   await page.getByRole('textbox', { name: 'Delay in ms' }).fill('70');
   await lab.story.click();
   await expect(link).toHaveAccessibleName(/70 ms/);
 
   await topology.faultsOf('kapacitor-2');
   const allAlive = async () => (await clusterView(api)).members.every(({ status }) => status === 'alive');
-  await onAndOff(page.getByRole('switch', { name: 'Split the cluster' }), allAlive, false, true);
-  await expect(faults.getByRole('switch', { name: 'Slow' })).toBeChecked();
+  await onAndOff(page.getByRole('switch', { name: 'Network partition' }), allAlive, false, true);
+  await expect(faults.getByRole('switch', { name: 'Delay' })).toBeChecked();
 });
 
 test("with the terminals open at 1280 × 720, a member's switches are visible, and a fault moves none away", async ({

@@ -69,7 +69,7 @@ test("a member's switches stay inside a low window", async ({ lab }) => {
 });
 
 test('one undo reconnects an isolated member', async ({ lab }) => {
-  await lab.topology.flip('kapacitor-3', 'Split the cluster');
+  await lab.topology.flip('kapacitor-3', 'Network partition');
   await expect(lab.page.getByRole('button', { name: '2 faults, list' })).toBeVisible();
   await lab.page.keyboard.press('Control+Z');
   await expect(lab.note('2 links are restored.')).toBeVisible();

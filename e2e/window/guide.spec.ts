@@ -26,7 +26,7 @@ test("the guide's commands work as typed, and the map follows each", async ({ fr
   await assignment.getByRole('button', { name: 'Check' }).click();
   await expect(assignment).toContainText('Not yet. kapacitor-1 is not running.');
   await assignment.getByRole('button', { name: 'Hint' }).click();
-  await expect(assignment).toContainText('Hint 1 of 4.');
+  await expect(assignment).toContainText('Hint 1 of 4');
   await expect(page.getByRole('button', { name: 'Heal all faults' })).toBeHidden();
 
   await lab.openDock('Terminals');

@@ -12,7 +12,7 @@ import { pointOf } from '../fixtures/estate.ts';
 import { expectToFit, withHugeText } from '../fixtures/huge-text.ts';
 import { expect } from '../fixtures/app-test.ts';
 import { OnCall } from '../pages/on-call.ts';
-import { openConnectionPage } from '../pages/connect-wizard.ts';
+import { markAsProduction } from '../pages/connect-wizard.ts';
 
 interface Pager {
   readonly url: string;
@@ -127,9 +127,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
   });
   await test.step('in production it asks first, and then only that handler gets the alert', async () => {
     pager.refuses = () => false;
-    await openConnectionPage(page);
-    await page.getByRole('switch', { name: 'Production' }).click();
-    await page.getByRole('tab', { name: 'prod, production', exact: true }).click();
+    await markAsProduction(page);
     await onCall.search.fill('web-2');
     await again.click();
     const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });

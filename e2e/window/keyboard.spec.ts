@@ -22,7 +22,7 @@ test('a script is written, defined on all members, and its alert is found', asyn
   // An earlier test may have left a task's page open.
   await lab.goTo('Tasks');
   await lab.goTo('Topology');
-  await open(page, keys, 3, 'Scripts');
+  await keys.press('ControlOrMeta+3');
   await keys.activate(page.getByRole('button', { name: 'New task' }));
   await keys.activate(page.getByRole('button', { name: 'Make your own rule' }));
   await keys.write(page.getByRole('spinbutton', { name: 'Critical at' }), '15');

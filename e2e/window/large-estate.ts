@@ -7,7 +7,7 @@ import { expectLightAtRest, test } from '../fixtures/estate-test.ts';
 import { usualEstate } from '../fixtures/estate.ts';
 import { expect } from '../fixtures/window-test.ts';
 import { OnCall } from '../pages/on-call.ts';
-import { openConnectionPage } from '../pages/connect-wizard.ts';
+import { chooseForConnection } from '../pages/connect-wizard.ts';
 
 async function timed(name: string, work: () => Promise<unknown>): Promise<void> {
   const startedMs = performance.now();
@@ -51,11 +51,8 @@ test('2,500 tasks', async ({ fresh, start }) => {
   });
   await page.waitForTimeout(5_000);
   await expectLightAtRest(page, estate, 'Health', 30);
-  await openConnectionPage(page);
-  await page.waitForTimeout(10_000);
-  await expectLightAtRest(page, estate, "the connection's page", 12);
-  await page.getByRole('button', { name: 'Copy into a lab' }).click();
-  await timed('Copy has read all tasks', () => page.getByRole('checkbox', { name: 'check_000' }).waitFor());
+  await chooseForConnection(page, 'Copy into a lab…');
+  await timed('Copy has read all tasks', () => page.getByRole('button', { name: /^[\d\s]+ tasks, / }).waitFor());
 });
 
 for (const tasks of [500, 5_000])

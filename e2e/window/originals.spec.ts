@@ -39,10 +39,13 @@ test('originals open on what is broken, and their rules have names and a history
     });
     await test.step('Slack takes a test without a change', async () => {
       await open('Configuration');
-      await page.getByRole('button', { name: 'slack', exact: true }).click();
-      await page.getByRole('button', { name: 'Send a test message' }).click();
-      await expect(main).toContainText(/The test has failed: .*404/);
-      await expect(page.getByRole('button', { name: 'New discord' })).toHaveCount(0);
+      await page.getByRole('button', { name: /^Slack/ }).click();
+      await page.getByRole('button', { name: 'Send a test message…' }).click();
+      await page.getByRole('button', { name: 'Send a test message', exact: true }).click();
+      await expect(main).toContainText(/The test failed on .*404/);
+      await page.getByRole('button', { name: 'Add a service' }).click();
+      await expect(page.getByRole('menuitem', { name: /^New (Slack|Discord)/ })).toHaveText(['New Slack']);
+      await page.keyboard.press('Escape');
     });
     await test.step('the tasks of a server that has died are named', async () => {
       servers[0].stop();

@@ -73,7 +73,7 @@ test('New copies a lesson, whose file is saved only if it is valid, and whose re
   };
   await lab.goTo('Scenarios');
   await page.getByRole('button', { name: 'New', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Failover' }).click();
+  await page.getByRole('menuitem', { name: 'Copy of Failover' }).click();
   await expect(editor).toContainText('title: "Failover (copy)"');
   await save(lesson.replace('heal: links', 'heal: everything'));
   await expect(page.getByRole('alert')).toContainText('Not saved. scenario my-failover, line 12');

@@ -16,7 +16,7 @@ import { fault, root, startLab } from '../fixtures/lab-process.ts';
 import { clusterTopics } from '../fixtures/member-api.ts';
 import { inboxOf, labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
-import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
+import { allowChanges, chooseForConnection, connect, openRollout } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { OnCall } from '../pages/on-call.ts';
@@ -235,9 +235,8 @@ async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: On
 
 /** Copies `prod-eu` into a lab, changes a threshold there, and opens the review of that change. */
 async function reviewRollout(page: Page): Promise<void> {
-  await openConnectionPage(page);
-  await page.getByRole('switch', { name: 'Read-only' }).click();
-  await page.getByRole('button', { name: 'Copy into a lab' }).click();
+  await allowChanges(page);
+  await chooseForConnection(page, 'Copy into a lab…');
   await page.getByRole('button', { name: 'Copy into a new lab' }).click();
   const done = page.getByRole('dialog', { name: / is ready$/ });
   const copy = (await done.getByRole('button', { name: /^Open / }).innerText({ timeout: 60_000 })).replace('Open ', '');
@@ -248,9 +247,7 @@ async function reviewRollout(page: Page): Promise<void> {
     const body = JSON.stringify({ script: script.replace('crit = 10.0', 'crit = 5.0') });
     expect((await fetch(task, { method: 'PATCH', body })).status).toBe(200);
   }
-  await page.getByRole('button', { name: 'Open prod-eu' }).click();
-  await new OnCall(page).open('Tasks', 'Roll out');
-  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption(copy);
+  await openRollout(page);
   await expect(page.getByRole('button', { name: 'Roll out 1 change' })).toBeEnabled();
 }
 

@@ -10,7 +10,7 @@ import { expectNoViolation } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
-import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
+import { allowChanges, connect, markAsProduction } from '../pages/connect-wizard.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { eachView } from '../pages/views.ts';
 
@@ -75,13 +75,12 @@ test('production asks once before a task is redefined, and its tab returns after
   const app = await fresh();
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;
-  await openConnectionPage(page);
+  await page.getByRole('tab', { name: 'Details' }).click();
+  await page.getByText('Points per second', { exact: true }).click();
   await expect(page.getByRole('img', { name: 'Points per second on each member' })).toBeVisible();
-  await expectNoViolation(page, 'connections');
-  await page.getByRole('switch', { name: 'Production' }).click();
+  await markAsProduction(page);
   await expect(page.getByRole('tab', { name: 'prod-eu, production, read-only' })).toBeVisible();
-  await page.getByRole('switch', { name: 'Read-only' }).click();
-  await page.getByRole('tab', { name: 'prod-eu, production', exact: true }).click();
+  await allowChanges(page);
   await remote.goTo('Tasks');
   await tasks.choose(id);
   await expect(changingActions(page)).not.toHaveCount(0);
@@ -113,7 +112,10 @@ test('production asks once before a task is redefined, and its tab returns after
   // The command shown for changing an option must work in a terminal, so it contains the member's
   // address and quotes the value.
   await remote.goTo('Configuration');
-  await page.getByRole('button', { name: 'smtp', exact: true }).click();
+  await page.getByRole('button', { name: 'Add a service' }).click();
+  await page.getByRole('menuitem', { name: 'Mail' }).click();
+  await page.getByRole('switch', { name: 'enabled' }).click();
+  await page.getByRole('button', { name: /more options/ }).click();
   await page.getByRole('textbox', { name: 'username' }).fill("it's");
   await page.getByRole('button', { name: 'Review 1 change' }).click();
   await page.getByRole('button', { name: /^Save on / }).click();

@@ -2,7 +2,8 @@
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test as base } from '../fixtures/app-test.ts';
-import { connect, openConnectionPage } from '../pages/connect-wizard.ts';
+import { chooseForConnection, connect } from '../pages/connect-wizard.ts';
+import { compareMembers } from '../pages/views.ts';
 
 const authority = testAuthority('Example CA');
 const login = { user: 'operator', password: 'a password that nobody else has' };
@@ -68,14 +69,15 @@ test('originals are put together by hand, and the window says what they can not 
   });
   await test.step('options, tasks, logs and differences can be read', async () => {
     await page.getByRole('link', { name: 'Configuration' }).click();
-    await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'smtp' }).click();
-    await expect(page.getByRole('textbox', { name: 'host', exact: true })).toHaveValue('localhost');
+    await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'Not in use' }).click();
+    await page.getByRole('menuitem', { name: 'Mail' }).click();
+    await expect(page.getByRole('group', { name: 'Option host' })).toContainText('localhost');
     await page.getByRole('link', { name: 'Tasks' }).click();
     await expect(page.getByRole('row', { name: /^hot_hosts/ })).toBeVisible();
-    await page.getByRole('tab', { name: 'Differences' }).click();
-    await expect(page.getByRole('row', { name: /hot\/file/ })).toContainText('missing');
+    await compareMembers(page);
+    await expect(page.getByRole('button', { name: /hot\/file/ })).toContainText('Missing');
     // The connection is read-only.
-    await expect(page.getByRole('button', { name: 'Use one version everywhere' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Match one member' })).toHaveCount(0);
     await page.getByRole('tab', { name: 'Logs' }).click();
     await page.getByLabel('Server', { exact: true }).selectOption({ index: 1 });
     await page.getByLabel('Lines', { exact: true }).selectOption('debug');
@@ -89,8 +91,8 @@ test('originals are put together by hand, and the window says what they can not 
       method: 'POST',
       json: { set: { enabled: true, url: 'http://127.0.0.1:9' } },
     });
-    await openConnectionPage(page);
-    await page.getByRole('button', { name: 'Copy into a lab' }).click();
+    await chooseForConnection(page, 'Copy into a lab…');
+    await page.getByRole('button', { name: /^\d+ tasks?, / }).click();
     await expect(page.getByRole('checkbox', { name: 'slack' })).toBeChecked();
     await page.getByRole('button', { name: 'Copy into a new lab' }).click();
     await expect(page.getByRole('dialog', { name: / is ready$/ })).toContainText(/3 \w+ copied/, { timeout: 60_000 });

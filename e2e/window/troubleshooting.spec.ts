@@ -38,6 +38,7 @@ test('shows processes, ports, queues, errors and versions, and saves a report wi
   await expect(processes.getByRole('row', { name: /^kapacitor-1 / })).toContainText(/running[\d.]+ %\d+ MB/);
   await expect(processes.getByRole('row', { name: /^host / })).toContainText('inbox');
   await expect(page.getByRole('region', { name: 'Checks' })).toContainText(/(\d+) of \1 responding/);
+  for (const name of ['Queues and journal', 'Versions']) await page.getByRole('button', { name }).click();
   await expect(page.getByRole('region', { name: 'Queues and journal' })).toContainText('Journal');
   await expect(page.getByRole('region', { name: 'Versions' })).toContainText('kapacitor-1');
   await expect(async () => {

@@ -1,8 +1,7 @@
 /** The root of the UI: the title bar and, below it, either Home or the running lab. */
 import { Tooltip } from 'radix-ui';
 import { useInsertionEffect, useMemo, useRef, type ReactElement } from 'react';
-import { ConnectWizard } from '../features/connections/connect-wizard.tsx';
-import { ConnectionDetail } from '../features/connections/connection-detail.tsx';
+import { ConnectionDialogs } from '../features/connections/connection-dialogs.tsx';
 import { HomeScreen } from '../features/home/home-screen.tsx';
 import { StartingScreen } from '../features/home/starting-screen.tsx';
 import { Manual } from '../features/manual/manual.tsx';
@@ -20,7 +19,7 @@ import {
   type Frame,
 } from '../shared/app/frame-context.tsx';
 import { LabProvider, useHost, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
-import { session, useSession } from '../shared/app/session.ts';
+import { useSession } from '../shared/app/session.ts';
 import { LoadingPanel } from '../ui/panels.tsx';
 import { Notes } from '../ui/toasts.tsx';
 import { useNow } from '../ui/use-now.ts';
@@ -148,6 +147,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       <Manual />
       <RemoveDialog />
       <StopDialog />
+      <ConnectionDialogs />
       {isLabOpen && <UnfinishedChanges />}
       <OpenQuestion />
       <ConfirmDialog />
@@ -158,22 +158,8 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
 /** What fills the window while it shows no running lab or connection. */
 function OutsideLab(): ReactElement {
   const isListShown = useSession((state) => state.isListShown);
-  const connecting = useSession((state) => state.connecting);
-  const shown = useSession((state) => (isListShown ? state.shownConnection : null));
-  const settings = useTabsState(({ list }) => list?.clusters.find(({ name }) => name === shown)?.connection ?? null);
   const isResting = useHost(({ lab }) => lab.status === 'planned' || lab.status === 'stopped');
-  if (!isListShown && !isResting) return <StartingScreen />;
-  return (
-    <>
-      {settings === null ? <HomeScreen /> : <ConnectionDetail key={settings.name} settings={settings} />}
-      {connecting !== null && (
-        <ConnectWizard
-          edited={connecting === 'new' ? null : connecting}
-          onClose={() => session.setState({ connecting: null })}
-        />
-      )}
-    </>
-  );
+  return isListShown || isResting ? <HomeScreen /> : <StartingScreen />;
 }
 
 /** Shown while connecting. After ten seconds, it explains what the app is waiting for. */

@@ -1,7 +1,7 @@
 import { History } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type PointerEvent, type ReactElement } from 'react';
-import { Assignment } from '../features/scenarios/assignment.tsx';
 import { SaveExercise } from '../features/scenarios/save-exercise.tsx';
+import { Assignment } from '../shared/course/assignment.tsx';
 import { LostBanner } from '../shared/screen/lost-banner.tsx';
 import { useSession, type Screen } from '../shared/app/session.ts';
 import { Overlays } from '../ui/overlays.tsx';

@@ -8,6 +8,7 @@ import {
   ChartNoAxesGantt,
   ChevronRight,
   Clapperboard,
+  EqualNot,
   FileCode2,
   Inbox,
   LifeBuoy,
@@ -82,8 +83,8 @@ export interface ScreenView {
   readonly isLive?: boolean;
   /** True if the view is left out for InfluxData's Kapacitor, except while the past is shown. */
   readonly needsOurs?: boolean;
-  /** Set for a source of data that needs the whole screen. It has no tab, and is opened from there. */
-  readonly partOf?: 'Try' | 'Data';
+  /** Set for a part of another page that needs the whole screen. It has no tab, and is opened from there. */
+  readonly partOf?: 'Try' | 'Data' | 'Tasks';
 }
 
 export interface ScreenPlace {
@@ -94,8 +95,8 @@ export interface ScreenPlace {
   readonly body: ReactElement | readonly ScreenView[];
   /** If set, the screen is only available for this kind of cluster. */
   readonly only?: ClusterKind;
-  /** Whether the screen is listed separately at the bottom of the sidebar, with no number shortcut such as Ctrl 1. */
-  readonly isApart?: boolean;
+  /** Set if the sidebar lists the screen apart from the others. It then has no number shortcut such as Ctrl 1. */
+  readonly listedAt?: 'members' | 'bottom';
 }
 
 /** The screens in sidebar order. The shortcuts Ctrl 1, Ctrl 2 and so on follow the same order. */
@@ -119,8 +120,7 @@ const screens: readonly ScreenPlace[] = [
       { id: 'scripts', name: 'Scripts', body: <Scripts /> },
       { id: 'recordings', name: 'Recordings', body: <RecordingsScreen />, partOf: 'Try' },
       { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, partOf: 'Try' },
-      { id: 'differences', name: 'Differences', body: <DifferencesView /> },
-      { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections' },
+      { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections', partOf: 'Tasks' },
     ],
   },
   { id: 'topics', name: 'Topics and handlers', icon: Split, body: <TopicsScreen /> },
@@ -146,14 +146,15 @@ const screens: readonly ScreenPlace[] = [
     ],
   },
   { id: 'scenarios', name: 'Scenarios', icon: Clapperboard, body: <ScenariosScreen />, only: 'labs' },
-  { id: 'settings', name: 'Settings', icon: Settings, body: <SettingsScreen />, isApart: true },
+  { id: 'differences', name: 'Differences', icon: EqualNot, body: <DifferencesView />, listedAt: 'members' },
+  { id: 'settings', name: 'Settings', icon: Settings, body: <SettingsScreen />, listedAt: 'bottom' },
   {
     id: 'troubleshooting',
     only: 'labs',
     name: 'Troubleshooting',
     icon: LifeBuoy,
     body: <TroubleshootingScreen />,
-    isApart: true,
+    listedAt: 'bottom',
   },
 ];
 
@@ -178,7 +179,7 @@ export function screensFor(isLab: boolean): readonly ScreenPlace[] {
 
 /** The screens that have a number shortcut. */
 export function mainScreens(isLab: boolean): readonly ScreenPlace[] {
-  return screensFor(isLab).filter((screen) => screen.isApart !== true);
+  return screensFor(isLab).filter((screen) => screen.listedAt === undefined);
 }
 
 export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {

@@ -1,4 +1,3 @@
-import { ChevronsUpDown, Copy, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
 import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../electron/contract/state.ts';
@@ -9,26 +8,25 @@ import { listTaskIds } from '../shared/api/tasks.ts';
 import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
-import { goTo, openConnection, select, session, useSession } from '../shared/app/session.ts';
-import { useActions } from '../shared/app/use-actions.tsx';
+import { goTo, select, useSession } from '../shared/app/session.ts';
 import { openTaskList } from '../shared/rules/new-task.ts';
+import { MemberName } from '../shared/text/member-name.tsx';
+import { useIsDifferenceKnown } from '../shared/verdict/known-differences.ts';
 import { useVerdict } from '../shared/verdict/use-verdict.ts';
 import { topicScene, type Owner } from '../state/selectors/deliveries.ts';
 import { statusWord } from '../state/selectors/member-words.ts';
 import { allMembers, beliefMatrix, shownStatus, type MemberFacts } from '../state/selectors/members.ts';
-import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
 import { countMemberTasks } from '../state/selectors/problem-words.ts';
 import { clusterSides, partedText } from '../state/selectors/sides.ts';
 import { shownTopic } from '../state/selectors/topics.ts';
 import { countdown, counted, figure } from '../state/selectors/words.ts';
 import { classes } from '../ui/class-names.ts';
-import { copyText } from '../ui/clipboard.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
-import { ButtonMenu } from '../ui/menu.tsx';
 import { useOverlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
+import { ClusterMenu } from './cluster-menu.tsx';
 import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
 
 export function Sidebar(): ReactElement {
@@ -40,6 +38,12 @@ export function Sidebar(): ReactElement {
   const topics = useHost((host) => host.topics.length);
   const tasks = useTaskCount(isLab && !isPast && !isNarrow);
   const problems = useVerdict((verdict) => verdict.roots.filter(isTrouble).length);
+  const isOnDifferences = useSession(({ screen }) => screen === 'differences');
+  const showsDifferences = useIsDifferenceKnown() || isOnDifferences;
+  const linksAt = (place: ScreenPlace['listedAt']) =>
+    screensFor(isLab).map(
+      (screen) => screen.listedAt === place && <ScreenLink key={screen.id} screen={screen} note={null} />,
+    );
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(problems > 0 ? { topology: counted(problems, 'problem') } : {}),
     ...(isFiring ? { alerts: openWords(firing) } : {}),
@@ -56,16 +60,15 @@ export function Sidebar(): ReactElement {
         isNarrow && 'items-center pt-2.5',
       )}
     >
-      {!isNarrow && (isLab ? <LabHead /> : <ConnectionHead />)}
+      <ClusterMenu />
       {mainScreens(isLab).map((screen) => (
         <ScreenLink key={screen.id} screen={screen} note={notes[screen.id] ?? null} />
       ))}
       {isNarrow ? <div className="my-2.5 h-px w-6 shrink-0 bg-line-2" /> : <MembersTitle />}
       <MemberLinks />
+      {showsDifferences && linksAt('members')}
       <div className="mt-auto pt-2" />
-      {screensFor(isLab).map(
-        (screen) => screen.isApart === true && <ScreenLink key={screen.id} screen={screen} note={null} />,
-      )}
+      {linksAt('bottom')}
     </nav>
   );
 }
@@ -84,68 +87,6 @@ function useTaskCount(isShown: boolean): number {
   return reported ?? new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
 }
 
-function ConnectionHead(): ReactElement {
-  const name = useHost((host) => host.lab.plan.name);
-  const answering = useHost((host) => host.members.filter(({ process }) => process === 'running').length);
-  const members = useHost((host) => host.members.length);
-  return (
-    <button
-      type="button"
-      onClick={() => openConnection(name)}
-      className="mb-1.5 w-full rounded-sm px-2 pb-1.5 hover:bg-hover"
-    >
-      <Spoken layout="through" name={`Connection ${name}`}>
-        <span className="block overflow-hidden font-semibold text-ellipsis">{name}</span>
-        <span className="block text-xs text-ink-3">
-          {answering} of {members} responding
-        </span>
-      </Spoken>
-    </button>
-  );
-}
-
-function LabHead(): ReactElement {
-  const plan = useHost((host) => host.lab.plan);
-  const redundancy = useHost(redundancyInEffect);
-  const state = useHost(
-    (host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? 'not started',
-  );
-  const actions = useActions();
-  const isPast = useIsPast();
-  return (
-    <ButtonMenu
-      label={`Lab ${plan.name}`}
-      width={192}
-      groups={[
-        [{ name: 'Copy folder path', icon: Copy, run: () => void copyText(plan.dir) }],
-        ...(isPast
-          ? []
-          : [
-              [
-                { name: 'Save lab profile', icon: Save, run: () => void actions.saveProfile() },
-                { name: 'Stop lab', icon: Square, run: () => session.setState({ isStopAsked: true }) },
-              ],
-            ]),
-      ]}
-      trigger={
-        <button type="button" className="mb-1.5 w-full rounded-sm px-2 pb-1.5 hover:bg-hover">
-          <Spoken layout="through" name={`Lab ${plan.name}`}>
-            <span className="flex items-center gap-2">
-              <span className="overflow-hidden font-semibold text-ellipsis">{plan.name}</span>
-              <Icon of={ChevronsUpDown} size={14} className="ml-auto text-ink-3" />
-            </span>
-            <span className="block overflow-hidden text-xs text-ellipsis text-ink-3">
-              {state === 'initialized'
-                ? `${redundancy === 1 ? 'one owner' : `${redundancy} owners`} for each topic`
-                : state}
-            </span>
-          </Spoken>
-        </button>
-      }
-    />
-  );
-}
-
 const link = 'flex h-7 w-full shrink-0 items-center gap-[9px] rounded-sm px-2 text-ink-2 hover:bg-hover';
 /** In a short window, these links shrink before the sidebar starts to scroll. */
 const railLink =
@@ -154,6 +95,7 @@ const railLink =
 function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly note: string | null }): ReactElement {
   const { isNarrow } = useFrame();
   const isOn = useSession((state) => state.screen === screen.id);
+  const ink = isOn ? 'text-ink-1' : 'text-ink-3';
   return (
     <RailTip label={screen.name}>
       <a
@@ -166,7 +108,11 @@ function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly n
         }}
         className={classes(isNarrow ? railLink : link, isOn && 'bg-press font-medium text-ink-1 hover:bg-press')}
       >
-        <Icon of={screen.icon} size={isNarrow ? 18 : 16} className={isOn ? 'text-ink-1' : 'text-ink-3'} />
+        <Icon
+          of={screen.icon}
+          size={isNarrow ? 18 : 16}
+          className={screen.id === 'differences' ? 'text-suspect' : ink}
+        />
         <span className={isNarrow ? 'sr-only' : '-mr-2 truncate'}>{screen.name}</span>
         {note !== null && !isNarrow && (
           <span
@@ -267,6 +213,7 @@ interface MemberLinkProps {
 }
 
 function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement {
+  const isLab = useIsLab();
   const { isNarrow } = useFrame();
   const isOn = useSession(
     (state) => state.screen === 'topology' && state.selection.kind === 'member' && state.selection.name === member.name,
@@ -280,6 +227,8 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
         href={`#member=${member.name}`}
         onClick={(event) => {
           event.preventDefault();
+          // A lab's other screens follow the selection, but a connection's don't.
+          if (!isLab) goTo('topology');
           select({ kind: 'member', name: member.name });
         }}
         onDoubleClick={() => {
@@ -301,7 +250,7 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
           <span className={classes('grid place-items-center', !isNarrow && 'w-4 shrink-0')}>
             <StatusGlyph of={shownStatus(member)} size={isNarrow ? 10 : 12} />
           </span>
-          {!isNarrow && <span className="truncate">{member.name}</span>}
+          {!isNarrow && <MemberName name={member.name} />}
           {!isNarrow && <MemberNote member={member} note={note} />}
         </Spoken>
       </a>

@@ -168,7 +168,7 @@ function LabFacts(): ReactElement {
 }
 
 /**
- * Shows the cluster's status, such as `2 of 3 alive`, `split, 2 and 1 of 3` or `0 of 3 running`. Members
+ * Shows the cluster's status, such as `2 of 3 alive`, `partition, 2 and 1 of 3` or `0 of 3 running`. Members
  * known to be down are not counted as alive.
  */
 function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
@@ -190,7 +190,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     return [`0 of ${members.length} ${host.connection === null ? 'running' : 'responding'}`, 'dead'];
   if (separateClusters(host).size > 0) return [partedText(host) ?? '', 'suspect'];
   if (sides.length > 1)
-    return [`split, ${listed(sides.map((side) => String(side.length)))} of ${members.length}`, 'suspect'];
+    return [`partition, ${listed(sides.map((side) => String(side.length)))} of ${members.length}`, 'suspect'];
   const bad =
     members.find((member) => member.status === 'dead') ??
     members.find((member) => member.status === 'suspect') ??

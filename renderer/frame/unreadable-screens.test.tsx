@@ -13,7 +13,7 @@ test.each([
   ['alerts', 'history', 'The history could not be read.'],
   ['configuration', 'what-if', 'The settings could not be read.'],
   ['tasks', 'recordings', 'The recordings could not be read.'],
-  ['tasks', 'differences', 'The members could not be compared.'],
+  ['differences', 'differences', 'The members could not be compared.'],
   ['topics', 'topics', 'The handlers could not be read.'],
 ] as const)('%s, %s: says what could not be read and why, and offers a retry', async (place, view, title) => {
   const lab = await renderLab('unreadable', { screen: place, views: { [place]: view } });

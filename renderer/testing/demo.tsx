@@ -50,7 +50,7 @@ if (member !== null) session.setState({ selection: { kind: 'member', name: membe
 const [a, b] = (query.get('link') ?? '').split('~');
 if (a !== undefined && a !== '' && b !== undefined) session.setState({ selection: { kind: 'link', a, b } });
 if (query.get('alert') !== null) session.setState({ alertKey: query.get('alert'), views: { alerts: 'history' } });
-if (query.get('labs') !== null) session.setState({ isListShown: true, shownConnection: query.get('labs') });
+if (query.get('labs') !== null) session.setState({ isListShown: true });
 if (query.get('present') !== null) session.setState({ isPresenting: true });
 if (query.get('scenario') !== null) void host.bridge.request('scenario.start', { name: 'failover' });
 if (query.get('lost') !== null) {

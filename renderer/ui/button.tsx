@@ -156,3 +156,17 @@ export function SwitchTrack({
     </span>
   );
 }
+
+/** A quiet action that looks like a link. */
+export function LinkButton({ className, ...rest }: ButtonHTMLAttributes<HTMLButtonElement>): ReactElement {
+  return (
+    <button
+      type="button"
+      {...rest}
+      className={classes(
+        'min-h-6 shrink-0 text-xs text-ink-2 underline decoration-line-3 underline-offset-3 hover:text-ink-1',
+        className,
+      )}
+    />
+  );
+}

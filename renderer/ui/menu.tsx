@@ -6,6 +6,7 @@ import { Check, type LucideIcon } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
+import { SwitchTrack } from './button.tsx';
 import { classes } from './class-names.ts';
 import { copyText } from './clipboard.ts';
 import { Kbd } from './chip.tsx';
@@ -27,6 +28,9 @@ export interface MenuItem {
   readonly needs?: Need;
   readonly isFault?: boolean;
   readonly isChecked?: boolean;
+  /** Makes the item a switch, with `hint` below its name. */
+  readonly isOn?: boolean;
+  readonly hint?: string;
   /** The equivalent command line, which Ctrl C copies while the item is highlighted. */
   readonly command?: string;
   readonly run: () => void;
@@ -235,6 +239,20 @@ function Item({
     item.isFault === true
       ? 'data-[highlighted]:bg-fault-soft data-[highlighted]:text-fault data-[highlighted]:[&_svg]:text-fault'
       : 'data-[highlighted]:bg-press';
+  if (item.isOn !== undefined)
+    return (
+      <DropdownMenu.CheckboxItem
+        {...place}
+        checked={item.isOn}
+        onSelect={() => item.run()}
+        className={classes(menuRow, look, 'h-12!')}
+      >
+        <span className="min-w-0 flex-1">
+          {item.name} <span className="block truncate text-xs text-ink-2">{item.hint}</span>
+        </span>
+        <SwitchTrack position={item.isOn ? 'on' : 'off'} fill="bg-focus" />
+      </DropdownMenu.CheckboxItem>
+    );
   return (
     <DropdownMenu.Item
       {...place}

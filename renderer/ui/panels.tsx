@@ -140,3 +140,19 @@ function TryAgain({ onRetry }: { readonly onRetry: Retry }): ReactElement {
     </>
   );
 }
+
+/** The bar at the bottom of a page: what will happen, and the buttons that do it. */
+export function ActionBar({
+  actions,
+  children,
+}: {
+  readonly actions?: ReactNode;
+  readonly children: ReactNode;
+}): ReactElement {
+  return (
+    <div className="flex min-h-13 shrink-0 items-center gap-2 border-t border-line-2 bg-raised py-1.5 pr-4 pl-5">
+      <div className="mr-auto min-w-0 break-words text-ink-2">{children}</div>
+      {actions}
+    </div>
+  );
+}

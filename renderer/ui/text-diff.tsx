@@ -61,6 +61,7 @@ export function TextDiffView({
   secrets = nothing,
   language = null,
   isWhole = false,
+  context = 1,
   className,
 }: {
   readonly before: string;
@@ -69,11 +70,13 @@ export function TextDiffView({
   readonly language?: Language | null;
   /** Whether to show all unchanged lines too. */
   readonly isWhole?: boolean;
+  /** How many unchanged lines to show around a change. */
+  readonly context?: number;
   readonly className?: string;
 }): ReactElement {
   const parts = useMemo(
-    () => (isWhole ? wholeDiff(before, after) : textDiff(before, after).parts),
-    [before, after, isWhole],
+    () => (isWhole ? wholeDiff(before, after) : textDiff(before, after, context).parts),
+    [before, after, isWhole, context],
   );
   const [old, now] = useMemo(
     () => [hiddenLines(before, secrets, language), hiddenLines(after, secrets, language)] as const,

@@ -30,7 +30,7 @@ steps:
       can know it.
     notes: >-
       All rings stay green: every member runs. Below each name you can see which members it now believes to be dead.
-      You can also do this yourself: press Split, or drag {first} out of the circle.
+      You can also do this yourself: switch on Network partition, or drag {first} out of the circle.
     do:
       - isolate: '{first}'
       - wait: { is: split-off, member: '{first}' }

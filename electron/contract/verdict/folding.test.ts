@@ -32,6 +32,14 @@ test('an unreachable InfluxDB leads with the weight of its consequences, and eve
   expect(verdict.problems.map(({ weight }) => weight)).toEqual(['failing', 'failing', 'failing', 'at-risk', 'at-risk']);
 });
 
+test('the problem that stops the most rules leads, and the state stays the same', () => {
+  const waiting = warning('alerts-refused', 'pager of db has refused 1 event', 'pager of topic db');
+  const wide = { ...noData, subjects: ['cpu', 'disk', 'mem'] };
+
+  expect(tree(judge([waiting, wide, outage]))).toEqual([['influxdb-unreachable', 'no-data'], ['alerts-refused']]);
+  expect(judge([waiting, wide, outage]).state).toBe(judge([waiting]).state);
+});
+
 test.each([
   ['began earlier', { ...noData, since: since - 600_000 }],
   ['uses another InfluxDB', { ...queries, explainedBy: [{ code: 'influxdb-unreachable', name: 'other' }] }],

@@ -114,7 +114,7 @@ function singleCopyProblems({ tasks, isCluster, now }: Comparison): readonly Pro
       members: [server],
       subjects: idsOf(serverTasks),
       effect: 'The alerts stop if that server fails.',
-      remedy: 'To copy a task to the other servers, open Differences in Tasks.',
+      remedy: 'To copy a task to the other servers, open Differences.',
     });
   });
 }
@@ -134,7 +134,7 @@ function differenceProblems({ members, tasks, now }: Comparison): readonly Probl
       members,
       subjects: idsOf(firstCopies),
       effect: 'The servers may disagree about the alerts.',
-      remedy: 'Differences in Tasks shows the versions, and makes them equal.',
+      remedy: 'Differences shows the versions, and makes them equal.',
     }),
   ];
 }

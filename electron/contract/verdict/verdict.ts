@@ -7,7 +7,7 @@ import type { HostState } from '../state.ts';
 import { evidenceOf, type Evidence, type Witness } from './evidence.ts';
 import { foldProblems, type RootProblem } from './folding.ts';
 import { memberProblems } from './member-problems.ts';
-import { problem, weights, type Problem } from './problem.ts';
+import { problem, tasksOf, weights, type Problem } from './problem.ts';
 import { reportedProblems } from './reported-problems.ts';
 import { withProof } from './proof.ts';
 import { serverProblems } from './server-problems.ts';
@@ -51,7 +51,7 @@ export function judge(evidence: Evidence): Verdict {
   if (answering.length === 0) return unknownVerdict('No member is responding.', serverProblems(evidence.members));
 
   const problems = listProblems(evidence, answering);
-  const roots = foldProblems(problems, evidence.topics).sort((a, b) => byWeight(a, b) || rootRank(a) - rootRank(b));
+  const roots = inOrder(foldProblems(problems, evidence.topics), evidence);
   const quiet = Math.max(...answering.map(({ report }) => report?.tasks?.states?.['quiet'] ?? 0));
 
   const [worst] = problems;
@@ -89,6 +89,29 @@ function listProblems(evidence: Evidence, answering: readonly Witness[]): readon
 
 function byWeight(a: Problem, b: Problem): number {
   return weights.indexOf(a.weight) - weights.indexOf(b.weight);
+}
+
+/** Among problems of one weight, a missing member leads, and then the one that stops the most rules. */
+function inOrder(roots: readonly RootProblem[], evidence: Evidence): readonly RootProblem[] {
+  const ranked = roots.map((root) => ({ root, rank: rootRank(root), stopped: countStoppedRules(root, evidence) }));
+  const lead = ({ rank }: (typeof ranked)[number]): number => Math.min(rank, 2);
+
+  ranked.sort((a, b) => byWeight(a.root, b.root) || lead(a) - lead(b) || b.stopped - a.stopped || a.rank - b.rank);
+  return ranked.map(({ root }) => root);
+}
+
+/** The problems of a topic's handler name no rules, so each topic counts for an equal share of them. */
+function countStoppedRules(root: RootProblem, { members, topics }: Evidence): number {
+  if (root.weight === 'note' || coveredCodes.has(root.code)) return 0;
+
+  const named = new Set([root, ...root.consequences].flatMap(tasksOf));
+  if (named.size > 0) return named.size;
+  if (isPartial(root.code)) return 1;
+
+  const all = Math.max(1, ...members.map(({ report, survey }) => report?.tasks?.running ?? survey?.tasks.length ?? 0));
+  const isAboutHandlers = /^(handler|alerts)-/.test(root.code);
+  const heardTopics = Math.max(1, topics.filter(({ handlers }) => handlers > 0).length);
+  return isAboutHandlers ? Math.ceil(all * Math.min(1, root.subjects.length / heardTopics)) : all;
 }
 
 /** A cause comes as early as it or any of its consequences would. */

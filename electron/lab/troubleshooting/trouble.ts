@@ -51,6 +51,7 @@ async function lastEvents(lab: Lab): Promise<Event[]> {
   const { changes } = await lab.activity.past();
   const states = new Map<string, string>();
   const exits: Event[] = [];
+  const exited = new Set<string>();
   for (const { at, change } of changes) {
     if (change.part === 'member-gone') states.delete(change.name);
     if (change.part !== 'member') continue;
@@ -58,7 +59,9 @@ async function lastEvents(lab: Lab): Promise<Event[]> {
     const before = states.get(name);
     states.set(name, process);
     if (process === before || before === undefined || process === 'starting' || process === 'frozen') continue;
-    if (process === 'running' && before !== 'starting') continue;
+    // A start is news only after a crash or a failure.
+    if (process === 'running' && (before !== 'starting' || !exited.delete(name))) continue;
+    if (process !== 'running' && process !== 'stopped') exited.add(name);
     const text = process === 'running' ? 'started' : (reason ?? (byFault ? `${process}, as requested` : process));
     exits.push({ at, name, kind: process === 'running' ? 'start' : 'exit', text });
   }

@@ -8,6 +8,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
+import { actionName } from './action-names.ts';
 
 /** The commands for what the screen shows, and then every change made in the window, oldest first. */
 export function CommandsPane(): ReactElement {
@@ -59,6 +60,7 @@ function CommandRow({ command }: { readonly command: CommandLine }): ReactElemen
     <li className="flex min-h-7 items-center gap-3 px-5 hover:bg-hover">
       <Time at={command.at} className="num text-2xs text-ink-3" />
       <span className="grid w-4 shrink-0 place-items-center">{mark(command.outcome)}</span>
+      <span className="w-40 max-w-1/4 shrink-0 text-xs font-[550]">{actionName(command.line)}</span>
       <span className="min-w-0 font-mono text-xs break-words">
         {command.line}
         {command.error !== null && <span className="block text-dead">{command.error}</span>}

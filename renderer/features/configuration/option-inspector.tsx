@@ -1,23 +1,20 @@
 /** Explains the option at the cursor: its purpose, its values and their sources, and the trade-offs of changing it. */
-import { Eye, Minus, PanelRightClose, Plus, SlidersHorizontal, Undo2 } from 'lucide-react';
-import type { ReactElement, ReactNode } from 'react';
+import { Eye, SlidersHorizontal, Undo2 } from 'lucide-react';
+import type { ReactElement } from 'react';
 import { configCommand } from '../../../electron/contract/config-command.ts';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
-import { Marked } from '../../ui/marked.tsx';
+import { factList, InspectorPane, OptionHead, Part, TradeOff } from './inspector-parts.tsx';
 import type { Configs } from './use-configs.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { optionSecrets } from '../../shared/text/secrets.ts';
 import { goTo } from '../../shared/app/session.ts';
-import { setInspector } from '../../shared/app/use-inspector.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { allowedText, defaultText, shownValue, tradeOffTitle } from './option-words.ts';
+import { allowedText, defaultText, shownValue } from './option-words.ts';
 import { OwnerDown } from './owner-down.tsx';
 import { settingPaths } from './what-if/predictions.ts';
 import { overridesIn, useTakeBack, type ShownOverride } from './overrides.ts';
@@ -36,33 +33,16 @@ interface OptionInspectorProps {
 
 export function OptionInspector(props: OptionInspectorProps): ReactElement {
   const { name, entry, config } = props;
-  const { isNarrow } = useFrame();
   const overrides = overridesIn(config.values);
-  const place = isNarrow
-    ? 'absolute inset-y-0 right-0 z-20 w-(--kl-w-inspector) shadow-menu appear'
-    : 'w-(--kl-w-inspector) shrink-0 border-l border-line-1';
   return (
-    <aside
-      data-region="inspector"
-      aria-label="Inspector"
-      className={classes('flex min-h-0 flex-col overflow-y-auto bg-raised', place)}
-    >
-      <Button
-        look="ghost"
-        bare
-        icon={PanelRightClose}
-        iconSize={16}
-        aria-label="Close inspector"
-        onClick={() => setInspector(false, isNarrow)}
-        className="absolute right-3 mt-2.5"
-      />
+    <InspectorPane>
       {entry?.kind === 'key' && optionAt(entry.path) !== undefined ? (
         <Option {...props} entry={entry} />
       ) : (
         <SectionHelp entry={entry} />
       )}
       {overrides.length > 0 && <Overrides name={name} overrides={overrides} />}
-    </aside>
+    </InspectorPane>
   );
 }
 
@@ -93,7 +73,7 @@ function Option({
   const option = optionAt(path);
   const value = config.values[path];
   if (option === undefined) return null;
-  const { section, key, field } = option;
+  const { field } = option;
   const written = valueText(text, entry);
   const change = { path, value: written };
   const isLocked = config.locked.includes(path);
@@ -106,15 +86,9 @@ function Option({
   };
   return (
     <>
+      <OptionHead place={option} />
       <Part>
-        {section !== '' && <span className="mono text-xs text-ink-3">[{section}]</span>}
-        <h2 className="mono pr-8 text-md font-semibold">{key}</h2>
-        <p className="mt-1 text-ink-2">
-          <Marked text={field.help} />
-        </p>
-      </Part>
-      <Part>
-        <dl className="grid grid-cols-[92px_1fr] gap-y-[5px] text-xs leading-[18px] [&_dd]:min-w-0 [&_dd]:break-words [&_dt]:text-ink-3">
+        <dl className={factList}>
           <dt>Running</dt>
           <dd>
             {value === undefined ? 'unknown' : <span className="mono">{shownValue(path, value)}</span>}{' '}
@@ -144,20 +118,7 @@ function Option({
           </Button>
         </Part>
       )}
-      {field.tradeOff !== null && (
-        <Part title={tradeOffTitle(field.kind)}>
-          <ul className="grid gap-1 text-xs leading-[18px]">
-            <li className="flex gap-2">
-              <Icon of={Plus} size={13} className="mt-[3px] text-alive" />
-              {field.tradeOff.gain}
-            </li>
-            <li className="flex gap-2">
-              <Icon of={Minus} size={13} className="mt-[3px] text-dead" />
-              {field.tradeOff.price}
-            </li>
-          </ul>
-        </Part>
-      )}
+      <TradeOff field={field} />
       {Object.values(settingPaths).includes(path) && (
         <Part title={isDelay ? 'If the first owner is down' : 'Not sure?'}>
           {isDelay && (
@@ -237,14 +198,5 @@ function Overrides({
         ))}
       </ul>
     </Part>
-  );
-}
-
-function Part({ title, children }: { readonly title?: string; readonly children: ReactNode }): ReactElement {
-  return (
-    <section className="border-b border-line-1 px-4 py-3 last:border-b-0">
-      {title !== undefined && <h3 className="mb-1.5 text-xs font-medium text-ink-3">{title}</h3>}
-      {children}
-    </section>
   );
 }

@@ -1,5 +1,5 @@
-import type { ReactElement } from 'react';
-import { CircleX } from 'lucide-react';
+import type { ReactElement, ReactNode } from 'react';
+import { CircleX, type LucideIcon } from 'lucide-react';
 import type { TomlEntry } from '../../../member/base/toml-text.ts';
 import { classes } from '../../ui/class-names.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
@@ -26,18 +26,13 @@ export function SectionList({ entries, notes, wrongLine, current, onChoose }: Se
   return (
     <nav aria-label="Sections" className="w-[148px] shrink-0 overflow-y-auto border-r border-line-1 px-2 py-2.5">
       {sectionsOf(entries, notes, wrongLine).map(({ name, first, edited, isWrong }) => (
-        <button
+        <SectionButton
           key={name}
-          type="button"
-          aria-current={(current !== null && sectionOf(current) === name) || undefined}
+          title={name === '' ? 'General' : name}
+          isMono={name !== ''}
+          isCurrent={current !== null && sectionOf(current) === name}
           onClick={() => onChoose(first)}
-          className={classes(
-            'flex h-[26px] w-full items-center rounded-sm px-2 text-xs text-ink-2 hover:bg-hover hover:text-ink-1',
-            'aria-current:bg-press aria-current:text-ink-1',
-            name !== '' && 'mono',
-          )}
         >
-          <span className="min-w-0 flex-1 overflow-hidden text-ellipsis">{name === '' ? 'General' : name}</span>
           {isWrong ? (
             <span role="img" aria-label="has an error" className="flex text-dead">
               <Icon of={CircleX} size={13} />
@@ -49,9 +44,32 @@ export function SectionList({ entries, notes, wrongLine, current, onChoose }: Se
               </span>
             )
           )}
-        </button>
+        </SectionButton>
       ))}
     </nav>
+  );
+}
+
+export const sectionRow =
+  'flex h-7 w-full items-center gap-2.5 rounded-sm px-3 text-ink-2 hover:bg-hover hover:text-ink-1 ' +
+  'aria-current:bg-press aria-current:font-medium aria-current:text-ink-1';
+
+interface SectionButtonProps {
+  readonly title: string;
+  readonly icon?: LucideIcon;
+  readonly isMono?: boolean;
+  readonly isCurrent: boolean;
+  readonly onClick: () => void;
+  /** Shown at the right end. */
+  readonly children: ReactNode;
+}
+
+export function SectionButton({ title, icon, isMono, isCurrent, onClick, children }: SectionButtonProps): ReactElement {
+  return (
+    <button type="button" title={title} aria-current={isCurrent || undefined} onClick={onClick} className={sectionRow}>
+      {icon !== undefined && <Icon of={icon} className="text-ink-3" />}
+      <span className={classes('min-w-0 flex-1 truncate', isMono && 'mono')}>{title}</span> {children}
+    </button>
   );
 }
 

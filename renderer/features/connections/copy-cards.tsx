@@ -2,7 +2,8 @@
 import { ArrowRight, ChevronsUpDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useTabsState } from '../../shared/app/cluster-tabs.ts';
-import { useWorld } from '../../shared/app/lab-context.tsx';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
+import { releaseOf } from '../../state/selectors/releases.ts';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -17,14 +18,21 @@ interface CopyCardsProps {
 
 export function CopyCards({ from, into, onInto }: CopyCardsProps): ReactElement {
   const connection = useWorld(({ host }) => host?.connection ?? null);
+  const members = useHost((host) => host.members);
   const list = useTabsState((state) => state.list);
   const labs = list?.clusters.filter((cluster) => cluster.connection === null) ?? [];
   const lab = labs.find(({ name }) => name === into);
   const reach = connection?.reach ?? [];
-  const versions = [...new Set(reach.flatMap(({ report }) => report?.version ?? []))];
+  // Our members give the version of the API that they offer, and name their release elsewhere.
+  const versionOf = ({ member, isOurs, report }: (typeof reach)[number]): string | null => {
+    const release = releaseOf(members, member);
+    if (isOurs || release !== null) return release && `release ${release}`;
+    return report?.version ? `Kapacitor ${report.version}` : null;
+  };
+  const versions = [...new Set(reach.flatMap((one) => versionOf(one) ?? []))];
   const facts = [
     ...(reach.length === 0 ? [] : [counted(reach.length, 'member')]),
-    ...(versions.length === 0 ? [] : [`Kapacitor ${listed(versions)}`]),
+    ...(versions.length === 0 ? [] : [listed(versions)]),
   ];
   return (
     <div role="group" aria-label="Source and target" className="col-span-full flex items-center gap-3">

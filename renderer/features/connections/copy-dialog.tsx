@@ -12,6 +12,7 @@ import { Button } from '../../ui/button.tsx';
 import { CopyCommand } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField } from '../../ui/fields.tsx';
+import { FoldButton } from '../../ui/fold.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
@@ -78,17 +79,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
           ) : contents === null ? (
             <LoadingPanel what={`Reading ${from}`} note={progress === null ? '' : `${progress}.`} />
           ) : (
-            <div role="group" aria-label="What to copy" className="rounded-md shadow-line">
-              {groups.map(([kind, title]) => (
-                <Group
-                  key={kind}
-                  title={title}
-                  items={contents.items.filter((item) => item.kind === kind)}
-                  chosen={chosen}
-                  onChoose={copy.choose}
-                />
-              ))}
-            </div>
+            <Checklist items={contents.items} chosen={chosen} onChoose={copy.choose} />
           )}
         </div>
         <aside className="grid content-start gap-4 text-xs">
@@ -108,7 +99,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
               <b className="font-[550]">Handlers in scripts page once</b>
             </CheckField>
             <p className="text-ink-2">
-              Sets share-script-handlers on the lab’s members. Without it, each member sends these alerts. The original
+              Sets share-script-handlers on the lab’s members. Without it, each member sends these alerts. InfluxData’s
               Kapacitor has no such option.
             </p>
           </div>
@@ -209,6 +200,35 @@ interface GroupProps {
   readonly items: readonly Item[];
   readonly chosen: ReadonlySet<string>;
   readonly onChoose: (items: readonly Item[], isOn: boolean) => void;
+}
+
+const nouns = { task: 'task', template: 'template', handler: 'handler', config: 'service' };
+
+/** It starts folded, unless something can't be copied. */
+function Checklist({ items, chosen, onChoose }: Omit<GroupProps, 'title'>): ReactElement {
+  const [isOpen, setOpen] = useState(items.some(({ problem }) => problem !== null));
+  const counts = groups.flatMap(([kind]) => {
+    const count = items.filter((item) => item.kind === kind && chosen.has(keyOf(item))).length;
+    return count === 0 ? [] : counted(count, nouns[kind]);
+  });
+
+  return (
+    <div role="group" aria-label="What to copy" className="rounded-md shadow-line">
+      <FoldButton isOpen={isOpen} onChange={setOpen} className="h-10 rounded-md px-3.5">
+        <span className="truncate font-[550] text-ink-1">{counts.join(', ') || 'Nothing'}</span>
+      </FoldButton>
+      {isOpen &&
+        groups.map(([kind, title]) => (
+          <Group
+            key={kind}
+            title={title}
+            items={items.filter((item) => item.kind === kind)}
+            chosen={chosen}
+            onChoose={onChoose}
+          />
+        ))}
+    </div>
+  );
 }
 
 function Group({ title, items, chosen, onChoose }: GroupProps): ReactElement | null {

@@ -31,6 +31,7 @@ import { lineProtocol } from './line-protocol.ts';
 import { BackToData } from './data-parts.tsx';
 import { dbrpOf, ownLinesOf, sendLines, stopSending, type Pace } from './own-lines.ts';
 import {
+  InsertSeries,
   seriesMistakes,
   SeriesPreview,
   SeriesSteps,
@@ -143,7 +144,7 @@ export default function LinesView(): ReactElement {
           )}
         </div>
         <SideColumn label="About these lines">
-          <WrittenSeries />
+          {isDescribed && <WrittenSeries />}
           {isDescribed ? <SeriesSteps /> : <LinesSide lines={lines} running={running} tasks={tasks} />}
         </SideColumn>
       </div>
@@ -165,6 +166,8 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
   const rates = new Map(ratesOf(useSamples()).map(({ name, points }) => [name, points.at(-1)?.value]));
   return (
     <>
+      <WouldHappen lines={lines} place={place} pace={pace} tasks={tasks} />
+      <WrittenSeries />
       <SideSection title="Send to" note={<span className="text-ink-3">points received</span>}>
         <ul className="flex flex-col gap-1">
           {running.map((name) => (
@@ -186,7 +189,6 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
           Deselect a member to see what happens when members receive different data.
         </p>
       </SideSection>
-      <WouldHappen lines={lines} place={place} pace={pace} tasks={tasks} />
       <SideSection title="Time">
         <p className="text-xs text-ink-2">Lines without a timestamp use the current time.</p>
       </SideSection>
@@ -216,7 +218,7 @@ function Settings({
   const { name, place, pace } = useStore(store);
   const read = tasks.flatMap(({ dbrps }) => dbrps.map(({ db, rp }) => `${db}.${rp}`));
   return (
-    <div className="grid shrink-0 grid-cols-[repeat(2,minmax(0,240px))] gap-3 border-b border-line-1 px-5 py-2.5">
+    <div className="grid shrink-0 grid-cols-[repeat(2,minmax(0,240px))_1fr] gap-3 border-b border-line-1 px-5 py-2.5">
       <NameField
         label="Database and retention policy"
         value={place}
@@ -245,6 +247,7 @@ function Settings({
           onChange={(next) => store.setState({ name: next })}
         />
       )}
+      <InsertSeries />
     </div>
   );
 }

@@ -104,23 +104,32 @@ export function SeriesLines(): ReactElement[] {
   ));
 }
 
-export function WrittenSeries(): ReactElement {
-  const store = ownLinesOf(useLab());
-  const isBlank = useStore(store, ({ text }) => text.trim() === '');
+export function WrittenSeries(): ReactElement | null {
   const hasNone = useHost((host) => (host.series ?? noSeries).length === 0);
+  if (hasNone) return null;
+
   return (
     <SideSection title="Being written">
       <div className="grid gap-2 text-xs text-ink-2">
-        {hasNone &&
-          'Nothing yet. If you describe a series instead of single points, the lab writes it until you stop it.'}
         <SeriesLines />
       </div>
-      {isBlank && (
-        <Button className="mt-2" onClick={() => store.setState({ text: exampleSeries, name: '' })}>
-          Insert a series
-        </Button>
-      )}
     </SideSection>
+  );
+}
+
+export function InsertSeries(): ReactElement | null {
+  const store = ownLinesOf(useLab());
+  const isBlank = useStore(store, ({ text }) => text.trim() === '');
+  if (!isBlank) return null;
+
+  return (
+    <Button
+      className="mt-5 justify-self-end"
+      title="If you describe a series instead of single points, the lab writes it until you stop it."
+      onClick={() => store.setState({ text: exampleSeries, name: '' })}
+    >
+      Insert a series
+    </Button>
   );
 }
 

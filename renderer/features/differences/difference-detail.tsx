@@ -1,186 +1,113 @@
-import type { Language } from '@codemirror/language';
-import { ArrowRight, Ellipsis } from 'lucide-react';
-import { structuredPatch } from 'diff';
-import { useCallback, useMemo, useState, type ReactElement } from 'react';
-import { languageOf } from '../../shared/text/definition-language.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
-import { optionSecrets, secretsIn } from '../../shared/text/secrets.ts';
-import { useCanChange } from '../../shared/app/lab-context.tsx';
-import { numberOf } from '../../state/selectors/words.ts';
-import { Button } from '../../ui/button.tsx';
-import { RoundFigure } from '../../ui/chip.tsx';
-import { classes } from '../../ui/class-names.ts';
-import { HiddenText, hiddenLines, type FindSecrets } from '../../ui/hidden-text.tsx';
-import { Icon } from '../../ui/icon.tsx';
-import { ButtonMenu } from '../../ui/menu.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
-import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
-import { differenceText, isDifference, type Row } from './rows.ts';
+/** One difference: its versions to choose from, and what the choice would change. */
+import { RotateCw } from 'lucide-react';
+import { useMemo, type ReactElement } from 'react';
+import { inList } from '../../../electron/contract/verdict/problem.ts';
+import { grouped } from '../../../member/base/grouped.ts';
+import { useIsLab } from '../../shared/app/lab-context.tsx';
+import { openTask } from '../../shared/app/session.ts';
+import { ChangeDiff } from '../../shared/review/change-diff.tsx';
+import { ChangeDetail } from '../../shared/review/change-list.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { languageOf } from '../../shared/text/definition-language.ts';
+import { LinkButton } from '../../ui/button.tsx';
+import { Chip } from '../../ui/chip.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { consequences, secretsOf, sideEffect, tellingLine } from './row-words.ts';
+import { newestVersion, targetsOf, type Row, type Version } from './rows.ts';
+import type { Finding } from './use-findings.ts';
 
-/** Shows how one member's version differs from the version on the other members. */
-export function DifferenceDetail({
-  row,
-  members,
-  isBusy,
-  onSpread,
-}: {
+interface DifferenceDetailProps {
   readonly row: Row;
-  readonly members: readonly string[];
-  readonly isBusy: boolean;
-  /** Copies one member's version to all others. */
-  readonly onSpread: (like: string) => void;
-}): ReactElement {
-  const { item, cells } = row;
-  const { newest } = item;
-  const odd = newest?.behind.at(-1) ?? members.findLast((member) => isDifference(cells[member])) ?? '';
-  const others = newest
-    ? [newest.member]
-    : members.filter((member) => item.texts[member] !== item.texts[odd] && item.texts[member] !== null);
-  const [before, after] = [item.texts[odd] ?? '', item.texts[others[0] ?? ''] ?? ''];
-  const { kind, id } = item;
-  const secrets = useCallback(
-    (text: string) => (kind === 'option' ? optionSecrets(id, text) : secretsIn(text)),
-    [kind, id],
-  );
-  const { added, removed } = textDiff(before, after);
-  const { isSlim } = useFrame();
-  const canChange = useCanChange();
-  const [view, setView] = useState<'one' | 'two'>('one');
+  readonly title: string;
+  readonly chosen: Version | undefined;
+  readonly canSync: boolean;
+  readonly onChoose: (version: Version) => void;
+}
+
+export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: DifferenceDetailProps): ReactElement {
+  const isLab = useIsLab();
+  const { item, versions } = row;
+  const { kind, id, texts } = item;
+  const secrets = useMemo(() => secretsOf({ kind, id }), [kind, id]);
+  const newest = newestVersion(row);
+
+  // In a tie, the first version stands in, so that the difference can be read before the choice.
+  const shown = chosen ?? versions[0];
+  const targets = shown === undefined ? [] : targetsOf(row, shown);
+  const diffTitle = (members: readonly string[]): string =>
+    chosen === undefined
+      ? `From ${inList(members)} (−) to ${inList(shown?.members ?? [])} (+)`
+      : `What changes on ${inList(members)}`;
+
   return (
-    <section
-      aria-label={`Difference in ${item.id}`}
-      className={classes('flex shrink-0 flex-col border-b border-line-1', !isSlim && 'max-h-3/5')}
+    <ChangeDetail
+      label={`Difference in ${id}`}
+      title={title}
+      sentence={consequences[kind]}
+      link={kind === 'task' && <LinkButton onClick={() => openTask(id)}>Open the rule</LinkButton>}
     >
-      <div className="flex h-11 shrink-0 items-center gap-2 pr-3.5 pl-5">
-        <h2 className="min-w-0 overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">
-          <Named text={item.id} />
-        </h2>
-        <RoundFigure>{numberOf(odd)}</RoundFigure>
-        <Icon of={ArrowRight} size={13} className="text-ink-3" />
-        {others.slice(0, 5).map((member) => (
-          <RoundFigure key={member}>{numberOf(member)}</RoundFigure>
-        ))}
-        <span className="num text-xs text-alive">+{added}</span>
-        <span className="num text-xs text-dead">−{removed}</span>
-        <span className="ml-auto" />
-        {canChange && !item.isShared && (
-          <ButtonMenu
-            label="Use one version everywhere"
-            width={230}
-            groups={[
-              [odd, ...others.slice(0, 1)]
-                .filter((member) => item.texts[member] !== null)
-                .map((member) => ({
-                  name: `Use the version from ${member}`,
-                  needs: 'change',
-                  run: () => onSpread(member),
-                })),
-            ]}
-            trigger={<Button look="ghost" bare icon={Ellipsis} aria-label="Use one version everywhere" />}
+      <fieldset className="min-w-0">
+        <legend className="mb-2 text-xs font-medium text-ink-3">
+          {canSync ? 'Which version should all members run?' : 'Versions'}
+        </legend>
+        <div className="grid grid-cols-[repeat(auto-fill,minmax(min(260px,100%),1fr))] gap-3">
+          {versions.map((version) => (
+            <label
+              key={version.members[0]}
+              className="flex gap-2.5 rounded-md bg-raised px-3.5 py-3 shadow-line has-checked:shadow-[inset_0_0_0_1.5px_var(--kl-focus)]"
+            >
+              <input
+                type="radio"
+                name="version"
+                checked={version === chosen}
+                onChange={() => onChoose(version)}
+                // A click on the preselected version is a choice too, but it changes no radio button.
+                onClick={() => version === chosen && onChoose(version)}
+                className="mt-0.5 size-4 shrink-0 accent-(--kl-focus)"
+              />
+              <span className="min-w-0">
+                <b className="font-[550] break-words">{inList(version.members)}</b>{' '}
+                {version === newest && <Chip tone="focus">newest</Chip>}{' '}
+                <span className="mono block truncate text-xs text-ink-2">{tellingLine(row, version)}</span>
+              </span>
+            </label>
+          ))}
+        </div>
+      </fieldset>
+      {Array.from(
+        grouped(targets, (member) => texts[member] ?? ''),
+        ([before, members]) => (
+          <ChangeDiff
+            key={members[0]}
+            title={diffTitle(members)}
+            before={before}
+            after={shown?.text ?? ''}
+            secrets={secrets}
+            language={languageOf[kind]}
           />
-        )}
-        <Segmented
-          label="View of the difference"
-          value={view}
-          onChange={setView}
-          segments={[
-            { value: 'one', label: 'One column' },
-            { value: 'two', label: 'Side by side' },
-          ]}
-        />
-      </div>
-      <div className="flex shrink-0 items-center gap-3 pr-3.5 pb-2.5 pl-5">
-        <p className="min-w-0 flex-1 text-ink-2">{differenceText(item, odd, others[0])}</p>
-        {canChange && newest !== undefined && (
-          <Button needs="change" look="primary" isOff={isBusy} onClick={() => onSpread(newest.member)}>
-            Give it to the others
-          </Button>
-        )}
-      </div>
-      {view === 'one' ? (
-        <TextDiffView
-          before={before}
-          after={after}
-          secrets={secrets}
-          language={languageOf[kind]}
-          className="min-h-0 bg-sunken py-2"
-        />
-      ) : (
-        <SideBySide before={before} after={after} secrets={secrets} language={languageOf[kind]} />
+        ),
       )}
-    </section>
+      {canSync && chosen !== undefined && (
+        <p className="flex items-center gap-2 text-ink-2">
+          <Icon of={RotateCw} size={14} /> {sideEffect(item, targets, isLab)}
+        </p>
+      )}
+    </ChangeDetail>
   );
 }
 
-/** The 0-based numbers of two lines shown side by side. Null if a side has no corresponding line. */
-interface Pair {
-  readonly old: number | null;
-  readonly now: number | null;
-  readonly isSame: boolean;
-}
-
-function SideBySide({
-  before,
-  after,
-  secrets,
-  language,
-}: {
-  readonly before: string;
-  readonly after: string;
-  readonly secrets: FindSecrets;
-  readonly language: Language | null;
-}): ReactElement {
-  const pairs = useMemo(() => pairsOf(before, after), [before, after]);
-  const texts = useMemo(
-    () => [before, after].map((text) => hiddenLines(text, secrets, language)),
-    [before, after, secrets, language],
-  );
+export function FindingDetail({ finding: { title, sentence, lines } }: { readonly finding: Finding }): ReactElement {
   return (
-    <div
-      className={classes(
-        'grid min-h-0 grid-cols-2 overflow-auto bg-sunken py-2',
-        'font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code) [--kl-code-com:var(--kl-ink-2)]',
+    <ChangeDetail label={`Difference in ${title}`} title={title} sentence={sentence}>
+      {lines.length > 0 && (
+        <ul className="mono grid gap-1 rounded-md border border-line-1 bg-sunken px-3.5 py-2.5 break-words select-text">
+          {lines.map((line) => (
+            <li key={line}>
+              <Named text={line} />
+            </li>
+          ))}
+        </ul>
       )}
-    >
-      {pairs.map(({ old, now, isSame }, index) =>
-        [old === null ? undefined : texts[0]?.[old], now === null ? undefined : texts[1]?.[now]].map((line, side) => (
-          <div
-            key={`${index} ${side === 0 ? 'old' : 'new'}`}
-            className={classes(
-              'min-h-(--kl-lead-code) min-w-0 px-3.5 break-words whitespace-pre-wrap',
-              side === 1 && 'border-l border-line-1',
-              !isSame && line !== undefined && (side === 0 ? 'bg-(--kl-del-bg)' : 'bg-(--kl-add-bg)'),
-            )}
-          >
-            {line !== undefined && <HiddenText {...line} />}
-          </div>
-        )),
-      )}
-    </div>
+    </ChangeDetail>
   );
-}
-
-/** Pairs up lines for a side-by-side diff, so that removed lines appear next to their replacements. */
-function pairsOf(before: string, after: string): readonly Pair[] {
-  const pairs: Pair[] = [];
-  const { hunks } = structuredPatch('', '', before, after, '', '', { context: Number.MAX_SAFE_INTEGER });
-  let [old, now] = [0, 0];
-  let gone: number[] = [];
-  let came: number[] = [];
-  const flush = (): void => {
-    for (let i = 0; i < Math.max(gone.length, came.length); i++)
-      pairs.push({ old: gone[i] ?? null, now: came[i] ?? null, isSame: false });
-    [gone, came] = [[], []];
-  };
-  for (const line of hunks.flatMap(({ lines }) => lines)) {
-    if (line.startsWith('-')) gone.push(old++);
-    else if (line.startsWith('+')) came.push(now++);
-    else if (!line.startsWith('\\')) {
-      flush();
-      pairs.push({ old: old++, now: now++, isSame: true });
-    }
-  }
-  flush();
-  return pairs;
 }

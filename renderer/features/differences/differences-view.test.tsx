@@ -6,55 +6,74 @@ import { present } from '../../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 async function differences(): Promise<RenderedLab> {
-  const lab = await renderLab('topology', { screen: 'tasks', views: { tasks: 'differences' } });
+  const lab = await renderLab('topology', { screen: 'differences' });
   await lab.pass(100);
   return lab;
 }
 
-const cells = (name: string): readonly (string | undefined)[] =>
-  within(screen.getByRole('row', { name: new RegExp(`^${name} `) }))
-    .getAllByRole('cell')
-    .map((cell) => cell.querySelector('.sr-only')?.textContent);
+const rows = () => within(screen.getByRole('list', { name: 'Differences' }));
+const lastCommands = ({ host }, count) => host.cluster.state.commands.map(({ line }) => line).slice(-count);
 
-test('equal things stay quiet, and the member that differs is named', async () => {
-  await differences();
-  expect(cells('deadman_hosts')).toEqual(['kapacitor-1: same', 'kapacitor-2: same', 'kapacitor-3: differs']);
-  expect(cells('host_threshold').at(-1)).toBe('kapacitor-3: missing');
-  expect(cells('disk_forecast').at(-1)).toBe('kapacitor-3: not placed here');
+test('lists what differs, and keeps equal things folded', async () => {
+  const { user } = await differences();
+  expect(
+    rows()
+      .getAllByRole('button')
+      .map((row) => row.textContent),
+  ).toEqual([
+    'deadman_hosts kapacitor-3 has another version',
+    'host_threshold Missing on kapacitor-3',
+    'logging.level kapacitor-3 has "DEBUG", the others "INFO"',
+    'smtp.password kapacitor-3 has "••••••••", the others "••••••••"',
+  ]);
   expect(screen.getByRole('region', { name: 'Difference in deadman_hosts' }).textContent).toContain(
     'deadman(1.0, 10s)',
   );
+
+  await user.click(screen.getByRole('button', { name: 'What was compared' }));
+  expect(screen.getByRole('group', { name: 'What was compared' }).textContent).toContain(
+    'disk_forecast only on kapacitor-1',
+  );
 });
 
-test('one click brings the member in line, with the restart last, and without the steps that were left out', async () => {
+test('one click brings the member in line, with the restart last, and without the rows that were unticked', async () => {
   const lab = await differences();
-  expect(screen.getAllByRole('checkbox').map((step) => step.getAttribute('aria-label'))).toEqual([
-    'Save the template host_threshold',
-    'Save deadman_hosts',
-    'Set logging.level to "INFO"',
-    'Set smtp.password to a secret value',
-  ]);
-  await lab.user.click(screen.getByRole('checkbox', { name: 'Save deadman_hosts' }));
+  await lab.user.click(screen.getByRole('checkbox', { name: 'deadman_hosts' }));
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
-  expect(lab.host.cluster.state.commands.map(({ line }) => line).slice(-2)).toEqual([
+  expect(lastCommands(lab, 2)).toEqual([
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only template/host_threshold',
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only option/logging.level --only option/smtp.password',
   ]);
-  expect(screen.getByText('Applied 3 of 4 changes to kapacitor-3.')).toBeTruthy();
-  await lab.user.click(screen.getByRole('checkbox', { name: 'Save deadman_hosts' }));
-  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
+  expect(screen.getByText('Made 3 changes on kapacitor-3.')).toBeTruthy();
+
+  await lab.user.click(screen.getByRole('radio', { name: /^kapacitor-3/ }));
+  await lab.user.click(screen.getByRole('button', { name: 'Sync 2 members' }));
   await lab.pass(200);
+  expect(lastCommands(lab, 2)).toEqual(
+    [1, 2].map((number) => `kapacitor-lab align kapacitor-${number} --like kapacitor-3 --only task/deadman_hosts`),
+  );
   expect(screen.getByText('All members match')).toBeTruthy();
+});
+
+test('a failure stops the run, and stays in its row', async () => {
+  const lab = await differences();
+  const request = vi.spyOn(lab.host.bridge, 'request');
+  request.mockResolvedValueOnce({ ok: false, error: { code: 'refused', message: 'the disk is full' } });
+  fireEvent.click(screen.getByText('Sync kapacitor-3'));
+  await lab.pass(200);
+  expect(request.mock.calls.filter(([name]) => name === 'align.run')).toHaveLength(1);
+  expect(rows().getByText('Failed on kapacitor-3: the disk is full')).toBeTruthy();
 });
 
 test('a secret that differs is shown only on request', async () => {
   const lab = await differences();
-  await lab.user.click(screen.getByRole('row', { name: /^smtp.password / }));
+  await lab.user.click(rows().getByRole('button', { name: /^smtp.password / }));
   const difference = screen.getByRole('region', { name: 'Difference in smtp.password' });
   expect(difference.textContent).toContain('••••••••');
   expect(difference.textContent).not.toMatch(/hunter2|swordfish/);
-  await lab.user.click(screen.getByRole('radio', { name: 'Side by side' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Changed lines' }));
+  await lab.user.click(screen.getByRole('menuitem', { name: 'Side by side' }));
   expect(difference.textContent).not.toMatch(/hunter2|swordfish/);
   const [first] = within(difference).getAllByRole('button', { name: 'Show secret' });
   await lab.user.click(present(first, 'there are no dots'));
@@ -70,19 +89,18 @@ test('does not call all members equal if one could not be read', async () => {
   expect(screen.getByText('Some members could not be compared')).toBeTruthy();
 });
 
-test('says who has which lines, and colours the script in both views', async () => {
-  const { user } = await differences();
-  const detail = within(screen.getByRole('region', { name: 'Difference in deadman_hosts' }));
+test('lists what only the members can compare, without a tick', async () => {
+  const lab = await differences();
+  const members = lab.host.cluster.state.members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
+  const texts = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
+  lab.host.options.api['GET /cluster'] = () => ({
+    members,
+    comparison: { result: 'different', differences: texts, unknown: [] },
+  });
+  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
+  await lab.pass(500);
   expect(
-    detail.getByText(/^kapacitor-3 has the lines marked −, and kapacitor-1 and kapacitor-2 have the lines marked \+/),
+    screen.getByText('Owners differ in [smtp] port: one version on kapacitor-1, another on kapacitor-2.'),
   ).toBeTruthy();
-  expect(detail.getByText('10s').className).toBe('text-(--kl-code-num)');
-  await user.click(detail.getByRole('radio', { name: 'Side by side' }));
-  expect(detail.getByText("'host'").className).toBe('text-(--kl-code-str)');
-});
-
-test('counts the items in each group, and explains the dash without calling it missing', async () => {
-  await differences();
-  expect(screen.getByRole('row', { name: /^Templates/ }).querySelector('.num')?.textContent).toBe('2');
-  expect(screen.getByText(/“–” is not expected on that member/)).toBeTruthy();
+  expect(screen.queryByRole('checkbox')).toBeNull();
 });

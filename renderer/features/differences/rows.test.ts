@@ -1,45 +1,56 @@
 import { expect, test } from 'vitest';
-import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
-import { choiceFor, rowsOf, stepsFor, itemCommand } from './rows.ts';
 import { aMember } from '../../../electron/contract/testing/states.ts';
+import { rowNote } from './row-words.ts';
+import { itemCommand, oddMember, rowsOf, startsTicked, stepsFor, suggestedVersion, versionOn } from './rows.ts';
 
-const item = (kind: ComparedItem['kind'], id: string, ...texts: readonly (string | null)[]): ComparedItem => ({
+const item = (kind, id, ...texts) => ({
   kind,
   id,
   isOwn: false,
-  isShared: kind === 'handler',
+  isShared: false,
   texts: Object.fromEntries(texts.map((text, index) => [`k${index + 1}`, text])),
 });
-const rows = (...items: readonly ComparedItem[]) =>
-  rowsOf({ items: [...items], equalOptions: 0, unread: [] } satisfies Comparison);
+const rows = (...items) => rowsOf({ items, equalOptions: 0, unread: [] });
+const stepWords = (steps) =>
+  steps.map(({ member, like, items }) => `${member} from ${like}: ${items.map(({ id }) => id)}`);
 
-test('the member that differs most is brought in line with one that differs least', () => {
-  const compared = rows(
-    item('task', 'a', 'x', 'x', 'y'),
-    item('task', 'b', 'x', 'y', 'z'),
-    item('task', 'c', 'x', 'x', null),
-  );
-  expect(choiceFor(compared, ['k1', 'k2', 'k3'])).toMatchObject({ member: 'k3', like: 'k1' });
-  expect(choiceFor(rows(item('task', 'a', 'x', 'x')), ['k1', 'k2'])).toBeNull();
+test.each([
+  ['the majority', item('task', 'a', 'x', 'x', 'y'), 'x', true],
+  ['nothing in a tie', item('task', 'a', 'x', 'y'), undefined, false],
+  [
+    'the newest edit',
+    { ...item('task', 'a', 'x', 'x', 'y'), newest: { member: 'k3', behind: ['k1', 'k2'] } },
+    'y',
+    false,
+  ],
+  ['the newest edit on an original', { ...item('task', 'a', 'x', 'x', 'y'), lastSavedOn: 'k3' }, 'y', false],
+])('preselects %s', (_what, compared, text, isTicked) => {
+  const all = rows(compared);
+  expect([suggestedVersion(all[0])?.text, startsTicked(all[0], oddMember(all))]).toEqual([text, isTicked]);
 });
 
-test('with two members, nobody can say which one is right', () => {
-  const compared = rows(item('task', 'a', 'x', 'y'));
-  expect(choiceFor(compared, ['k1', 'k2'])).toEqual({ member: 'k2', like: 'k1', isClear: false });
-});
-
-test('steps define templates before tasks, and restart the member at the end', () => {
-  const compared = rows(
-    item('option', 'smtp.password', '"a"', '"b"'),
+test('defines templates before tasks, and changes options last', () => {
+  const all = rows(
+    item('option', 'smtp.host', '"a"', '"b"'),
     item('task', 'cpu', 'x', 'y'),
     item('template', 'disk', 'x', null),
-    item('handler', 'topic/post', 'x', 'y'),
   );
-  expect(stepsFor(compared, { member: 'k2', like: 'k1' }).map(({ title, note }) => `${title}: ${note}`)).toEqual([
-    'Save the template disk: It will be created on k2.',
-    'Save cpu: The task restarts and its counters are reset.',
-    'Set smtp.password to a secret value: Restarts k2.',
+  const steps = stepsFor(all.map((row) => ({ row, version: versionOn(row, 'k1') })));
+  expect(stepWords(steps)).toEqual(['k2 from k1: disk', 'k2 from k1: cpu', 'k2 from k1: smtp.host']);
+});
+
+test('restarts each member once, even if the chosen options come from several', () => {
+  const [a, b] = rows(item('option', 'a', '0', '0', '1'), item('option', 'b', '0', '1', '0'));
+  const steps = stepsFor([
+    { row: a, version: versionOn(a, 'k3') },
+    { row: b, version: versionOn(b, 'k2') },
   ]);
+  expect(stepWords(steps)).toEqual(['k2 from k3: a', 'k1 from k2: a,b', 'k3 from k2: b']);
+});
+
+test('masks a secret in a row’s note', () => {
+  const [row] = rows(item('option', 'smtp.password', '"hunter2"', '"hunter2"', '"swordfish"'));
+  expect(rowNote(row)).toBe('k3 has "••••••••", the others "••••••••"');
 });
 
 test('the command for a step names its member', () => {

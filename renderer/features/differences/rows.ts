@@ -1,18 +1,25 @@
-/** The data for the member comparison: groups of rows, the member that differs most, and the steps to align it. */
-import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/alignment.ts';
+/** What differs between the members, and the steps that make them equal. This module has no side effects. */
+import { cellsOf, itemName, type Cell } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { getConfigSection } from '../../../member/api/routes/config.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { apiUrl } from '../../state/selectors/commands.ts';
 import { defineCommand } from './define-command.ts';
-import { optionSecrets } from '../../shared/text/secrets.ts';
-import { listed } from '../../state/selectors/words.ts';
+
+export interface Version {
+  readonly text: string;
+  readonly members: readonly [string, ...string[]];
+}
 
 export interface Row {
+  readonly key: string;
   readonly item: ComparedItem;
   readonly cells: Readonly<Record<string, Cell>>;
+  /** The commonest comes first. */
+  readonly versions: readonly Version[];
   readonly isDifferent: boolean;
 }
 
@@ -27,67 +34,118 @@ export function rowsOf({ items }: Comparison): readonly Row[] {
     .filter(({ isOwn }) => !isOwn)
     .map((item) => {
       const cells = cellsOf(item);
-      return { item, cells, isDifferent: Object.values(cells).some(isDifference) };
+      return {
+        key: itemName(item),
+        item,
+        cells,
+        versions: versionsOf(item),
+        isDifferent: Object.values(cells).some(isDifference),
+      };
     })
     .toSorted(
       (a, b) => order.indexOf(a.item.kind) - order.indexOf(b.item.kind) || (nameOf(a.item) < nameOf(b.item) ? -1 : 1),
     );
 }
 
-export function isDifference(cell: Cell | undefined): boolean {
+function versionsOf({ texts }: ComparedItem): readonly Version[] {
+  const byText = grouped(Object.keys(texts), (member) => texts[member] ?? null);
+  const versions = Array.from(byText).flatMap(([text, members]) => (text === null ? [] : { text, members }));
+  return versions.sort((a, b) => b.members.length - a.members.length);
+}
+
+function isDifference(cell: Cell | undefined): boolean {
   return cell === 'differs' || cell === 'missing' || cell === 'new' || cell === 'changed';
 }
 
-/**
- * Says which members have which version. In the diff, the − lines are from the member `odd`, and the + lines are from
- * the member `like`.
- */
-export function differenceText({ kind, texts, newest }: ComparedItem, odd: string, like: string | undefined): string {
-  if (newest !== undefined)
-    return texts[odd] === null
-      ? `This task is new on ${newest.member}, and has not been given to ${listed(newest.behind)}.`
-      : `This task was last changed on ${newest.member}, which has the lines marked +. ${odd} has the lines marked −.`;
-  if (like === undefined) return `Only some members have this ${kind}.`;
-  const alike = Object.keys(texts).filter((member) => texts[member] === texts[like]);
-  const others = alike.length > 3 ? `${like} and ${alike.length - 1} others` : listed(alike);
-  const have = alike.length === 1 ? 'has' : 'have';
-  const effect = kind === 'task' ? ' They may raise different alerts for the same data.' : '';
-  return texts[odd] === null
-    ? `This ${kind} is missing on ${odd}. ${others} ${have} the version shown below.`
-    : `${odd} has the lines marked −, and ${others} ${have} the lines marked +.${effect}`;
+export function versionOn({ versions }: Row, member: string | undefined): Version | undefined {
+  return versions.find(({ members }) => member !== undefined && members.includes(member));
 }
 
-export interface Choice {
-  /** `member` is the member to change, and `like` is the member to copy from. */
+export function newestVersion(row: Row): Version | undefined {
+  return versionOn(row, row.item.newest?.member ?? row.item.lastSavedOn);
+}
+
+/** The newest edit if it is known, or else the majority's version. Undefined in a tie. */
+export function suggestedVersion(row: Row): Version | undefined {
+  const [first, second] = row.versions;
+  const majority = first?.members.length === second?.members.length ? undefined : first;
+  return newestVersion(row) ?? majority;
+}
+
+/** The members that must change to have this version. One that isn't meant to have the item doesn't get it. */
+export function targetsOf({ item, cells }: Row, { text, members }: Version): readonly string[] {
+  if (item.newest !== undefined && members.includes(item.newest.member)) return item.newest.behind;
+  return Object.keys(cells).filter((member) => item.texts[member] !== text && cells[member] !== 'not placed here');
+}
+
+/** The one member that differs from the others more than any other does. Undefined if that is unclear. */
+export function oddMember(rows: readonly Row[]): string | undefined {
+  const plain = rows.filter(({ item, isDifferent }) => isDifferent && !item.isShared && item.newest === undefined);
+  if (plain.some(({ cells }) => !Object.values(cells).includes('same'))) return undefined;
+
+  const odd = plain.flatMap(({ cells }) => Object.keys(cells).filter((member) => isDifference(cells[member])));
+  const counts = [...grouped(odd, (member) => member).values()].sort((a, b) => a.length - b.length);
+  return counts.at(-1)?.[0];
+}
+
+/** Only what brings the odd member in line with the majority starts ticked, and never if that undoes the newest edit. */
+export function startsTicked(row: Row, odd: string | undefined): boolean {
+  const version = suggestedVersion(row);
+  if (version === undefined || row.item.isShared || row.item.newest !== undefined) return false;
+
+  const targets = targetsOf(row, version);
+  return targets.length === 1 && targets[0] === odd;
+}
+
+export interface Wish {
+  readonly row: Row;
+  readonly version: Version;
+}
+
+/** One request: `member` gets these items from `like`. */
+export interface Step {
   readonly member: string;
   readonly like: string;
-  /** Whether one member is clearly the odd one out. False if there are only two members, or if there is a tie. */
-  readonly isClear: boolean;
+  readonly items: readonly ComparedItem[];
 }
 
-/**
- * Chooses which member to change (the one with the most differences) and which to copy from (the first with the
- * fewest). Returns null if nothing differs.
- */
-export function choiceFor(rows: readonly Row[], members: readonly string[]): Choice | null {
-  const changeable = rows.filter(({ item }) => !item.isShared && item.newest === undefined);
-  const counts = members.map((member) => changeable.filter(({ cells }) => isDifference(cells[member])).length);
-  const most = Math.max(0, ...counts);
-  if (most === 0) return null;
-  const member = members[counts.lastIndexOf(most)] ?? '';
-  const others = members.filter((other) => other !== member);
-  const fewest = Math.min(...others.map((other) => counts[members.indexOf(other)] ?? 0));
-  const like = others.find((other) => counts[members.indexOf(other)] === fewest) ?? '';
-  const isClear = changeable.every(
-    ({ isDifferent, cells }) => !isDifferent || Object.values(cells).some((cell) => cell === 'same'),
+/** Templates go first, because tasks use them. Options go last, because changing them restarts a lab's member. */
+export function stepsFor(wishes: readonly Wish[]): readonly Step[] {
+  const ofKind = (kind: ComparedItem['kind']) => wishes.filter(({ row }) => row.item.kind === kind);
+  const definitions = [...ofKind('template'), ...ofKind('handler'), ...ofKind('task')].flatMap(({ row, version }) =>
+    targetsOf(row, version).map((member) => ({ member, like: version.members[0], items: [row.item] })),
   );
-  return { member, like, isClear: isClear && fewest < most };
+  return [...definitions, ...optionSteps(ofKind('option'))];
 }
 
-export interface Step {
-  readonly item: ComparedItem;
-  readonly title: string;
-  readonly note: string;
+/** A member gets all its options from one other member, so that it restarts once. It may have to wait for that one. */
+function optionSteps(wishes: readonly Wish[]): readonly Step[] {
+  const needs = wishes.flatMap(({ row, version }) => {
+    const holders = new Set(version.members);
+    return targetsOf(row, version).map((member) => ({ member, item: row.item, holders }));
+  });
+
+  const steps: Step[] = [];
+  const open = grouped(needs, ({ member }) => member);
+  while (open.size > 0) {
+    const offers = Array.from(open).flatMap(([member, own]) =>
+      Array.from(own[0].holders, (like) => {
+        const given = own.filter(({ holders }) => holders.has(like));
+        return { member, like, given, left: own.filter((need) => !given.includes(need)) };
+      }),
+    );
+    const { member, like, given, left } = offers.reduce((best, offer) =>
+      offer.left.length < best.left.length ? offer : best,
+    );
+
+    steps.push({ member, like, items: given.map(({ item }) => item) });
+    for (const { holders } of given) holders.add(member);
+
+    const [next, ...rest] = left;
+    if (next === undefined) open.delete(member);
+    else open.set(member, [next, ...rest]);
+  }
+  return steps;
 }
 
 /** The command line that updates one item on a member of a remote cluster. */
@@ -98,49 +156,4 @@ export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<Co
   }
   const slash = kind === 'handler' ? id.lastIndexOf('/') : -1;
   return defineCommand(member, { kind, id: id.slice(slash + 1), topic: slash < 0 ? null : id.slice(0, slash) });
-}
-
-/**
- * The steps in the order they must run. Templates go first, because tasks use them. Options go last, because changing
- * them restarts a lab member. In a remote cluster, options are changed through the API, without a restart.
- */
-export function stepsFor(
-  rows: readonly Row[],
-  { member, like }: Pick<Choice, 'member' | 'like'>,
-  isLab = true,
-): readonly Step[] {
-  const items = itemsToAlign(
-    // Following the majority would undo the newest edit.
-    rows.map(({ item }) => item).filter(({ newest }) => newest === undefined),
-    member,
-    like,
-  );
-  const ofKind = (kind: ComparedItem['kind']): readonly ComparedItem[] => items.filter((item) => item.kind === kind);
-  return [...ofKind('template'), ...ofKind('handler'), ...ofKind('task'), ...ofKind('option')].map((item) =>
-    stepFor(item, member, like, isLab),
-  );
-}
-
-function stepFor(item: ComparedItem, member: string, like: string, isLab: boolean): Step {
-  const { kind, id, texts } = item;
-  const isNew = texts[member] === null;
-  if (kind === 'option') {
-    const isSecret = optionSecrets(id, texts[like] ?? '').length > 0;
-    const note = isLab ? `Restarts ${member}.` : 'Takes effect immediately and lasts until you reset it.';
-    return { item, title: `Set ${id} to ${isSecret ? 'a secret value' : texts[like]}`, note };
-  }
-  if (kind === 'template')
-    return {
-      item,
-      title: `Save the template ${id}`,
-      note: isNew ? `It will be created on ${member}.` : 'Tasks that use this template change too.',
-    };
-  if (kind === 'handler')
-    return {
-      item,
-      title: `Save the handler ${id}`,
-      note: isNew ? `It will be created on ${member}.` : 'The handler applies to all future alerts in its topic.',
-    };
-  const note = isNew ? `It will be created on ${member}.` : 'The task restarts and its counters are reset.';
-  return { item, title: `Save ${id}`, note };
 }

@@ -1,23 +1,12 @@
 /** Home's lists of labs and of connections. A row opens its tab. */
-import {
-  Copy,
-  Ellipsis,
-  FlaskConical,
-  Lock,
-  Pencil,
-  Plug,
-  Plus,
-  SlidersHorizontal,
-  Trash2,
-  X,
-  type LucideIcon,
-} from 'lucide-react';
+import { Copy, Ellipsis, FlaskConical, Lock, Pencil, Plug, Plus, Trash2, X, type LucideIcon } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
 import { useTabs, useTabsState, type ClusterTab } from '../../shared/app/cluster-tabs.ts';
-import { connectTo, openConnection } from '../../shared/app/session.ts';
+import { connectTo } from '../../shared/app/session.ts';
+import { connectionMenu } from '../../shared/connections/connection-menu.ts';
 import { answers } from '../../state/selectors/sides.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -43,10 +32,12 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
             name={name}
             icon={FlaskConical}
             detail={counted(members, 'member')}
-            actions={[
-              { name: 'Copy folder path', icon: Copy, run: () => void copyText(dir) },
-              { name: 'Rename', icon: Pencil, isOff: isLabUp(status), run: () => setAsked({ deed: 'Rename', name }) },
-              { name: 'Delete', icon: Trash2, isOff: isLabUp(status), run: () => setAsked({ deed: 'Delete', name }) },
+            groups={[
+              [
+                { name: 'Copy folder path', icon: Copy, run: () => void copyText(dir) },
+                { name: 'Rename', icon: Pencil, isOff: isLabUp(status), run: () => setAsked({ deed: 'Rename', name }) },
+                { name: 'Delete', icon: Trash2, isOff: isLabUp(status), run: () => setAsked({ deed: 'Delete', name }) },
+              ],
             ]}
           >
             {status === 'planned' ? 'new' : status === 'failed' ? 'did not start' : status}
@@ -59,6 +50,7 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
 }
 
 export function ConnectionList({ connections }: { readonly connections: readonly ConnectionSettings[] }): ReactElement {
+  const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);
   const add = (
     <Button icon={Plug} onClick={() => connectTo('new')}>
@@ -77,10 +69,7 @@ export function ConnectionList({ connections }: { readonly connections: readonly
             name={name}
             icon={isReadOnly ? Lock : Plug}
             detail={URL.canParse(url) ? new URL(url).host : url}
-            actions={[
-              { name: 'Members and settings', icon: SlidersHorizontal, run: () => openConnection(name) },
-              { name: 'Edit', icon: Pencil, run: () => connectTo(settings) },
-            ]}
+            groups={connectionMenu(tabs, settings)}
           >
             {tab !== undefined && <Missing tab={tab} />}
             {isReadOnly ? 'read-only' : isProduction && 'production'}
@@ -127,12 +116,12 @@ interface RowProps {
   readonly name: string;
   readonly icon: LucideIcon;
   readonly detail: string;
-  readonly actions: readonly MenuItem[];
+  readonly groups: readonly (readonly MenuItem[])[];
   /** The cluster's state. */
   readonly children: ReactNode;
 }
 
-function Row({ name, icon, detail, actions, children }: RowProps): ReactElement {
+function Row({ name, icon, detail, groups, children }: RowProps): ReactElement {
   const tabs = useTabs();
   const canClose = useTabsState((state) => state.tabs.length > 1 && state.tabs.some((tab) => tab.name === name));
   const close = { name: 'Close tab', icon: X, isOff: !canClose, run: () => tabs.close(name) };
@@ -150,7 +139,7 @@ function Row({ name, icon, detail, actions, children }: RowProps): ReactElement 
       </button>
       <ButtonMenu
         label={`More for ${name}`}
-        groups={[actions, [close]]}
+        groups={[...groups, [close]]}
         trigger={<Button look="ghost" bare icon={Ellipsis} aria-label={`More for ${name}`} />}
       />
     </li>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LogLine } from '../../../electron/contract/notices.ts';
-import { FilteredLines, messageOf, type LogFilter } from './log-filter.ts';
+import { FilteredLines, partsOf, type LogFilter } from './log-filter.ts';
 
 const line = (member: string, level: LogLine['level'], text: string): LogLine => ({
   member,
@@ -34,7 +34,10 @@ test('finds the same lines in a list that grows or loses its oldest lines as in 
   }
 });
 
-test('a line is shown without its own time and level', () => {
-  expect(messageOf({ text: 'ts=2027-01-02T03:04:05.678Z lvl=info msg="opened" lvl=x' })).toBe('msg="opened" lvl=x');
-  expect(messageOf({ text: 'panic: ts=1' })).toBe('panic: ts=1');
+test.each([
+  ['ts=2027-01-02T03:04:05.678Z lvl=info msg="opened \\"a\\"" lvl=x', 'opened "a"', 'lvl=x'],
+  ['ts=2027-01-02T03:04:05.678Z lvl=info msg=starting', 'starting', ''],
+  ['panic: ts=1', 'panic: ts=1', ''],
+])('leads with the message of %s', (text, message, fields) => {
+  expect(partsOf({ text })).toEqual({ message, fields });
 });

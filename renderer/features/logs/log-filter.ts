@@ -15,9 +15,13 @@ export function taskOf({ text }: LogLine): string | null {
   return /\btask=("[^"]*"|\S+)/.exec(text)?.[1]?.replaceAll('"', '') ?? null;
 }
 
-/** The line without its time and level, which the log shows in columns of their own. */
-export function messageOf({ text }: LogLine): string {
-  return text.replace(/^ts=\S+ lvl=\w+ /, '');
+/** The line's message, and its other fields. The log shows the time and the level in columns of their own. */
+export function partsOf({ text }: LogLine): { readonly message: string; readonly fields: string } {
+  const rest = text.replace(/^ts=\S+ lvl=\w+ /, '');
+  const [lead, quoted, bare] = /^msg=(?:"((?:[^"\\]|\\.)*)"|([^\s"]+)) ?/.exec(rest) ?? [];
+  if (lead === undefined) return { message: rest, fields: '' };
+
+  return { message: bare ?? (quoted ?? '').replaceAll(/\\(["\\])/g, '$1'), fields: rest.slice(lead.length) };
 }
 
 export function isUnfiltered({ member, level, task, text }: LogFilter): boolean {

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ChevronDown, ScrollText, SearchX } from 'lucide-react';
-import { memo, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { memo, useCallback, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LogLine } from '../../../electron/contract/notices.ts';
@@ -25,7 +25,7 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
-import { FilteredLines, levels, messageOf, taskOf, type LogFilter } from './log-filter.ts';
+import { FilteredLines, levels, partsOf, taskOf, type LogFilter } from './log-filter.ts';
 import { logsOf, type LogState } from './log-store.ts';
 import { OriginalLog } from './original-log.tsx';
 
@@ -214,6 +214,14 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
     if (place !== null) element.scrollTop = place * rowPx - element.clientHeight / 2;
     else if (isFollowing) element.scrollTop = element.scrollHeight;
   }, [isFollowing, lines.length, place]);
+  const [opened, setOpened] = useState<LogLine | null>(null);
+  const toggle = useCallback(
+    (line: LogLine): void => {
+      rows.measure();
+      setOpened((before) => (before === line ? null : line));
+    },
+    [rows],
+  );
   const pause = (): void => {
     setFollowing(false);
     setPausedAt(lines.length);
@@ -243,13 +251,20 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
         aria-live="off"
         tabIndex={0}
         onScroll={onScroll}
-        className="h-full overflow-auto py-1 font-mono text-xs leading-5 contain-strict [overflow-anchor:none]"
+        onClick={() => isFollowing && place === null && pause()}
+        className="h-full overflow-x-hidden overflow-y-auto py-1 font-mono text-xs leading-5 contain-strict [overflow-anchor:none]"
       >
         <div className="relative" style={{ height: rows.getTotalSize(), paddingTop: visible[0]?.start }}>
           {visible.map(({ index }) => {
             const line = lines[index];
             return line === undefined ? null : (
-              <Line key={index + keyOffset} line={line} isLater={place !== null && index >= place} />
+              <Line
+                key={index + keyOffset}
+                line={line}
+                isLater={place !== null && index >= place}
+                onToggle={toggle}
+                {...(line === opened && { onOpened: (heightPx: number) => rows.resizeItem(index, heightPx) })}
+              />
             );
           })}
           {place !== null && (
@@ -302,19 +317,28 @@ interface LineProps {
   readonly line: LogLine;
   /** During playback: true if the line was logged after the time being viewed. Such lines are dimmed. */
   readonly isLater: boolean;
+  readonly onToggle: (line: LogLine) => void;
+  /** Set while the line is shown in full. */
+  readonly onOpened?: (heightPx: number) => void;
 }
 
-/** One log line. Clicking its timestamp shows the lab at that moment. The text can be selected. */
-const Line = memo(function Line({ line, isLater }: LineProps): ReactElement {
+/** One log line. Clicking its timestamp shows the lab at that moment. Clicking its text, or the right arrow, shows all of it. */
+const Line = memo(function Line({ line, isLater, onToggle, onOpened }: LineProps): ReactElement {
   const { replay } = useLab().feed;
+  const { message, fields } = partsOf(line);
+  const isOpen = onOpened !== undefined;
   return (
-    <div className={classes('flex h-5 w-max items-center gap-2.5 px-5 whitespace-pre', isLater && 'text-ink-3')}>
+    <div
+      ref={isOpen ? (row) => void (row !== null && onOpened(row.offsetHeight)) : undefined}
+      onKeyDown={({ key }) => key === (isOpen ? 'ArrowLeft' : 'ArrowRight') && onToggle(line)}
+      className={classes('flex items-start gap-2.5 px-5', isOpen ? 'bg-hover' : 'h-5', isLater && 'text-ink-3')}
+    >
       <button
         type="button"
         tabIndex={-1}
         title="Show this moment"
         onClick={() => replay.goTo(line.at)}
-        className="flex items-center gap-2.5 rounded-xs hover:bg-hover"
+        className="flex h-5 shrink-0 items-center gap-2.5 rounded-xs hover:bg-hover"
       >
         <span className="sr-only">Show</span>{' '}
         <Time at={line.at} format={withMs} className="min-w-[74px] text-start text-2xs text-ink-3" />
@@ -323,7 +347,15 @@ const Line = memo(function Line({ line, isLater }: LineProps): ReactElement {
         </span>
         <span className={classes('w-10 text-start', inks[line.level])}>{line.level}</span>
       </button>
-      <span>{messageOf(line)}</span>
+      <span
+        onClick={() => getSelection()?.isCollapsed !== false && onToggle(line)}
+        className={classes(
+          'min-w-0 flex-1',
+          isOpen ? 'wrap-anywhere whitespace-pre-wrap' : 'overflow-hidden text-ellipsis whitespace-pre',
+        )}
+      >
+        {message} <span className="text-ink-3">{fields}</span>
+      </span>
     </div>
   );
 });

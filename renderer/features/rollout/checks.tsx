@@ -35,32 +35,23 @@ export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] 
   );
 }
 
-export function ChangeChecks({ of: change }: { readonly of: RolloutChange }): ReactElement {
-  const shown = change.checks.filter(({ result, isShown }) => result === 'good' && isShown);
+/** The evidence that a change works. Its problems are shown above its diff. */
+export function PassedChecks({ of: { checks } }: { readonly of: RolloutChange }): ReactElement {
+  const passed = checks.filter(({ result }) => result === 'good');
   return (
-    <>
-      <Problems of={change} />
-      {shown.length > 0 && (
-        <div
-          role="group"
-          aria-label="What it does"
-          tabIndex={0}
-          className="grid max-h-40 shrink-0 gap-1.5 overflow-y-auto border-b border-line-1 px-5 py-2.5"
-        >
-          {shown.map((check) => (
-            <EvidenceLine key={check.text} of={check} />
-          ))}
-        </div>
-      )}
-    </>
+    <div role="group" aria-label="What it does" className="grid gap-2 text-ink-2 empty:hidden">
+      {passed.map((check) => (
+        <EvidenceLine key={check.text} of={check} />
+      ))}
+    </div>
   );
 }
 
-function Problems({ of: { checks, loadFile } }: { readonly of: RolloutChange }): ReactElement | null {
+export function Problems({ of: { checks, loadFile } }: { readonly of: RolloutChange }): ReactElement | null {
   const open = checks.filter(({ result }) => result !== 'good');
   if (open.length === 0) return null;
   return (
-    <ul aria-label="Problems" className="grid gap-1.5 border-b border-line-1 bg-suspect-soft px-5 py-2.5">
+    <ul aria-label="Problems" className="grid gap-1.5 rounded-md bg-suspect-soft px-3.5 py-2.5">
       {open.map(({ of, text }) => (
         <li key={text} className="flex gap-2">
           <Icon of={TriangleAlert} className="mt-0.5 shrink-0 text-suspect" />

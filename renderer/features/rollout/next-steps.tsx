@@ -28,7 +28,7 @@ export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactEl
           </ul>
         </div>
       ))}
-      <Button icon={GitCompare} onClick={() => goTo('tasks', 'differences')}>
+      <Button icon={GitCompare} onClick={() => goTo('differences')}>
         Compare the members
       </Button>
     </section>

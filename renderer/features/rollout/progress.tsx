@@ -16,6 +16,7 @@ import { useNow } from '../../ui/use-now.ts';
 import { MemberProgress } from './member-progress.tsx';
 import { NextSteps } from './next-steps.tsx';
 import { RolledOut } from './rolled-out.tsx';
+import { BackToTasks } from './rollout-start.tsx';
 import { WhenRolledBack } from './what-happens.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 
@@ -38,7 +39,8 @@ export function Progress({
   return (
     <>
       <ScreenHeader
-        title="Tasks"
+        title="Roll out"
+        lead={<BackToTasks />}
         actions={
           isRunning ? (
             <>

@@ -13,24 +13,24 @@ interface ChoicesProps {
 export function ProjectChoices({ source, project, onChange }: ChoicesProps): ReactElement {
   const { environment = '', ...rest } = source;
   return (
-    <>
+    <div className="flex shrink-0 flex-wrap items-end gap-x-3 border-b border-line-1 px-5 py-2">
       {project.environments.length > 0 && (
         <SelectField
           label="Environment"
-          className="w-40"
+          className="w-28"
           value={environment}
           options={[{ value: '', name: 'None' }, ...project.environments.map((name) => ({ value: name, name }))]}
           onChange={(value) => onChange(value === '' ? rest : { ...rest, environment: value })}
         />
       )}
-      <div className="pb-1.5">
+      <div className="pb-0.5 text-xs">
         <CheckField
           label="Prune what has no file"
           isOn={source.prunes === true}
           onChange={(prunes) => onChange({ ...source, prunes })}
         />
       </div>
-    </>
+    </div>
   );
 }
 

@@ -7,9 +7,17 @@ import { renderLab } from '../../testing/render-lab.tsx';
 import { openScene } from '../../testing/scenes.ts';
 import { wallNow } from '../../ui/clock.ts';
 
+async function compareWithLab(lab) {
+  lab.links.add('triangle-mon', openScene('topology', wallNow()));
+  await lab.pass(100);
+  await lab.user.click(screen.getByRole('button', { name: 'Choose a lab' }));
+  await lab.user.click(screen.getByRole('menuitem', { name: 'triangle-mon' }));
+  await lab.pass(500);
+}
+
 test('says why nothing can be rolled out while a member does not answer', async () => {
   const lab = await renderLab('remote-open', { screen: 'tasks', views: { tasks: 'rollout' } });
-  await lab.pass(100);
+  await compareWithLab(lab);
   expect(screen.getByText('kapacitor-3 is not responding, so nothing can be rolled out.')).toBeTruthy();
 });
 
@@ -40,22 +48,18 @@ test('shows what each member does without and with the changes', async () => {
 
 test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window that is %i px wide', async (width) => {
   const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } }, { width, height: 700 });
-  lab.links.add('triangle-mon', openScene('topology', wallNow()));
-  await lab.pass(100);
-  await lab.user.selectOptions(screen.getByLabelText('Lab to roll out from'), 'triangle-mon');
-  await lab.pass(500);
+  await compareWithLab(lab);
+  await lab.user.click(screen.getByRole('button', { name: 'Details' }));
   expect(screen.getByText('The database for queue_depth may not exist')).toBeTruthy();
 });
 
 test('shows the whole script on request', async () => {
   const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } });
-  lab.links.add('triangle-mon', openScene('topology', wallNow()));
-  await lab.pass(100);
-  await lab.user.selectOptions(screen.getByLabelText('Lab to roll out from'), 'triangle-mon');
-  await lab.pass(500);
+  await compareWithLab(lab);
   const text = (): string | null => screen.getByRole('group', { name: 'Definition' }).textContent;
-  expect(text()).toContain('3 lines unchanged');
-  await lab.user.click(screen.getByRole('radio', { name: 'Whole script' }));
+  expect(text()).toContain('1 line unchanged');
+  await lab.user.click(screen.getByRole('button', { name: 'Changed lines' }));
+  await lab.user.click(screen.getByRole('menuitem', { name: 'Whole text' }));
   expect(text()).not.toContain('unchanged');
   expect(text()).toMatch(/^1.*stream.*removed: .*added: /);
 });

@@ -10,6 +10,7 @@ import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { presentHost, useLab } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
 /** How long an updated member must stay healthy before the next one is updated. */
@@ -23,6 +24,8 @@ export interface Rollout {
   /** Null while the clusters are being compared. */
   readonly changes: readonly RolloutChange[] | null;
   readonly error: string | null;
+  /** When they were compared. */
+  readonly at: number | null;
   /** For a lab that follows a folder. While the same lab is compared again, it is the earlier one. */
   readonly project: ProjectReview | undefined;
   readonly chosen: ReadonlySet<string>;
@@ -33,6 +36,7 @@ export interface Rollout {
 
 interface Compared {
   readonly source: Source;
+  readonly at: number;
   readonly changes: readonly RolloutChange[];
   readonly error: string | null;
   readonly project: ProjectReview | undefined;
@@ -56,6 +60,7 @@ export function useRollout(source: Source | null): Rollout {
       if (!isWanted) return;
       setCompared({
         source,
+        at: wallNow(),
         changes: answer.ok ? answer.value.changes : [],
         error: answer.ok ? (answer.value.project?.problem ?? null) : answer.error.message,
         project: answer.ok ? answer.value.project : undefined,
@@ -71,6 +76,7 @@ export function useRollout(source: Source | null): Rollout {
   return {
     changes: current?.changes ?? null,
     error: current?.error ?? null,
+    at: current?.at ?? null,
     project: compared?.source.lab === source?.lab && source?.isUndo !== true ? compared?.project : undefined,
     chosen: new Set(chosen.map(keyOf)),
     compare: () => setCompared(null),

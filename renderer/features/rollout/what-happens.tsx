@@ -1,10 +1,8 @@
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
-import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { numberOf } from '../../state/selectors/words.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
-import { classes } from '../../ui/class-names.ts';
 import { Checks } from './checks.tsx';
 import { watchMs } from './use-rollout.ts';
 import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
@@ -13,17 +11,13 @@ import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 export function WhatHappens({ changes }: { readonly changes: readonly RolloutChange[] }): ReactElement {
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n')).split('\n');
   const { sharers } = useTaskSharing();
-  const { isNarrow } = useFrame();
   const wait = `${watchMs / 1_000} s`;
   return (
-    <aside
+    <div
+      role="group"
       aria-label="What will happen"
       tabIndex={0}
-      className={classes(
-        'shrink-0 border-line-1 bg-raised text-xs',
-        !isNarrow && 'w-[300px] overflow-y-auto border-l',
-        '[&>section]:border-b [&>section]:border-line-1 [&>section]:px-4 [&>section]:py-3',
-      )}
+      className="grid gap-4 overflow-y-auto px-[22px] pb-[18px] text-xs"
     >
       <Checks of={changes} />
       <section>
@@ -43,7 +37,7 @@ export function WhatHappens({ changes }: { readonly changes: readonly RolloutCha
         )}
       </section>
       <WhenRolledBack />
-    </aside>
+    </div>
   );
 }
 

@@ -1,6 +1,7 @@
 import {
   Check,
   Clapperboard,
+  Copy,
   FolderOpen,
   GraduationCap,
   LogOut,
@@ -12,7 +13,7 @@ import {
   Trash2,
   X,
 } from 'lucide-react';
-import { lazy, Suspense, useState, type ReactElement } from 'react';
+import { lazy, Suspense, useRef, useState, type ReactElement } from 'react';
 import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract/state.ts';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
@@ -25,7 +26,7 @@ import { coarseAge, counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
-import { FileButton } from '../../ui/file-button.tsx';
+import { FileField } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
@@ -45,6 +46,7 @@ export function ScenariosScreen(): ReactElement {
   const tabs = useTabs();
   const own = useOwnScenarios();
   const [edited, setEdited] = useState<ScenarioFile | null>(null);
+  const file = useRef<HTMLInputElement>(null);
   const { isNarrow } = useFrame();
   if (edited !== null)
     return (
@@ -53,7 +55,8 @@ export function ScenariosScreen(): ReactElement {
       </Suspense>
     );
   const copies = scenarios.map((one) => ({
-    name: one.title,
+    name: `Copy of ${one.title}`,
+    icon: Copy,
     isOff: one.steps === 0,
     run: () => void own.copy(one).then(setEdited),
   }));
@@ -63,24 +66,28 @@ export function ScenariosScreen(): ReactElement {
         title="Scenarios"
         actions={
           <>
-            <Button icon={GraduationCap} onClick={() => session.setState({ isSavingExercise: true })}>
-              Save as exercise
-            </Button>
-            <ButtonMenu
-              label="Start from a copy of"
-              width={280}
-              head={<div className="text-xs text-ink-3">Start from a copy of</div>}
-              groups={[copies]}
-              trigger={<Button icon={Plus}>New</Button>}
-            />
-            <FileButton
-              icon={FolderOpen}
+            <FileField
+              ref={file}
               label="Scenario file to open"
               accept=".yml,.yaml"
-              onFile={(file) => openScenarioFile(tabs, file)}
-            >
-              Open scenario file
-            </FileButton>
+              onFile={(chosen) => openScenarioFile(tabs, chosen)}
+            />
+            <ButtonMenu
+              label="New"
+              width={320}
+              groups={[
+                [
+                  { name: 'Open scenario file', icon: FolderOpen, run: () => file.current?.click() },
+                  {
+                    name: 'Save as exercise',
+                    icon: GraduationCap,
+                    run: () => session.setState({ isSavingExercise: true }),
+                  },
+                ],
+                copies,
+              ]}
+              trigger={<Button icon={Plus}>New</Button>}
+            />
           </>
         }
       />

@@ -1,5 +1,14 @@
 /** The list of all tasks, or the page of one. */
-import { ChevronDown, Ellipsis, FileCode2, FolderOpen, FolderOutput, ListChecks, Plus } from 'lucide-react';
+import {
+  ChevronDown,
+  Ellipsis,
+  FileCode2,
+  FolderOpen,
+  FolderOutput,
+  GitPullRequestArrow,
+  ListChecks,
+  Plus,
+} from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { uncompiledCause } from '../../../member/api/odd-entries.ts';
 import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catalog.ts';
@@ -7,7 +16,7 @@ import { readAgain } from '../../shared/api/read-again.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
 import { useCanChange, useIsLab, useLacks, useMemberNames } from '../../shared/app/lab-context.tsx';
-import { openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
+import { goTo, openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
 import { discardNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { greyWhenStale, ReadAge } from '../../shared/screen/list-parts.tsx';
@@ -21,7 +30,6 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { HealthTable } from './health/health-table.tsx';
-import { MemberDifferences } from './health/member-differences.tsx';
 import { RowlessProblems } from './health/task-problems.tsx';
 import { useHealth, useOldestReading, type HealthRow } from './health/use-health.ts';
 import { taskFacets, useListView } from './health/use-list-view.ts';
@@ -82,6 +90,7 @@ interface TaskListProps {
 
 function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
   const canChange = useCanChange();
+  const isLab = useIsLab();
   const unread = useUnreadCatalogs();
   const view = useListView();
 
@@ -107,6 +116,11 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
             )}
             {!isEmpty && <FilterButton facets={facets} />}
             <ListMenu />
+            {!isLab && (
+              <Button icon={GitPullRequestArrow} onClick={() => goTo('tasks', 'rollout')}>
+                Roll out
+              </Button>
+            )}
             {canChange && <NewTaskButton />}
           </>
         }
@@ -118,7 +132,6 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
         <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
           <ReadingNotice />
           <RowlessProblems />
-          <MemberDifferences members={members} />
           <FilterChips facets={facets} />
           <HealthTable tasks={tasks} templates={templates} view={view} />
         </div>

@@ -1,5 +1,6 @@
-import { Columns2, Eraser, RotateCcw, X } from 'lucide-react';
+import { Columns2, Eraser, FoldHorizontal, RotateCcw, UnfoldHorizontal, X } from 'lucide-react';
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactElement } from 'react';
+import { keyText } from '../../shared/app/keys.ts';
 import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { withoutSecret } from '../../state/selectors/commands.ts';
 import { memberFacts, shownStatus } from '../../state/selectors/members.ts';
@@ -15,8 +16,16 @@ import { useTerminals, useTerminalState } from './terminal-store.ts';
 const whileInUse = 'opacity-0 group-focus-within/terminal:opacity-100 group-hover/terminal:opacity-100';
 
 /** Shows a member's shells below its name, status and address. The shells stay open even if the member is dead. */
-export function TerminalPane({ member }: { readonly member: string }): ReactElement {
+export function TerminalPane({
+  member,
+  canWiden,
+}: {
+  readonly member: string;
+  readonly canWiden: boolean;
+}): ReactElement {
   const terminals = useTerminals();
+  const isWide = useTerminalState((state) => state.layout === 'one');
+  const widthWords = isWide ? 'Show all terminals' : `Widen terminal ${member}`;
   const shells = useTerminalState((state) => state.shells[member]) ?? [];
   const isTypingToAll = useTerminalState((state) => state.isTypingToAll);
   const [hasFocus, setFocus] = useState(false);
@@ -37,6 +46,12 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
         terminals.set({ active: member });
       }}
       onBlur={() => setFocus(false)}
+      onKeyDownCapture={(event) => {
+        if (!canWiden || !event.altKey || event.key !== 'Enter') return;
+        event.preventDefault();
+        event.stopPropagation();
+        terminals.toggleWidth(member);
+      }}
       className={classes(
         'group/terminal relative flex min-h-0 min-w-0 flex-1 flex-col bg-sunken',
         isTypingToAll && 'shadow-[inset_0_0_0_2px_var(--kl-fault)]',
@@ -80,6 +95,21 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
             onClick={() => shells.forEach((shell) => shell.terminal.clear())}
           />
         </span>
+        {canWiden && (
+          <Button
+            look="ghost"
+            bare
+            icon={isWide ? FoldHorizontal : UnfoldHorizontal}
+            iconSize={14}
+            aria-label={widthWords}
+            title={`${widthWords} (${keyText('Alt Enter')})`}
+            className="-ml-2 h-6"
+            onClick={() => {
+              terminals.toggleWidth(member);
+              shells[0]?.terminal.focus();
+            }}
+          />
+        )}
       </div>
       <div className="flex min-h-0 flex-1 divide-x divide-line-1">
         {shells.map((shell, index) => (

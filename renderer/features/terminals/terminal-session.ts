@@ -103,6 +103,8 @@ export class TerminalSession {
   }
 
   async open(): Promise<void> {
+    this.stop?.();
+    if (this.held.kind === 'ended') this.terminal.write('\r\n');
     this.become({ kind: 'opening' });
     const answer = await this.bridge.request('terminal.open', {
       member: this.member,

@@ -61,6 +61,17 @@ export class Terminals {
     this.store.setState({ shells: Object.fromEntries(left) });
   }
 
+  /** Opens the shells again that have ended with their lab. */
+  reopen(): void {
+    for (const session of this.sessions)
+      if (session.state.kind === 'ended' || session.state.kind === 'failed') void session.open();
+  }
+
+  /** Gives one member's terminal the whole dock, or shows all of them again. */
+  toggleWidth(active: string): void {
+    this.set({ active, layout: this.store.getState().layout === 'one' ? 'all' : 'one' });
+  }
+
   restyle(): void {
     for (const session of this.sessions) session.restyle();
   }
@@ -92,8 +103,14 @@ const ofLabs = new WeakMap<LabBridge, Terminals>();
 
 export function useTerminals(): Terminals {
   const { bridge, feed } = useLab();
-  const terminals = ofLabs.get(bridge) ?? new Terminals(bridge, () => feed.live.getState().host);
+  const known = ofLabs.get(bridge);
+  if (known !== undefined) return known;
+
+  const terminals = new Terminals(bridge, () => feed.live.getState().host);
   ofLabs.set(bridge, terminals);
+  feed.live.subscribe(({ host }, before) => {
+    if (host?.lab.status === 'running' && before.host?.lab.status !== 'running') terminals.reopen();
+  });
   return terminals;
 }
 

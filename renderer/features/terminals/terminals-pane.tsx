@@ -130,7 +130,7 @@ export function TerminalsPane(): ReactElement {
             key={member}
             className={classes('flex min-h-0 min-w-0', shown.length === 3 && index === 0 && 'row-span-2')}
           >
-            <TerminalPane member={member} />
+            <TerminalPane member={member} canWiden={members.length > 1 && members.length <= mostPanes} />
           </div>
         ))}
       </div>

@@ -12,9 +12,11 @@ import { isUntilOk, untilOk } from '../../../member/handlers/until-ok.ts';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { useHasService } from '../../shared/api/known-services.ts';
 import { useAreOriginals } from '../../shared/app/lab-context.tsx';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, LongTextField, NameField, SelectField, TextField } from '../../ui/fields.tsx';
+import { FoldButton } from '../../ui/fold.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EventLine } from './event-line.tsx';
 import type { Refusal } from './use-editing.ts';
@@ -262,34 +264,44 @@ interface MatchFieldProps extends Pick<HandlerFormProps, 'handler' | 'events'> {
   readonly onChange: (match: string) => void;
 }
 
-/** The `match` field. Below it, recent events say whether they fit the last valid expression. */
+/** The `match` field. Below it, recent events say whether they match the last valid expression. */
 function MatchField({ handler, events, refusal, onChange }: MatchFieldProps): ReactElement {
   const matcher = matcherOf(handler.match);
-  const [isTouched, setTouched] = useState(false);
+  const [isOpen, setOpen] = useState(false);
   const [match, setMatch] = useState(handler.match);
   if (matcher.ok && match !== handler.match) setMatch(handler.match);
 
   const receives = receivedBy({ ...handler, match }, events, []);
-  const items = events.map((event, index) => {
-    const isUndecided = event.context === null || isUnknown(match, event.context);
-    return (
-      <li key={event.key} className="flex items-center justify-between gap-3">
-        <EventLine event={event} /> <Fit isFitting={isUndecided ? null : receives[index] === true} />
-      </li>
-    );
-  });
+  const fits = events.map(({ context }, index) =>
+    context === null || isUnknown(match, context) ? null : receives[index] === true,
+  );
+  const matching = fits.filter((isFitting) => isFitting === true).length;
+  const undecided = fits.filter((isFitting) => isFitting === null).length;
+  const items = events.map((event, index) => (
+    <li key={event.key} className="flex items-center justify-between gap-3">
+      <EventLine event={event} /> <Fit isFitting={fits[index] ?? null} />
+    </li>
+  ));
 
   return (
     <div className="grid gap-2">
       <LongTextField
         label="Only events that match"
         placeholder="every event"
-        onFocus={() => setTouched(true)}
         value={handler.match}
-        onChange={onChange}
+        onChange={(next) => {
+          setOpen(true);
+          onChange(next);
+        }}
         error={matcher.ok ? refusal : matcher.error}
       />
-      {events.length > 0 && (match !== '' || isTouched) && (
+      {events.length > 0 && (match !== '' || isOpen) && (
+        <FoldButton isOpen={isOpen} onChange={setOpen} className="h-6 rounded-sm text-xs">
+          {matching} of {counted(events.length, 'recent event')} {matching === 1 ? 'matches' : 'match'}
+          {undecided > 0 && `, and ${undecided} may`}
+        </FoldButton>
+      )}
+      {events.length > 0 && isOpen && (
         <ul aria-label="Recent events" className="grid grid-cols-1 gap-1 text-xs whitespace-nowrap text-ink-2">
           {items.reverse()}
         </ul>
@@ -301,12 +313,12 @@ function MatchField({ handler, events, refusal, onChange }: MatchFieldProps): Re
 function Fit({ isFitting }: { readonly isFitting: boolean | null }): ReactElement {
   if (isFitting === null)
     return <span title="The match may read a field or a tag that the app can’t see.">unknown</span>;
-  if (!isFitting) return <span className="text-ink-3">does not fit</span>;
+  if (!isFitting) return <span className="text-ink-3">does not match</span>;
 
   return (
     <span className="flex items-center gap-1 font-medium text-alive">
       <Icon of={Check} size={13} />
-      fits
+      matches
     </span>
   );
 }

@@ -3,6 +3,7 @@ import { Info, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { untilOk } from '../../../member/handlers/until-ok.ts';
+import { receiverWords } from '../../shared/alerts/receiver-words.ts';
 import { keyText } from '../../shared/app/keys.ts';
 import { useCanChange } from '../../shared/app/lab-context.tsx';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
@@ -156,10 +157,14 @@ function PaneHead({
   children,
 }: Pick<HandlerPaneProps, 'editing' | 'closeButton'> & { readonly children: ReactElement }): ReactElement {
   const { saved, isEdited, read } = editing;
+  const { title, target } = saved === null ? { title: '', target: '' } : receiverWords(saved);
   const canChange = useCanChange();
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line-1 py-2 pr-2.5 pl-5">
-      <h2 className="min-w-0 text-md font-semibold break-words">{saved?.id ?? 'New handler'}</h2>
+      <div className="min-w-0 break-words">
+        <h2 className="text-md font-semibold">{saved === null ? 'New handler' : `${title} ${target}`.trim()}</h2>
+        {saved !== null && <p className="mono text-xs text-ink-3">{saved.id}</p>}
+      </div>
 
       <span className="ml-auto flex items-center gap-1.5">
         {children}

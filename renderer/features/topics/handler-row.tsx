@@ -2,6 +2,7 @@
 import { ChevronRight, FileCode } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { isUntilOk } from '../../../member/handlers/until-ok.ts';
+import { DeliverySummary, isFailingLine } from '../../shared/alerts/delivery-summary.tsx';
 import { receiverWords } from '../../shared/alerts/receiver-words.ts';
 import { useDrafts } from '../../shared/app/drafts.ts';
 import { useCanChange, useLacks } from '../../shared/app/lab-context.tsx';
@@ -12,9 +13,8 @@ import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { useRefusal } from '../../ui/refusals.ts';
-import { DeliverySummary } from './handler-delivery.tsx';
 import { matchWords, type MatchWords } from './match-words.ts';
-import { isFailingLine, type HandlerLine } from './topic-blocks.ts';
+import type { HandlerLine } from './topic-blocks.ts';
 import { draftName } from './use-editing.ts';
 
 /** In a narrow table, a row's cells are stacked. */

@@ -2,17 +2,16 @@
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { Firing } from '../../../member/api/firing-account.ts';
 import { grouped } from '../../../member/base/grouped.ts';
+import { isFailingLine, type Delivery } from '../../shared/alerts/delivery-summary.tsx';
 import { kindTitle } from '../../shared/alerts/receiver-words.ts';
+import type { BacklogRow } from '../../shared/api/backlogs.ts';
 import type { HandlerProblem } from '../../shared/verdict/handler-problems.ts';
-import type { BacklogRow } from './backlogs.ts';
 import type { TopicRow } from './use-topic-data.ts';
 
-export interface HandlerLine {
+export interface HandlerLine extends Delivery {
   readonly handler: HandlerSpec;
   /** Only the ID is known of a handler that is just `reported` in a backlog. */
   readonly origin: 'topic' | 'script' | 'reported';
-  readonly backlog: BacklogRow | undefined;
-  readonly trouble: HandlerProblem | undefined;
 }
 
 export interface TopicBlock extends TopicRow {
@@ -28,10 +27,6 @@ interface BlockFacts {
 }
 
 const mostUnfolded = 5;
-
-export function isFailingLine({ backlog, trouble }: HandlerLine): boolean {
-  return backlog?.state === 'failing' || trouble !== undefined;
-}
 
 /** Topics with a failing handler come first. The others keep their order, so that an alert moves no row. */
 export function topicBlocks(rows: readonly TopicRow[], facts: BlockFacts): readonly TopicBlock[] {

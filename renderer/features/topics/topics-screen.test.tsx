@@ -21,9 +21,11 @@ const rowText = (name: string) => screen.getByRole('button', { name }).closest('
 
 /** Whether each recent event fits the open handler, oldest first. */
 function dots(): string {
+  const fold = screen.queryByRole('button', { name: /recent events? match/, expanded: false });
+  if (fold !== null) fireEvent.click(fold);
   const events = within(screen.getByRole('list', { name: 'Recent events' })).getAllByRole('listitem');
   return events
-    .map(({ textContent }) => (textContent.endsWith('fits') ? '●' : '–'))
+    .map(({ textContent }) => (textContent.endsWith('matches') ? '●' : '–'))
     .reverse()
     .join('');
 }

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useMemo, useState, type KeyboardEvent, type Rea
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { useFiring } from '../../shared/alerts/use-firing.ts';
+import { useBacklogs } from '../../shared/api/backlogs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod } from '../../shared/app/keys.ts';
@@ -26,7 +27,7 @@ import { searchBlocks, topicBlocks, type TopicBlock } from './topic-blocks.ts';
 import { TopicPane } from './topic-pane.tsx';
 import { TopicTable } from './topic-table.tsx';
 import { useEditing, type Editing } from './use-editing.ts';
-import { useBacklogs, useTopicData, type TopicData } from './use-topic-data.ts';
+import { useTopicData, type TopicData } from './use-topic-data.ts';
 import { isInlineTopic, lastEvents } from './who-gets-it.ts';
 
 /** What a new handler's topic is called at first, if there is none to choose. */

@@ -11,6 +11,7 @@ import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { inlineSpecs } from '../../../member/handlers/routes/inline-specs.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { isUnchecked, useFiring, useTopics } from '../../shared/alerts/use-firing.ts';
+import type { BacklogRow } from '../../shared/api/backlogs.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
@@ -18,8 +19,6 @@ import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.
 import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
-import { useStable } from '../../ui/use-stable.ts';
-import { backlogRows, getBacklogs, type BacklogReport, type BacklogRow } from './backlogs.ts';
 import { isInlineTopic } from './who-gets-it.ts';
 
 /** Where a topic's events come from: a task, or another topic whose handler forwards them. */
@@ -223,26 +222,6 @@ function listInlineHandlers(
     );
   return grouped(handlers, ({ topic }) => topic);
 }
-
-export interface Backlogs {
-  readonly rows: readonly BacklogRow[];
-  /** The members whose last reading has succeeded. */
-  readonly readFrom: readonly string[];
-}
-
-export function useBacklogs(): Backlogs {
-  const answering = useAnswering();
-  const lives = useEachLive(useLacks('members') ? [] : answering, getBacklogs);
-
-  const reports = new Map<string, BacklogReport>();
-  const readFrom: string[] = [];
-  for (const [member, { value, error }] of lives) {
-    if (value !== null) reports.set(member, value);
-    if (error === null) readFrom.push(member);
-  }
-  return useStable({ rows: backlogRows(reports), readFrom });
-}
-
 /** The member whose ID appears in an error message, for example when the message says that an owner is down. */
 export function memberIn(host: HostState, message: string): HostState['members'][number] | null {
   return host.members.find(({ id }) => id !== null && message.includes(id)) ?? null;

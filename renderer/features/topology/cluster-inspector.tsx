@@ -8,6 +8,7 @@ import { useAreOriginals, useHost, useIsLab, useLacks, useWorld } from '../../sh
 import { select, useSession } from '../../shared/app/session.ts';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { InspectorHead, Section } from '../../shared/screen/inspector-parts.tsx';
+import { RatesChart } from '../../shared/screen/rates-chart.tsx';
 import { stepsInText, type Owner } from '../../state/selectors/deliveries.ts';
 import { eventCounts } from '../../state/selectors/event-counts.ts';
 import { allLinks, linksSummary } from '../../state/selectors/links.ts';
@@ -96,11 +97,23 @@ function ConnectionSections(): ReactElement {
   return (
     <>
       {areOriginals ? <OriginalSections /> : <MembersSection />}
+      <Rates />
       <Details title="Gossip and owners" hasGossip={!areOriginals}>
         {!lacksMembers && <BeliefSection />}
         {!areOriginals && <TopicSection />}
       </Details>
     </>
+  );
+}
+
+/** The chart asks the members for their figures, so it runs only while it is open. */
+function Rates(): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)} className="border-b border-line-1">
+      <summary className="cursor-pointer px-4 py-2.5 text-xs font-medium text-ink-3">Points per second</summary>
+      {isOpen && <RatesChart />}
+    </details>
   );
 }
 

@@ -51,7 +51,7 @@ function Step({ at, children }: { readonly at: string; readonly children: ReactN
 
 export function HealSection(): ReactElement {
   return (
-    <Section title="When the split is healed" className="flex-1">
+    <Section title="When the partition is healed" className="flex-1">
       <p className="text-xs text-ink-2">Members tell each other which alerts they have sent, so none is sent again.</p>
     </Section>
   );

@@ -6,6 +6,7 @@ import { useAreOriginals, useCanBreak, useIsLab, useIsPast, useMemberNames } fro
 import { session, useSession } from '../../shared/app/session.ts';
 import { CloseInspector } from '../../shared/screen/inspector-parts.tsx';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
+import { classes } from '../../ui/class-names.ts';
 import { ClusterInspector } from './cluster-inspector.tsx';
 import { OutlookInspector } from './failover/outlook-inspector.tsx';
 import { FaultPanel } from './faults/fault-panel.tsx';
@@ -56,19 +57,24 @@ function LabTabs({ isWide }: InspectorProps): ReactElement {
 }
 
 /** Selecting something on the map shows its details. */
-function ConnectionTabs(): ReactElement {
+export function useDetailsTab(): Pick<TabsWithDetailsProps, 'isOnDetails' | 'onChange'> {
   const [wantsDetails, setWantsDetails] = useState(false);
   const hasSelection = useSession(({ selection }) => selection.kind !== 'cluster');
-  const count = useVerdict(({ roots }) => roots.filter(isTrouble).length);
 
-  const change = (toDetails: boolean): void => {
+  const onChange = (toDetails: boolean): void => {
     setWantsDetails(toDetails);
     if (!toDetails) session.setState({ selection: { kind: 'cluster' } });
   };
+  return { isOnDetails: wantsDetails || hasSelection, onChange };
+}
+
+function ConnectionTabs(): ReactElement {
+  const tabs = useDetailsTab();
+  const count = useVerdict(({ roots }) => roots.filter(isTrouble).length);
 
   const label = <>Problems {count > 0 && <span className="num ml-1 font-normal text-ink-2">{count}</span>}</>;
   return (
-    <TabsWithDetails label={label} isOnDetails={wantsDetails || hasSelection} onChange={change}>
+    <TabsWithDetails label={label} {...tabs}>
       <ProblemsPane />
     </TabsWithDetails>
   );
@@ -79,17 +85,33 @@ interface TabsWithDetailsProps {
   readonly label: ReactNode;
   readonly isOnDetails: boolean;
   readonly onChange: (toDetails: boolean) => void;
+  /** Stands in for the button that closes the inspector. */
+  readonly end?: ReactNode;
+  /** Whether the tabs are as high as the screen's header, beside which they are. */
+  readonly isTall?: boolean;
   readonly children: ReactNode;
 }
 
-function TabsWithDetails({ label, isOnDetails, onChange, children }: TabsWithDetailsProps): ReactElement {
+export function TabsWithDetails({
+  label,
+  isOnDetails,
+  onChange,
+  end,
+  isTall,
+  children,
+}: TabsWithDetailsProps): ReactElement {
   return (
     <Tabs.Root
       value={isOnDetails ? 'details' : 'first'}
       onValueChange={(value) => onChange(value === 'details')}
       className="flex min-h-0 flex-1 flex-col"
     >
-      <div className="flex h-[38px] shrink-0 items-center border-b border-line-1 pr-2.5 pl-4">
+      <div
+        className={classes(
+          'flex shrink-0 items-center border-b border-line-1 pr-2.5 pl-4',
+          isTall ? 'h-(--kl-h-header)' : 'h-[38px]',
+        )}
+      >
         <Tabs.List aria-label="Inspector" className="flex h-full gap-5">
           <Tabs.Trigger value="first" className={tabLook}>
             {label}
@@ -98,7 +120,7 @@ function TabsWithDetails({ label, isOnDetails, onChange, children }: TabsWithDet
             Details
           </Tabs.Trigger>
         </Tabs.List>
-        <CloseInspector />
+        {end ?? <CloseInspector />}
       </div>
       <Tabs.Content value="first" tabIndex={-1} className={paneLook}>
         {children}

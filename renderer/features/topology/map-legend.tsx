@@ -108,13 +108,13 @@ function LinkLines(): ReactElement {
           <circle cx="12" cy="5" r="4" fill="none" stroke="var(--kl-fault)" strokeWidth="1.4" />
           <path d="M12 3V5.3H13.6" fill="none" stroke="var(--kl-fault)" strokeWidth="1.2" />
         </svg>
-        slow
+        delay
       </span>
       <span>
         <svg width="24" height="10">
           <path d="M0 5H24" stroke="var(--kl-fault)" strokeWidth="2.2" strokeLinecap="round" strokeDasharray="0 6" />
         </svg>
-        lossy
+        loss
       </span>
     </>
   );

@@ -48,7 +48,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     expect(within(map()).getAllByRole('button', { name: /^kapacitor-\d, alive$/ })).toHaveLength(3);
     expect(members()).toEqual(['kapacitor-1', 'kapacitor-3', 'kapacitor-2']);
     expect(screen.getByRole('link', { name: 'kapacitor-2, alive, alone' })).toBeTruthy();
-    expect(screen.getByText('split, 2 and 1 of 3')).toBeTruthy();
+    expect(screen.getByText('partition, 2 and 1 of 3')).toBeTruthy();
   });
 
   test('the inspector explains why the alert came twice, and heals the cut', async () => {
@@ -61,7 +61,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     await host.bridge.request('link.fault', inside);
     await pass(300);
     await user.click(screen.getByRole('tab', { name: 'Faults' }));
-    await user.click(screen.getByRole('switch', { name: 'Split the cluster' }));
+    await user.click(screen.getByRole('switch', { name: 'Network partition' }));
     await pass(300);
     expect(host.cluster.state.links).toEqual([]);
   });
@@ -125,7 +125,7 @@ test('the inspector sums up the links of a large cluster', async () => {
   expect(details.textContent).toBe('Gossip and cluster ID');
   details.open = true;
   fireEvent(details, new Event('toggle'));
-  expect(inspector().textContent).toMatch(/Links20 of 21 healthy.*\. 1 slow 200 ms\./);
+  expect(inspector().textContent).toMatch(/Links20 of 21 healthy.*\. 1 delay 200 ms\./);
 });
 
 test('a low, narrow map marks a faulty link and offers the switches', async () => {
@@ -153,7 +153,7 @@ test.each(['down', 'remote-down'])('the legend does not call the dotted lines lo
   expect(map().textContent).not.toContain('no traffic seen');
   await user.click(screen.getByRole('button', { name: 'Legend' }));
   expect(map().textContent).toContain('no traffic seen');
-  expect(map().textContent).not.toContain('lossy');
+  expect(map().textContent).not.toContain('loss');
 });
 
 test('the inspector of a link calls the measured time a round trip', async () => {

@@ -35,6 +35,7 @@ import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 import { BeliefSection } from './belief-matrix.tsx';
 import { OutlookButton } from './failover/outlook-menu.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
+import { ReachSection } from './reach-section.tsx';
 import { MemberProblems } from './status-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
@@ -48,6 +49,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
       {facts.deadAt !== null && facts.suspectSince !== null && (
         <Countdown from={facts.suspectSince} until={facts.deadAt} />
       )}
+      <ReachSection name={name} />
       <OwnerSections name={name} />
       <ProcessNote member={member} />
       <MemberProblems name={name} />
@@ -102,8 +104,9 @@ function Countdown({ from, until }: { readonly from: number; readonly until: num
 }
 
 function ProcessNote({ member }: { readonly member: LabMember }): ReactElement | null {
-  // Faults injected by the lab need no explanation here, because the member's badge already shows them.
-  if (member.reason === null || member.byFault) return null;
+  // Faults injected by the lab need no explanation here, because the member's badge already shows them. The
+  // connection checks explain a member that can't be reached.
+  if (member.reason === null || member.byFault || member.process === 'unreachable') return null;
   return (
     <Section title="Why this member isn't running">
       <p className="font-mono text-xs break-words text-ink-2">{member.reason}</p>

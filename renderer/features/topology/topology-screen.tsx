@@ -1,5 +1,5 @@
 import { PanelRightOpen, Play, Plus, Zap } from 'lucide-react';
-import { lazy, Suspense, useMemo, useRef, type ReactElement, type ReactNode } from 'react';
+import { lazy, Suspense, useMemo, useRef, type ComponentProps, type ReactElement, type ReactNode } from 'react';
 import { stirTopic } from '../../../electron/contract/stir.ts';
 import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
@@ -8,9 +8,11 @@ import { openFaults } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { useSharedInflux } from '../../shared/backtest/influx-choice.tsx';
+import { useHasExercisePane } from '../../shared/course/assignment.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
+import { FolderBanner } from '../../shared/screen/lost-banner.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { StoryLine } from '../../shared/screen/story-line.tsx';
+import { FloatingStory, StoryLine } from '../../shared/screen/story-line.tsx';
 import { fitMap } from '../../state/layout/map-places.ts';
 import { clusterSides } from '../../state/selectors/sides.ts';
 import { inWords } from '../../state/selectors/words.ts';
@@ -18,6 +20,7 @@ import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { useSize, type Size } from '../../ui/use-size.ts';
 import { ClusterMap } from './cluster-map.tsx';
+import { ExercisePane } from './exercise-pane.tsx';
 import { Inspector } from './inspector.tsx';
 import { RaiseButton } from './raise-button.tsx';
 import { ShownReceivers } from './shown-receivers.ts';
@@ -37,10 +40,28 @@ const twoColumns = { belowHeight: 517, fromWidth: 1_060 };
 
 export function TopologyScreen(): ReactElement {
   useSharedInflux();
+  const exercise = useHost((host) => host.exercise);
+  const hasPane = useHasExercisePane() && exercise !== undefined;
+  return <WithReceivers>{hasPane ? <ExerciseScreen exercise={exercise} /> : <ClusterScreen />}</WithReceivers>;
+}
+
+/** The terminals need the height, so the headline floats on the map, and the assignment reaches up beside the header. */
+function ExerciseScreen({ exercise }: ComponentProps<typeof ExercisePane>): ReactElement {
+  const map = useRef<HTMLDivElement>(null);
+  const size = useSize(map);
+
   return (
-    <WithReceivers>
-      <ClusterScreen />
-    </WithReceivers>
+    <div className="flex min-h-0 flex-1">
+      <div className="flex min-w-0 flex-1 flex-col">
+        <ScreenHeader title="Topology" facts={<TopicChoice />} actions={<TopologyActions canOpenInspector={false} />} />
+        <FolderBanner />
+        <div ref={map} className="relative flex min-h-0 flex-1 overflow-hidden">
+          {size !== null && <FittedMap size={size} />}
+          <FloatingStory />
+        </div>
+      </div>
+      <ExercisePane exercise={exercise} />
+    </div>
   );
 }
 
@@ -86,7 +107,7 @@ function ClusterScreen(): ReactElement {
       <ScreenHeader
         title="Topology"
         facts={!areOriginals && <TopicChoice />}
-        actions={<TopologyActions isLow={isLow} />}
+        actions={<TopologyActions canOpenInspector={isNarrow || !isLow} />}
       />
       <StoryLine />
       <div ref={area} className="relative flex min-h-31 flex-1 overflow-hidden">
@@ -120,7 +141,7 @@ function FittedMap({ size: { width, height } }: { readonly size: Size }): ReactE
   );
 }
 
-function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
+function TopologyActions({ canOpenInspector }: { readonly canOpenInspector: boolean }): ReactElement {
   const isInspectorOpen = useInspectorOpen();
   const canBreak = useCanBreak();
   const isDown = useHost((host) => host.members.length > 0 && clusterSides(host).sides.length === 0);
@@ -147,7 +168,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
           Faults
         </Button>
       )}
-      {!isInspectorOpen && !canBreak && (isNarrow || !isLow) && (
+      {!isInspectorOpen && !canBreak && canOpenInspector && (
         <Button icon={PanelRightOpen} onClick={() => setInspector(true, isNarrow)}>
           {isLab ? 'Details' : 'Problems'}
         </Button>

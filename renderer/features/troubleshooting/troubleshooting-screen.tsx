@@ -12,6 +12,7 @@ import { age, bytes, clock, duration, figure, finePercent } from '../../state/se
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
+import { FoldButton } from '../../ui/fold.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
@@ -56,7 +57,6 @@ export default function TroubleshootingScreen(): ReactElement {
         }
       />
       <div data-region="canvas" tabIndex={0} className="min-h-0 flex-1 overflow-y-auto">
-        <Processes />
         {error !== null && (
           <ErrorPanel
             title="The checks could not be run."
@@ -65,10 +65,11 @@ export default function TroubleshootingScreen(): ReactElement {
           />
         )}
         {facts === null && error === null && <LoadingPanel what="Checking ports, disk and processes" />}
+        {facts !== null && <Checks facts={facts} onAgain={look} />}
+        {facts !== null && <Events events={facts.events} />}
+        <Processes />
         {facts !== null && (
           <>
-            <Checks facts={facts} onAgain={look} />
-            <Events events={facts.events} />
             <Queues queues={facts.queues} />
             <Versions versions={facts.versions} />
           </>
@@ -106,11 +107,13 @@ function useTrouble(): Trouble & { readonly look: () => Promise<void> } {
 
 function Part({
   title,
+  heading = title,
   note,
   action,
   children,
 }: {
   readonly title: string;
+  readonly heading?: ReactNode;
   readonly note?: ReactNode;
   readonly action?: ReactNode;
   readonly children: ReactNode;
@@ -118,11 +121,23 @@ function Part({
   return (
     <section aria-label={title} className="border-b border-line-1 pb-3 last:border-b-0">
       <div className="flex min-h-11 items-center gap-2 pt-2 pr-3.5 pl-5">
-        <h2 className="font-semibold">{title}</h2>
+        <h2 className="font-semibold">{heading}</h2>
         <span className="num text-xs text-ink-3">{note}</span>
         <span className="ml-auto">{action}</span>
       </div>
       {children}
+    </section>
+  );
+}
+
+function FoldedPart({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <section aria-label={title} className="border-b border-line-1">
+      <FoldButton isOpen={isOpen} onChange={setOpen} className="h-10 px-5">
+        {title}
+      </FoldButton>
+      {isOpen && <div className="pb-3">{children}</div>}
     </section>
   );
 }
@@ -186,11 +201,18 @@ function Checks({
 }): ReactElement {
   const { isNarrow } = useFrame();
   const bad = facts.checks.filter(({ isFine }) => !isFine).length;
-  const note = `${facts.checks.length - bad} passed${bad === 0 ? '' : `, ${bad} to review`}, ${duration(facts.tookMs)}`;
+  const all = facts.checks.length;
+  const verdict = (
+    <span className="flex items-center gap-2 text-md">
+      <Icon of={bad === 0 ? Check : TriangleAlert} size={16} className={bad === 0 ? 'text-alive' : 'text-suspect'} />
+      {bad === 0 ? `All ${all} checks have passed.` : `${bad} of ${all} checks ${bad === 1 ? 'needs' : 'need'} a look.`}
+    </span>
+  );
   return (
     <Part
       title="Checks"
-      note={note}
+      heading={verdict}
+      note={duration(facts.tookMs)}
       action={
         <Button look="ghost" icon={RefreshCw} onClick={onAgain}>
           Check again
@@ -198,18 +220,20 @@ function Checks({
       }
     >
       <ul className={`grid gap-x-8 px-5 text-xs ${isNarrow ? '' : 'grid-cols-2'}`}>
-        {facts.checks.map(({ name, isFine, text }) => (
-          <li key={name} className="flex min-h-[30px] items-center gap-2 border-b border-line-1">
-            <Icon of={isFine ? Check : TriangleAlert} size={14} className={isFine ? 'text-alive' : 'text-suspect'} />
-            <span className="w-32 shrink-0 font-[550]">
-              {name}
-              <span className="sr-only">{isFine ? ', passed' : ', to review'}</span>
-            </span>
-            <span title={text} className="min-w-0 truncate text-ink-2">
-              {text}
-            </span>
-          </li>
-        ))}
+        {facts.checks
+          .toSorted((a, b) => Number(a.isFine) - Number(b.isFine))
+          .map(({ name, isFine, text }) => (
+            <li key={name} className="flex min-h-[30px] items-center gap-2 border-b border-line-1">
+              <Icon of={isFine ? Check : TriangleAlert} size={14} className={isFine ? 'text-alive' : 'text-suspect'} />
+              <span className="w-32 shrink-0 font-[550]">
+                {name}
+                <span className="sr-only">{isFine ? ', passed' : ', to review'}</span>
+              </span>
+              <span title={text} className="min-w-0 truncate text-ink-2">
+                {text}
+              </span>
+            </li>
+          ))}
       </ul>
     </Part>
   );
@@ -269,7 +293,7 @@ function Events({ events }: Pick<TroubleFacts, 'events'>): ReactElement {
 
 function Queues({ queues }: Pick<TroubleFacts, 'queues'>): ReactElement {
   return (
-    <Part title="Queues and journal">
+    <FoldedPart title="Queues and journal">
       <ul className="grid grid-cols-4 gap-6 px-5">
         {queues.map(({ name, value, limit, unit }) => {
           const words = unit === 'bytes' ? bytes : figure;
@@ -288,13 +312,13 @@ function Queues({ queues }: Pick<TroubleFacts, 'queues'>): ReactElement {
           );
         })}
       </ul>
-    </Part>
+    </FoldedPart>
   );
 }
 
 function Versions({ versions }: Pick<TroubleFacts, 'versions'>): ReactElement {
   return (
-    <Part title="Versions">
+    <FoldedPart title="Versions">
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(220px,1fr))] gap-x-6 gap-y-1 px-5 text-xs">
         {versions.map(({ name, version }) => (
           <div key={name} className="flex gap-2">
@@ -303,6 +327,6 @@ function Versions({ versions }: Pick<TroubleFacts, 'versions'>): ReactElement {
           </div>
         ))}
       </dl>
-    </Part>
+    </FoldedPart>
   );
 }

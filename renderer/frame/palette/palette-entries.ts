@@ -345,7 +345,8 @@ function screenEntries(isLab: boolean): readonly PaletteEntry[] {
       id: `go.${id}`,
       group: 'Screens',
       icon,
-      title: name,
+      title: id === 'differences' ? 'Compare members' : name,
+      ...(id === 'differences' && { detail: name }),
       ...numberKey(
         'Ctrl',
         mainScreens(isLab).findIndex((screen) => screen.id === id),

@@ -28,7 +28,7 @@ export interface MemberApi {
   change<T>(member: string, ...changes: readonly ApiChange<T>[]): Promise<Result<T | null, HostError>>;
 }
 
-const notConfirmed: HostError = { code: 'refused', message: 'You did not confirm the change.', details: null };
+export const notConfirmed: HostError = { code: 'refused', message: 'You did not confirm the change.', details: null };
 
 /** True if nothing was sent because the user cancelled the confirmation. */
 export function isCancelled(answer: Result<unknown, HostError>): boolean {

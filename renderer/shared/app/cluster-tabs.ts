@@ -117,8 +117,14 @@ export class ClusterTabs {
     if (cluster !== '') this.resting.set(cluster, tabPart(session.getState()));
     // If no tab has been active yet, leave the session as it is, because it was just restored from the saved settings.
     const part = cluster === '' ? {} : (this.resting.get(name) ?? freshTab());
-    session.setState({ ...part, cluster: name, isListShown: false, shownConnection: null });
+    session.setState({ ...part, cluster: name, isListShown: false });
     this.links.show(name);
+  }
+
+  /** The name of the connection from which a running lab was copied. Null if there is none, or the lab doesn't say. */
+  async sourceOf(lab: string): Promise<string | null> {
+    const answer = await linkTo(this.links, lab).request('data.copiedFrom', null);
+    return answer.ok ? answer.value : null;
   }
 
   openNext(step: 1 | -1): void {

@@ -1,3 +1,5 @@
+import type { KeyboardEvent } from 'react';
+
 /** The keyboard shortcuts, as shown in the shortcut table and in hints. */
 export const isMac = typeof navigator !== 'undefined' && /mac/i.test(navigator.userAgent);
 
@@ -24,6 +26,7 @@ export const keyTable: readonly KeyLine[] = [
   { keys: 'Ctrl Tab', does: 'next lab (in the desktop window)' },
   { keys: 'Ctrl W', does: 'close the tab; its lab keeps running (in the desktop window)' },
   { keys: 'Ctrl Shift C, Ctrl Shift V', does: 'copy and paste in a terminal' },
+  { keys: 'Alt Enter', does: 'in a terminal: take the dock’s whole width, or give it back' },
   { keys: 'Ctrl J', does: 'open or close the dock' },
   { keys: 'Ctrl I', does: 'open or close the inspector' },
   { keys: 'Ctrl Alt 1 … 9', does: 'open the terminal of that member' },
@@ -36,7 +39,7 @@ export const keyTable: readonly KeyLine[] = [
   { keys: 'arrows on a switch', does: 'Up and Down choose the fault, Left and Right its target' },
   { keys: 'Space, Enter, Ctrl C', does: 'on a switch: flip it, edit its value, copy its command' },
   { keys: 'X, Z, P, D, A, B', does: 'in Faults: crash, freeze, stop, no data, clock ahead, clock behind' },
-  { keys: 'C, S, L, I, R, H', does: 'in Faults: cut, slow, lossy, split off the member, restart it, heal' },
+  { keys: 'C, S, L, I, R, H', does: 'in Faults: cut, delay, loss, partition the member off, restart it, heal' },
   { keys: 'Ctrl S', does: 'save the script that is being edited' },
   { keys: 'Ctrl Shift O', does: 'open a folder of scripts' },
   { keys: 'Ctrl .', does: 'apply the fix for the nearest warning' },

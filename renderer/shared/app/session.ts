@@ -19,6 +19,7 @@ export type Screen =
   | 'data'
   | 'configuration'
   | 'scenarios'
+  | 'differences'
   | 'settings'
   | 'troubleshooting';
 export type DockTab = 'timeline' | 'inbox' | 'terminals' | 'logs' | 'commands';
@@ -45,9 +46,11 @@ export interface Session {
   readonly cluster: string;
   /** Whether Home, with its lists of clusters, is shown instead of a single cluster. */
   readonly isListShown: boolean;
-  /** The connection whose members and settings are shown in Home's place. */
-  readonly shownConnection: string | null;
-  /** The connection that is being created or edited in the dialog on top of the cluster list. */
+  /** Whether the menu under the cluster's name is open. */
+  readonly isClusterMenuOpen: boolean;
+  /** The connection that the user is about to copy into a lab, or to forget. */
+  readonly connectionDialog: { readonly kind: 'copy' | 'forget'; readonly name: string } | null;
+  /** The connection that is being created or edited in a dialog. */
   readonly connecting: ConnectionSettings | 'new' | null;
   readonly screen: Screen;
   /** For each screen with several views, the view that was last open. */
@@ -119,7 +122,8 @@ export const dockLimits = { closed: 37, smallest: 120, largest: 4_000 } as const
 export const freshSession: Session = {
   cluster: '',
   isListShown: false,
-  shownConnection: null,
+  isClusterMenuOpen: false,
+  connectionDialog: null,
   connecting: null,
   screen: 'topology',
   views: {},
@@ -140,6 +144,7 @@ export const freshSession: Session = {
     data: { isInspectorOpen: false, isDockOpen: false },
     configuration: { isInspectorOpen: true, isDockOpen: false },
     scenarios: { isInspectorOpen: false, isDockOpen: false },
+    differences: { isInspectorOpen: false, isDockOpen: false },
     settings: { isInspectorOpen: false, isDockOpen: false },
     troubleshooting: { isInspectorOpen: false, isDockOpen: false },
   },
@@ -195,24 +200,21 @@ export function goTo(screen: Screen, view = screen === 'data' ? 'overview' : und
 }
 
 export function goHome(): void {
-  session.setState({ isListShown: true, shownConnection: null });
+  session.setState({ isListShown: true });
 }
 
-export function openConnection(shownConnection: string): void {
-  session.setState({ isListShown: true, shownConnection });
+export function openClusterMenu(): void {
+  session.setState({ isClusterMenuOpen: true });
 }
 
-/** Opens Home, with a dialog to create a connection or edit the given one. */
+export function copyIntoLab(name: string): void {
+  session.setState({ connectionDialog: { kind: 'copy', name } });
+}
+
+/** Opens the dialog that edits a connection, or Home with the one that creates a new one. */
 export function connectTo(connecting: ConnectionSettings | 'new'): void {
-  const { isListShown } = session.getState();
-  session.setState({ isListShown: true, connecting });
-  if (connecting === 'new') return;
-  // After an edit, the user goes on where they were.
-  const stop = session.subscribe((state) => {
-    if (state.connecting !== null) return;
-    stop();
-    session.setState({ isListShown });
-  });
+  if (connecting === 'new') goHome();
+  session.setState({ connecting });
 }
 
 export function setPane(part: Partial<Panes>): void {

@@ -10,7 +10,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 
-export const stepNames: Readonly<Record<ProbeStep['id'], string>> = {
+const stepNames: Readonly<Record<ProbeStep['id'], string>> = {
   tunnel: 'tunnel',
   name: 'name',
   route: 'route',
@@ -24,7 +24,7 @@ const looks = {
   ok: { icon: Check, colour: 'text-alive', text: 'text-ink-2', spoken: 'works' },
   failed: { icon: X, colour: 'text-dead', text: 'font-medium text-dead', spoken: 'failed' },
   unused: { icon: Minus, colour: 'text-ink-3', text: 'text-ink-3', spoken: 'not used' },
-  untried: { icon: null, colour: '', text: 'text-ink-3', spoken: 'not tried' },
+  untried: { icon: Minus, colour: 'text-ink-3', text: 'text-ink-3', spoken: 'not tried' },
 } as const;
 
 export function Ladder({ report }: { readonly report: ProbeReport | null }): ReactElement {
@@ -42,7 +42,7 @@ export function Ladder({ report }: { readonly report: ProbeReport | null }): Rea
         const { icon, colour, text, spoken } = looks[state];
         return (
           <li key={id} className={classes('flex items-center gap-1 whitespace-nowrap', text)}>
-            {icon !== null && <Icon of={icon} size={12} className={colour} />}
+            {state !== 'untried' && <Icon of={icon} size={12} className={colour} />}
             {stepNames[id]}
             <span className="sr-only"> {spoken}</span>
           </li>
@@ -52,21 +52,21 @@ export function Ladder({ report }: { readonly report: ProbeReport | null }): Rea
   );
 }
 
-/** The steps that were tried, each with its result and its duration. */
+/** Each step with its result and its duration. */
 export function StepTable({ report }: { readonly report: ProbeReport }): ReactElement {
-  const steps = report.steps.filter(({ state }) => state === 'ok' || state === 'failed');
+  const steps = report.steps.filter(({ state }) => state !== 'unused');
   return (
     <ol aria-label="Steps" className="grid gap-1.5">
       {steps.map(({ id, state, detail, ms }) => {
         const { icon, colour, text, spoken } = looks[state];
         return (
           <li key={id} className="flex gap-2">
-            {icon !== null && <Icon of={icon} size={13} className={classes('mt-0.5', colour)} />}
-            <span className="w-[70px] shrink-0">
+            <Icon of={icon} size={13} className={classes('mt-0.5', colour)} />
+            <span className="w-[70px] shrink-0 first-letter:uppercase">
               {stepNames[id]}
               <span className="sr-only"> {spoken} </span>
             </span>
-            <span className={classes('min-w-0 flex-1 break-words', text)}>{detail}</span>
+            <span className={classes('min-w-0 flex-1 break-words', text)}>{state === 'untried' ? spoken : detail}</span>
             {ms !== null && <span className="num whitespace-nowrap text-ink-3">{duration(ms)}</span>}
           </li>
         );

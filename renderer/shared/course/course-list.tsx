@@ -80,8 +80,15 @@ export function CourseList({ renderMore }: { readonly renderMore?: (lesson: stri
   );
 }
 
+/** On Home, starting the lab comes first. */
+function useStartLook(): 'primary' | 'plain' {
+  const isHome = useSession(({ isListShown }) => isListShown);
+  return useHost(({ lab }) => lab.status === 'running') && !isHome ? 'primary' : 'plain';
+}
+
 function OpenRow({ row, children }: { readonly row: CourseRow; readonly children: ReactNode }): ReactElement {
   const tabs = useTabs();
+  const look = useStartLook();
   return (
     <div className="-mt-1 flex flex-wrap items-center gap-x-1.5 gap-y-2.5 pr-3 pb-3 pl-[63px]">
       <p className="w-full text-xs text-ink-2">
@@ -90,7 +97,7 @@ function OpenRow({ row, children }: { readonly row: CourseRow; readonly children
       {'lesson' in row ? (
         <LessonButtons lesson={row.lesson} title={row.title} />
       ) : (
-        <Button icon={Play} onClick={() => startExercise(tabs, row.exercise)}>
+        <Button look={look} icon={Play} onClick={() => startExercise(tabs, row.exercise)}>
           Open exercise
         </Button>
       )}
@@ -104,10 +111,11 @@ function LessonButtons({ lesson, title }: { readonly lesson: Lesson; readonly ti
   const isRunning = useHost(({ scenario }) => scenario?.name === lesson.name);
   const other = useHost(({ scenario }) => (isRunning ? undefined : scenario?.title));
   const isHere = useHost((host) => isRunning || suits(host, lesson));
+  const look = useStartLook();
   const isOff = other !== undefined;
   return (
     <>
-      <Button icon={Play} isOff={isOff} onClick={() => startLesson(tabs, lesson, false)}>
+      <Button look={look} icon={Play} isOff={isOff} onClick={() => startLesson(tabs, lesson, false)}>
         {isRunning ? 'Open lesson' : 'Start lesson'}
       </Button>
       <Button

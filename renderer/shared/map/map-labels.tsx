@@ -50,6 +50,8 @@ const scales: Readonly<Record<LabelScale, ScaleLook>> = {
 
 interface MapLabelProps {
   readonly facts: MemberFacts;
+  /** Shown instead of a name that doesn't fit. */
+  readonly name?: string;
   /** Undefined until the member has a position on the map. */
   readonly spot: Spot | undefined;
   readonly radius: number;
@@ -78,7 +80,7 @@ interface MapLabelProps {
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 
 export function MapLabel(props: MapLabelProps): ReactElement | null {
-  const { facts, spot, radius, look, owner, isLit = false, hasArc = false, scale = 'map' } = props;
+  const { facts, spot, radius, look, owner, isLit = false, hasArc = false, scale = 'map', name = facts.name } = props;
   if (spot === undefined || (look.lines === 0 && !isLit)) return null;
   const { x, y } = spot.text;
   const isFaulty = facts.badge !== null || faultWords(facts).length > 0;
@@ -97,7 +99,7 @@ export function MapLabel(props: MapLabelProps): ReactElement | null {
       style={{ transform: `translate(${spot.x + x * gap}px, ${spot.y + y * gap}px) ${side}` }}
     >
       <span className={classes(nameLook(look, scale, isLit || hasNews), facts.status === 'ghost' && 'text-ink-2')}>
-        {facts.name}
+        {name}
       </span>
       {(look.lines === 2 || hasNews || (look.isLow && typeof props.staleMs === 'number')) && <State {...props} />}
     </div>

@@ -18,8 +18,9 @@ export function InspectorHead({
   readonly chips?: ReactNode;
   readonly id?: string | null;
 }): ReactElement {
-  // Except in an exercise, the tabs above have the button.
-  const hasTabs = useHost(({ exercise }) => exercise === undefined);
+  // An exercise in a narrow window has no tabs above, which would have the button.
+  const { isNarrow } = useFrame();
+  const hasTabs = useHost(({ exercise }) => exercise === undefined) || !isNarrow;
   return (
     <div className="border-b border-line-1 px-4 pt-2.5 pb-[9px]">
       <div className="flex items-center gap-2">

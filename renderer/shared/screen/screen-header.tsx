@@ -78,10 +78,11 @@ export function ScreenHeader({
 function Views({ counts }: { readonly counts: Readonly<Record<string, number | null>> }): ReactElement | null {
   const views = useContext(ViewsContext);
   const { isNarrow } = useFrame();
+  const isPast = useIsPast();
   const screen = useSession((state) => state.screen);
   const chosen = useSession((state) => state.views[state.screen]);
   // A screen that is one page needs no tab. In the past, a lone tab says which view is left.
-  if (views.every(({ id }) => id === 'overview')) return null;
+  if (views.length < (isPast ? 1 : 2)) return null;
   const shown = views.find(({ id }) => id === chosen) ?? views[0];
   return (
     <Segmented

@@ -72,6 +72,33 @@ export function StoryLine(): ReactElement {
   );
 }
 
+/** The headline in the corner of a map that has no height to spare. */
+export function FloatingStory(): ReactElement {
+  const story = useStory();
+  const tint = story.glyph === 'failing' ? 'bg-dead-soft' : 'bg-suspect-soft';
+
+  return (
+    <div className="absolute top-3 left-5 max-w-[36%] rounded-sm bg-canvas">
+      <div
+        role="status"
+        aria-label="What is happening"
+        className={classes(
+          'flex flex-wrap gap-2 rounded-sm px-2.5 py-[5px]',
+          story.tone === 'wrong' ? tint : 'bg-hover',
+        )}
+      >
+        <span className="flex h-5 items-center">
+          <StoryGlyph of={story.glyph} />
+        </span>
+        <span className="min-w-0 flex-1">
+          <Sentence parts={story.parts} />
+        </span>
+        <StartAgain />
+      </div>
+    </div>
+  );
+}
+
 /** Shows the time selected during playback, such as `14:32:10.4, 1 min 52 s ago.` */
 function PastMoment(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;

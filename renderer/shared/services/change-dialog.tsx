@@ -18,13 +18,15 @@ import { ServiceTest } from './service-test.tsx';
 interface ChangeDialogProps {
   readonly first: LabMember;
   readonly change: ServiceChange;
+  /** True if the change is meant for the first member, so that the others start unticked. */
+  readonly isForOne?: boolean;
   /** `isDone` is false if the user goes back to the form, for example to correct a key. */
   readonly onClose: (isDone: boolean) => void;
 }
 
 const verbs = { edit: 'Change', add: 'Add', remove: 'Remove' };
 
-export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): ReactElement {
+export function ChangeDialog({ first, change, isForOne = false, onClose }: ChangeDialogProps): ReactElement {
   const api = useMemberApi();
   const [outcomes, setOutcomes] = useState<Outcomes>({});
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
@@ -33,8 +35,9 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
   const others = otherMembers.filter(({ isReached }) => !isReached);
   const sharers = otherMembers.filter(({ isReached }) => isReached).map(({ member }) => member.name);
   const isTried = outcomes[first.name] === null;
+  const isTicked = (name: string): boolean => ticks[name] ?? !isForOne;
   const rest = others.flatMap(({ member, change: own }) =>
-    own === null || ticks[member.name] === false || outcomes[member.name] === null ? [] : { member, change: own },
+    own === null || !isTicked(member.name) || outcomes[member.name] === null ? [] : { member, change: own },
   );
   const isDone = isTried && rest.length === 0;
   const send = async (): Promise<void> => {
@@ -85,7 +88,7 @@ export function ChangeDialog({ first, change, onClose }: ChangeDialogProps): Rea
             <CheckField
               key={name}
               label={name}
-              isOn={own !== null && ticks[name] !== false}
+              isOn={own !== null && isTicked(name)}
               isOff={own === null || outcomes[name] === null}
               onChange={(isOn) => setTicks({ ...ticks, [name]: isOn })}
             >

@@ -46,6 +46,8 @@ export function isInUse({ section, options }: Entry): boolean {
 /** Our members use the same mask for what they hide themselves. */
 const masking = formMasking('[REDACTED]');
 
+export const hasMask = (text: string): boolean => masking.isMasked(text);
+
 // The casts are safe, because members and forms give only JSON values.
 export const masked = (value: unknown): unknown => hideIn(value as WireValue, masking);
 /** Puts the secrets of `held` in place of the masks. Fails if a text was edited around its mask. */

@@ -16,13 +16,17 @@ export interface OptionControlProps {
   readonly isOff: boolean;
   /** Why a member has refused the draft. */
   readonly refusal?: string | undefined;
+  /** True if the name and the help are shown elsewhere. */
+  readonly isBare?: boolean;
 }
 
-export function OptionControl({ name, field, held, draft, onDraft, isOff, refusal }: OptionControlProps): ReactElement {
+export function OptionControl(props: OptionControlProps): ReactElement {
+  const { name, field, held, draft, onDraft, isOff, refusal, isBare = false } = props;
   const text = draft ?? (field.secret ? '' : textOf(masked(held)));
   const value = typeof draft === 'string' ? valueOf(field, draft, held) : null;
   const help = <Marked text={field.help} />;
-  const common = { label: name, hint: help, error: value?.ok === false ? value.error : refusal, disabled: isOff };
+  const words = isBare ? { className: 'relative [&>label]:sr-only' } : { hint: help };
+  const common = { ...words, label: name, error: value?.ok === false ? value.error : refusal, disabled: isOff };
   if (field.secret) {
     const secret = {
       ...common,
@@ -42,6 +46,7 @@ export function OptionControl({ name, field, held, draft, onDraft, isOff, refusa
             key={key}
             {...secret}
             label={`${name} ${key}`}
+            {...(isBare && { hint: key })}
             value={textOf(parts[key])}
             onChange={(next) => change({ ...parts, [key]: next })}
           />

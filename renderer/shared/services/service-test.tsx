@@ -13,24 +13,31 @@ interface ServiceTestProps {
   readonly onFailed?: (hasFailed: boolean) => void;
 }
 
+export function testWords(entry: EntryName) {
+  if (!isAlertService(entry.section))
+    return { button: 'Test the connection', before: '', good: 'The server has answered.' };
+
+  return {
+    button: 'Send a test message',
+    before: `It may page somebody, and ${endsTest(entry) ? 'its OK follows at once' : 'no OK follows'}.`,
+    good: 'The receiver has accepted it. Check that it has arrived.',
+  };
+}
+
+/** The function resolves with an error message, or with null for success. */
+export function useSendTest(): (member: LabMember, entry: EntryName) => Promise<string | null> {
+  const api = useMemberApi();
+  const topics = useHost((host) => host.topics).flatMap(({ topic, handlers }) => (handlers > 0 ? topic : []));
+  return (member, entry) => sendTest(api, member, entry, topics);
+}
+
 /** It sends, so it counts as a change: a read-only connection refuses it, and a production cluster asks first. */
 export function ServiceTest({ member, entry, onFailed }: ServiceTestProps): ReactElement {
-  const [api, topics] = [useMemberApi(), useHost((host) => host.topics)];
+  const send = useSendTest();
   const [error, setError] = useState<string | null>();
-  const words = isAlertService(entry.section)
-    ? {
-        button: 'Send a test message',
-        before: `It may page somebody, and ${endsTest(entry) ? 'its OK follows at once' : 'no OK follows'}.`,
-        good: 'The receiver has accepted it. Check that it has arrived.',
-      }
-    : { button: 'Test the connection', before: '', good: 'The server has answered.' };
+  const words = testWords(entry);
   const run = async (): Promise<void> => {
-    const result = await sendTest(
-      api,
-      member,
-      entry,
-      topics.flatMap(({ topic, handlers }) => (handlers > 0 ? topic : [])),
-    );
+    const result = await send(member, entry);
     setError(result);
     onFailed?.(result !== null);
   };

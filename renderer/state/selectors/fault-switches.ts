@@ -155,11 +155,11 @@ const linkRows: readonly LinkRow[] = [
   { id: 'cut', name: 'Cut', pick: () => ({}), text: () => '' },
   {
     id: 'delay',
-    name: 'Slow',
+    name: 'Delay',
     pick: ({ delayMs, jitterMs }) => ({ delayMs, jitterMs }),
     text: ({ delayMs, jitterMs }) => duration(delayMs) + (jitterMs > 0 ? ` to ${duration(delayMs + jitterMs)}` : ''),
   },
-  { id: 'loss', name: 'Lossy', pick: ({ loss }) => ({ loss }), text: ({ loss }) => percent(loss) },
+  { id: 'loss', name: 'Loss', pick: ({ loss }) => ({ loss }), text: ({ loss }) => percent(loss) },
 ];
 
 export function wayText([a, b]: Pair, way: Way): string {
@@ -205,7 +205,7 @@ export function splitSwitch(state: FaultState, member: string, chosen: FaultValu
   const dividing = state.links.filter((link) => link.cut && isAcross(sides, link));
   return {
     id: 'split',
-    name: 'Split the cluster',
+    name: 'Network partition',
     isOn,
     refusal: needsBundled(state),
     values: { ...chosen, split: shown?.id ?? null },

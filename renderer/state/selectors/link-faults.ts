@@ -6,8 +6,8 @@ import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import { duration, percent } from './words.ts';
 
 interface LinkFaultWords {
-  /** The word used in short labels such as `slow 1–3`. */
-  readonly adjective: string;
+  /** The word used in short labels such as `delay 1–3`. */
+  readonly word: string;
   /** Completes a sentence that begins with `The link between 1 and 3`. */
   readonly sentence: (settings: LinkSettings) => string;
   /** The fault's delay or loss rate as text, such as `200 ms`. Null if the fault has neither. */
@@ -15,23 +15,23 @@ interface LinkFaultWords {
 }
 
 export const linkFaultWords: Readonly<Record<LinkFaultKind, LinkFaultWords>> = {
-  cut: { adjective: 'cut', sentence: () => 'is cut.', amount: () => null },
+  cut: { word: 'cut', sentence: () => 'is cut.', amount: () => null },
   loss: {
-    adjective: 'lossy',
+    word: 'loss',
     sentence: ({ loss }) => `drops ${percent(loss)} of packets.`,
     amount: ({ loss }) => percent(loss),
   },
   delay: {
-    adjective: 'slow',
+    word: 'delay',
     sentence: ({ delayMs }) => `is delayed by ${duration(delayMs)}.`,
     amount: ({ delayMs }) => duration(delayMs),
   },
 };
 
-/** A short word for a fault, as in `crash kapacitor-2`, `slow 1–3` or `inbox down`. */
+/** A short word for a fault, as in `crash kapacitor-2`, `delay 1–3` or `inbox down`. */
 export function faultWord(kind: ActiveFault['kind']): string {
   if (isMemberFault(kind)) return kind === 'clock' ? 'wrong clock on' : 'no data for';
-  return isLinkFault(kind) ? linkFaultWords[kind].adjective : kind.replace('-', ' ');
+  return isLinkFault(kind) ? linkFaultWords[kind].word : kind.replace('-', ' ');
 }
 
 export function isLinkFault(kind: string): kind is LinkFaultKind {

@@ -28,8 +28,8 @@ describe('faults have names', () => {
     [[fault(one, three, { cut: true }), fault(three, one, { cut: true })], 'cut both ways', 'cut'],
     [[fault(one, three, { cut: true })], `cut towards ${three}`, null],
     [[fault(three, one, { cut: true })], `cut towards ${one}`, null],
-    [[fault(one, three, { delayMs: 200 }), fault(three, one, { delayMs: 200 })], 'slow 200 ms', 'delay'],
-    [[fault(one, three, { loss: 0.2 }), fault(three, one, { loss: 0.2 })], 'lossy 20 %', 'loss'],
+    [[fault(one, three, { delayMs: 200 }), fault(three, one, { delayMs: 200 })], 'delay 200 ms', 'delay'],
+    [[fault(one, three, { loss: 0.2 }), fault(three, one, { loss: 0.2 })], 'loss 20 %', 'loss'],
   ] as const)('%j', (links, words, sign) => {
     const found = link(aHost({ links: [...links] }), one, three);
     expect([found?.words, found?.sign, found?.hasFault]).toEqual([words, sign, true]);

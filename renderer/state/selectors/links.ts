@@ -36,7 +36,7 @@ export interface LinkFacts {
   /** The fault icon shown in the middle of the link, in place of the label. A one-way cut has no icon. */
   readonly sign: LinkFaultKind | null;
   readonly label: string | null;
-  /** The link's state for screen readers, such as `healthy`, `slow 200 ms` or `cut towards kapacitor-3`. */
+  /** The link's state for screen readers, such as `healthy`, `delay 200 ms` or `cut towards kapacitor-3`. */
   readonly words: string;
   readonly hasFault: boolean;
 }
@@ -117,7 +117,7 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
-/** Summarises how many links are in each state. Example: `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 slow 200 ms.` */
+/** Summarises how many links are in each state. Example: `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 delay 200 ms.` */
 export function linksSummary(links: readonly LinkFacts[]): string {
   const healthy = links.filter((link) => link.words === 'healthy');
   const times = healthy.flatMap(({ there, back }) => [there.roundTripMs, back.roundTripMs]).filter((ms) => ms !== null);

@@ -36,7 +36,7 @@ export function failedStart({ host }: Pick<Scene, 'host'>): Story | null {
 function split({ host, topic }: Scene): MembersStory | null {
   const { sides } = clusterSides(host);
   if (sides.length < 2 || separateClusters(host).size > 0) return null;
-  const story = wrong('suspect', [`The cluster has split in ${inWords(sides.length)}.`]);
+  const story = wrong('suspect', [`Network partition: ${inWords(sides.length)} sides.`]);
   const [owning, ...others] = sidesWithOwner(host, topic);
   if (topic === null || owning === undefined) return story;
   if (others.length > 0)

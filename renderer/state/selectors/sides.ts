@@ -209,9 +209,9 @@ export function separateClusters({ members, lab }: HostState): Clusters {
   return lab.status === 'running' && new Set(ids.values()).size > 1 ? ids : new Map();
 }
 
-/** For example, `split in two` or `three clusters`. Null if the members are together. */
+/** For example, `network partition` or `three clusters`. Null if the members are together. */
 export function partedText(host: HostState): string | null {
   const [sides, clusters] = [clusterSides(host).sides.length, new Set(separateClusters(host).values()).size];
   if (clusters > 1) return `${inWords(clusters)} clusters`;
-  return sides > 1 ? `split in ${inWords(sides)}` : null;
+  return sides > 1 ? 'network partition' : null;
 }

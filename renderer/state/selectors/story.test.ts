@@ -121,13 +121,13 @@ function apart(...groups: readonly (readonly number[])[]): LabMember[] {
 describe('a split', () => {
   test('with an owner on both sides, alerts may arrive twice', () => {
     expect(told({ members: apart([1, 3], [2]) })).toBe(
-      'The cluster has split in two. Each side keeps running, so alerts may arrive twice.',
+      'Network partition: two sides. Each side keeps running, so alerts may arrive twice.',
     );
   });
 
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
-      'The cluster has split in two. Only members 2 and 3 can deliver alerts from cpu-alerts.',
+      'Network partition: two sides. Only members 2 and 3 can deliver alerts from cpu-alerts.',
     );
   });
 
@@ -142,7 +142,7 @@ describe('a split', () => {
 
   test('into three sides', () => {
     expect(told({ members: apart([1], [2], [3]) })).toBe(
-      'The cluster has split in three. Each side keeps running, so alerts may arrive twice.',
+      'Network partition: three sides. Each side keeps running, so alerts may arrive twice.',
     );
   });
 });
@@ -381,7 +381,7 @@ describe('what the members report', () => {
     const members = reporting(apart([1, 3], [2]), aWarning('clocks-differ', 'the clock of this member is 5m0s ahead'));
     const deliveries = [two, three].map((member) => ({ member, at: now - 900, path: '/' }));
     expect(headline({ members, alerts: [{ ...alerts[0], deliveries, outcome: 'duplicate' }] })).toBe(
-      `Alerts are getting through, but CRITICAL cpu_high:web-03 was delivered twice, by ${two} and ${three}. The cluster has split in two.`,
+      `Alerts are getting through, but CRITICAL cpu_high:web-03 was delivered twice, by ${two} and ${three}. Network partition: two sides.`,
     );
   });
 

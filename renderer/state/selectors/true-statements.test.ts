@@ -59,7 +59,7 @@ describe('2 is isolated, later 3 crashes, later 1', () => {
       'thinks 1 and 3 are dead',
     ]);
     expect(sideCaption(withoutThree, [one], 30)).toEqual(['1 carries on alone', 'and thinks 2 and 3 are dead']);
-    expect(storyText(story(withoutThree))).toMatch('The cluster has split in two. Only member 2 can deliver');
+    expect(storyText(story(withoutThree))).toMatch('Network partition: two sides. Only member 2 can deliver');
   });
 
   test('a side that has not noticed the split is not said to have', () => {

@@ -2,12 +2,20 @@ import { expect, test } from 'vitest';
 import { alertTitle, receiverLabel, shortMessage } from './alert-words.ts';
 
 test('a title has the tag values in the order of the ID, or else the ID', () => {
-  expect(alertTitle({ id: 'disk:db-02:/data', tags: { dc: 'eu', path: '/data', host: 'db-02' } })).toEqual([
+  expect(alertTitle({ id: 'disk:db-02:/data', tags: { dc: 'eu', path: '/data', host: 'db-02' } }, [])).toEqual([
     'db-02',
     '/data',
     'eu',
   ]);
-  expect(alertTitle({ id: 'disk:nil', tags: {} })).toEqual(['disk:nil']);
+  expect(alertTitle({ id: 'disk:nil', tags: {} }, [])).toEqual(['disk:nil']);
+});
+
+test('a member’s own alert has its name instead of IDs', () => {
+  const members = [{ name: 'kapacitor-2', id: 'b5587c98-a002-4a48-aace-69bfec6b9dba' }];
+  const tags = { cluster_id: '876ddfb4-1879-4f40-87e2-4080c04d3096', server_id: members[0].id, host: 'localhost' };
+
+  expect(alertTitle({ id: 'heartbeat of localhost', tags }, members)).toEqual(['kapacitor-2']);
+  expect(alertTitle({ id: 'dead', tags: { ...tags, server_id: 'gone' } }, members)).toEqual(['localhost']);
 });
 
 test.each([

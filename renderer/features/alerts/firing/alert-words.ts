@@ -1,16 +1,32 @@
 /** The short forms of an alert's ID and message, for a row. This module has no side effects. */
+import type { LabMember } from '../../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { handlerKind } from '../../../../member/handlers/registry.ts';
 import { kindTitle } from '../../../shared/alerts/receiver-words.ts';
+import { memberOf } from '../../../state/selectors/names.ts';
 
-/** The values of the alert's tags, or else its ID. Those that the ID names come first, in its order. */
-export function alertTitle({ id, tags = {} }: Pick<Firing, 'id' | 'tags'>): readonly string[] {
-  const values = Object.values(tags).filter((value) => value !== '');
+/**
+ * The values of the alert's tags, or else its ID. Those that the ID names come first, in its order. The members' own
+ * statistics are tagged with IDs, which give way to the member's name.
+ */
+export function alertTitle(
+  { id, tags = {} }: Pick<Firing, 'id' | 'tags'>,
+  members: readonly LabMember[],
+): readonly string[] {
+  const { server_id: server, cluster_id: cluster, ...others } = tags;
+  const isOfMember = server !== undefined && cluster !== undefined;
+  const shown = isOfMember ? { ...others, host: memberOf(members, server)?.name ?? others['host'] ?? server } : tags;
+
+  const values = Object.values(shown).filter((value) => value !== '');
   if (values.length === 0) return [id];
 
   const position = (value: string): number => (id.includes(value) ? id.lastIndexOf(value) : id.length);
-  return values.sort((a, b) => position(a) - position(b));
+  return values.sort((a, b) => position(a) - position(b)).map((value) => withMemberNames(value, members));
+}
+
+export function withMemberNames(text: string, members: readonly LabMember[]): string {
+  return text.replaceAll(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, (id) => memberOf(members, id)?.name ?? id);
 }
 
 /** Leaves out an exact leading `ID is LEVEL:`, which the row shows already, and splits off a closing `(limit 95)`. */

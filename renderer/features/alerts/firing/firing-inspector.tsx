@@ -3,6 +3,7 @@ import { ChevronDown, UserCheck, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { age, counted, dayAndTime, numberOf } from '../../../state/selectors/words.ts';
@@ -52,6 +53,7 @@ export function FiringInspector({
   const { id, level, message, sinceMs } = alert;
   const past = useAlertPast(alert, members);
 
+  const allMembers = useHost((host) => host.members);
   const copyId = async (): Promise<void> => {
     const isCopied = await copyText(id);
     showNote({ title: isCopied ? 'ID copied.' : 'Could not copy the ID.', text: id });
@@ -68,7 +70,7 @@ export function FiringInspector({
               onClick={() => void copyId()}
               className="line-clamp-3 whitespace-normal hover:underline"
             >
-              <Named text={alertTitle(alert).join(' ')} />
+              <Named text={alertTitle(alert, allMembers).join(' ')} />
             </button>
           </h2>
           <SeverityChip of={level} />

@@ -7,6 +7,7 @@ import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { age, dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -15,7 +16,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openSilence } from '../silences/silence-draft.ts';
-import { alertTitle, shortMessage } from './alert-words.ts';
+import { alertTitle, shortMessage, withMemberNames } from './alert-words.ts';
 import { firingRows, groupKey, inHeldOrder, type FiringRow, type Grouping, type Opening } from './firing-rows.ts';
 import { groupText, shortStateText, stateLooks, stateText } from './state-words.ts';
 import type { AlertActions } from './use-alert-actions.tsx';
@@ -238,7 +239,8 @@ function AlertCells({
   useReadFirst(alert.topic);
 
   const { key, id, task, level, message, state, sinceMs } = alert;
-  const [title = id, ...moreTags] = alertTitle(alert);
+  const members = useHost((host) => host.members);
+  const [title = id, ...moreTags] = alertTitle(alert, members);
   const isUnderItsTask = list.grouping === 'task' || taskOfTopic(group ?? '') === task;
   const { text, limit } = shortMessage(alert);
   const [icon, ink] = stateLooks[state];
@@ -261,7 +263,7 @@ function AlertCells({
       {hasMessage && (
         <Cell title={message} className="py-1.5">
           <span className={twoLines}>
-            {text}
+            {withMemberNames(text, members)}
             <span className="text-ink-2">{limit}</span>
           </span>
         </Cell>

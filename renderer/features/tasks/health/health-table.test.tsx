@@ -1,6 +1,5 @@
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { aHost } from '../../../../electron/contract/testing/states.ts';
 import { hiddenText } from '../../../../member/api/hidden.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { FakeApiError } from '../../../testing/fake-api.ts';
@@ -27,21 +26,6 @@ test.each(['fields=modified', 'fields=health'])(
     ]);
   },
 );
-
-test("shows the members' warnings about their differences by name, and says what is unknown", async () => {
-  const { host, pass } = await renderLab('topology', { screen: 'tasks' });
-  const members = aHost().members.map(({ id }, index) => ({ id, api: `10.0.0.${index + 1}:9092` }));
-  const differences = ['owners differ in [smtp] port: one version on 10.0.0.1:9092, another on 10.0.0.2:9092'];
-  const unknown = [{ api: '10.0.0.3:9092', reason: 'it runs an older release' }];
-  host.options.api['GET /cluster'] = () => ({ members, comparison: { result: 'different', differences, unknown } });
-  readAgain();
-  await pass(1_000);
-  const { children } = screen.getByRole('list', { name: 'Differences between members' });
-  expect(Array.from(children, ({ textContent }) => textContent)).toEqual([
-    'Owners differ in [smtp] port: one version on kapacitor-1, another on kapacitor-2.',
-    expect.stringMatching(/^An older release runs on kapacitor-3, so it is unknown/),
-  ]);
-});
 
 test.each([
   ['tells its receivers', true, 'Slack'],

@@ -19,6 +19,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import type { TemplateRow } from '../task-rows.ts';
 import { needsAttention } from './diagnosis.ts';
+import { useOutageText } from './task-problems.tsx';
 import type { TaskReceiver } from './task-receivers.ts';
 import { lookOf, quietState, subjectsText, worstFirst } from './task-state.ts';
 import type { HealthRow } from './use-health.ts';
@@ -39,6 +40,7 @@ export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsE
   const alerts = worstFirst(row.firing ?? []);
   const isAiling = needsAttention(diagnosis);
   const level = isAiling ? undefined : alerts[0]?.level;
+  const outage = useOutageText(row.id, diagnosis);
   const isError = diagnosis.kind === 'stopped' || diagnosis.kind === 'failing';
 
   return (
@@ -61,7 +63,7 @@ export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsE
       )}
       {isAiling && (
         <div role="gridcell" className="col-[2/-1] -mt-1 pb-2 text-xs wrap-anywhere text-ink-2">
-          <p className={classes('line-clamp-2', isError && 'mono')}>{diagnosis.text}</p>
+          <p className={classes('line-clamp-2', isError && outage === null && 'mono')}>{outage ?? diagnosis.text}</p>
           {alerts.length > 0 && (
             <p className="mt-0.5">
               <OpenAlerts alerts={alerts} />

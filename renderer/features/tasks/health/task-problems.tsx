@@ -1,9 +1,18 @@
 /** The verdict's problems that concern tasks, so that the table agrees with the headline. */
 import type { ReactElement } from 'react';
-import { isTrouble, type Problem } from '../../../../electron/contract/verdict/problem.ts';
+import type { RootProblem } from '../../../../electron/contract/verdict/folding.ts';
+import { isTrouble, tasksOf } from '../../../../electron/contract/verdict/problem.ts';
+import { useFrame } from '../../../shared/app/frame-context.tsx';
+import { useIsLab } from '../../../shared/app/lab-context.tsx';
+import { goTo, session } from '../../../shared/app/session.ts';
+import { setInspector } from '../../../shared/app/use-inspector.ts';
 import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
-import { ProblemList } from '../../../shared/verdict/problem-list.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
+import { problemTitle, starvedBy } from '../../../state/selectors/problem-words.ts';
+import { counted } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import type { Diagnosis } from './diagnosis.ts';
 
 /** A rule that could not be loaded has no row. */
 const withoutRow: ReadonlySet<string> = new Set([
@@ -19,23 +28,44 @@ const withoutRow: ReadonlySet<string> = new Set([
   'task-without-server',
 ]);
 
-function useRowlessProblems(): readonly Problem[] {
-  return useVerdict(({ roots }) => roots).filter((one) => isTrouble(one) && withoutRow.has(one.code));
-}
-
+/** One line, which leads to the problems. */
 export function RowlessProblems(): ReactElement | null {
-  const problems = useRowlessProblems();
-  if (problems.length === 0) return null;
+  const [first, ...others] = useVerdict(({ roots }) => roots).filter(
+    (one) => isTrouble(one) && withoutRow.has(one.code),
+  );
+  const isLab = useIsLab();
+  const { isNarrow } = useFrame();
+  if (first === undefined) return null;
+
+  const show = (): void => {
+    goTo('topology');
+    session.setState({ selection: { kind: 'cluster' }, ...(isLab && { inspectorTab: 'details' }) });
+    setInspector(true, isNarrow);
+  };
+
   return (
-    <TroubleLine isBad={false}>
-      <div
-        tabIndex={0}
-        role="group"
-        aria-label="Problems outside the table"
-        className="max-h-40 min-w-0 flex-1 overflow-y-auto"
-      >
-        <ProblemList problems={problems} />
-      </div>
+    <TroubleLine isBad={first.weight === 'failing'}>
+      <span role="group" aria-label="Problems outside the table" title={first.text} className="min-w-0 truncate">
+        <b className="font-[550]">
+          <Named text={problemTitle(first)} />
+        </b>
+        {others.length > 0 && `, and ${counted(others.length, 'more problem')}`}
+      </span>
+      <Button className="ml-auto" onClick={show}>
+        {others.length === 0 ? 'Show the problem' : 'Show the problems'}
+      </Button>
     </TroubleLine>
   );
+}
+
+/** A few words for a task that an InfluxDB outage has stopped. Null for any other. */
+export function useOutageText(id: string, { kind, text }: Diagnosis): string | null {
+  return useVerdict(({ roots }) => {
+    const isQueryError = kind === 'failing' && /^(GET|POST) https?:/.test(text);
+    const isConcerned = (root: RootProblem): boolean =>
+      isQueryError || starvedBy(root).some((problem) => tasksOf(problem).includes(id));
+
+    const outage = roots.find((root) => root.code === 'influxdb-unreachable' && isConcerned(root));
+    return outage !== undefined && (isQueryError || kind === 'silent') ? `${problemTitle(outage)}.` : null;
+  });
 }

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { severity, type Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { useFiring } from '../../../shared/alerts/use-firing.ts';
-import { figure } from '../../../state/selectors/words.ts';
+import { figure, listed } from '../../../state/selectors/words.ts';
 import { alertSubject } from '../life/left-behind.ts';
 import { isProblem, isSevere, needsAttention, problems, type Diagnosis } from './diagnosis.ts';
 import type { HealthRow } from './use-health.ts';
@@ -24,6 +24,8 @@ export function useIsQuiet(): boolean {
 
 /** The state of a task, apart from its open alerts. */
 export function quietState({ diagnoses: [{ kind }], firing, facts }: HealthRow, isQuiet: boolean): string {
+  // Other points may be arriving all the while.
+  if (kind === 'waiting' && facts.measurements.length > 0) return `Waiting for ${listed(facts.measurements)}`;
   if (isProblem(kind)) return problems[kind];
   if (kind === 'unknown') return 'Unknown';
   if (kind === 'disabled') return 'Disabled';

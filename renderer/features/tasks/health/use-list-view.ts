@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { LabBridge } from '../../../../electron/contract/bridge.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { useLab } from '../../../shared/app/lab-context.tsx';
+import { useWantedSearch } from '../../../shared/app/session.ts';
 import type { Facet } from '../../../ui/filter.tsx';
 import { problems } from './diagnosis.ts';
 import { lastSections, noTaskFilter, taskOrders, type Section, type TaskFilter } from './task-sections.ts';
@@ -26,6 +27,8 @@ const scrollTops = new WeakMap<LabBridge, number>();
 
 export function useListView(): ListView {
   const { bridge } = useLab();
+  const text = useWantedSearch();
+  if (text !== '') lists.set(bridge, { ...freshList, text, folded: [] });
   const [state, setState] = useState(lists.get(bridge) ?? freshList);
 
   const change = (part: Partial<ListState>): void => {

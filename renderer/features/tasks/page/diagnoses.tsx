@@ -52,7 +52,7 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
       </ul>
       <AddHandler diagnoses={diagnoses} />
       {(has('cut') || has('silent')) && <IntendedButton tasks={[id]} />}
-      {has('differs') && <Button onClick={() => goTo('tasks', 'differences')}>Show the differences</Button>}
+      {has('differs') && <Button onClick={() => goTo('differences')}>Show the differences</Button>}
       {(worstNode !== null || has('stopped')) && (
         <Button icon={ScrollText} onClick={() => openLog(row.stoppedOn[0] ?? holders[0] ?? null)}>
           Show the log

@@ -43,7 +43,7 @@ test('a refused switch returns, with the reason, which stays with its member', a
 test('an edit waits for the switch, applies at once while it is on, and refuses what is out of range', async () => {
   const { user, pass, host } = await renderLab('topology');
   const delays = async () => (await pass(100), host.cluster.state.links.map(({ delayMs }) => delayMs));
-  act(() => toggle('Slow').focus());
+  act(() => toggle('Delay').focus());
   await user.keyboard('{Enter}350{Enter}');
   expect(await delays()).toEqual([]);
   await user.keyboard(' ');

@@ -52,7 +52,7 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
           className={classes('flex h-full flex-1 items-center gap-[9px] pl-2 whitespace-nowrap', isOn && 'font-[550]')}
         >
           <Icon of={faultIcons[row.id]} className={classes(quietInk, refusal !== null && 'opacity-50')} />
-          {isShort && row.id === 'split' ? <Spoken name={name}>Split</Spoken> : name}
+          {isShort && row.id === 'split' ? <Spoken name={name}>Partition</Spoken> : name}
         </label>
         {valueText === null ? (
           <span className={classes('px-1.5 text-xs', quietInk)}>{pending}</span>

@@ -1,13 +1,13 @@
 /** The middle of a connection's map: the members and their links. Originals have no links. */
 import { useRef, useState, type ReactElement } from 'react';
 import { pointsPerSecond } from '../../../../electron/contract/survey.ts';
-import { useAreOriginals, useHost } from '../../../shared/app/lab-context.tsx';
+import { useAreOriginals, useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { select, useSession } from '../../../shared/app/session.ts';
 import { MapLabel } from '../../../shared/map/map-labels.tsx';
 import { isOutOfReach, shownStatus } from '../../../state/selectors/members.ts';
+import { shortName } from '../../../state/selectors/short-names.ts';
 import { partedText } from '../../../state/selectors/sides.ts';
 import { pointRateText } from '../../../state/selectors/words.ts';
-import { classes } from '../../../ui/class-names.ts';
 import { PictureDefs } from '../../../ui/glyphs.tsx';
 import type { Size } from '../../../ui/use-size.ts';
 import { Pulses, useShownLinks } from '../cluster-map.tsx';
@@ -36,6 +36,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
   const upCount = members.filter((member) => shownStatus(member) === 'alive').length;
   const upWord = useAreOriginals() || members.some(isOutOfReach) ? 'responding' : 'alive';
   const parted = useHost(partedText);
+  const names = useMemberNames();
 
   return (
     <div style={size} className="rounded-lg bg-canvas shadow-line">
@@ -48,10 +49,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
         role="application"
         aria-label="Cluster map"
         onKeyDown={focus.onKey}
-        className={classes(
-          'relative select-none  [&_.map-label>:first-child]:truncate',
-          members.length > 2 ? '[&_.map-label>:first-child]:max-w-22' : '[&_.map-label>:first-child]:max-w-32',
-        )}
+        className="relative select-none"
       >
         <svg {...room} className="overflow-visible">
           <PictureDefs id="map" />
@@ -75,6 +73,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
           <MapLabel
             key={member.name}
             facts={member}
+            name={shortName(member.name, names, members.length > 2 ? 14 : 20)}
             spot={spots.get(member.name)}
             radius={places.radius}
             look={places.label}

@@ -10,6 +10,7 @@ import { memberOf } from '../../../state/selectors/names.ts';
 import { age, counted, pointRateText } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { OutlookButton } from '../failover/outlook-menu.tsx';
+import { ReachSection } from '../reach-section.tsx';
 import { MemberProblems } from '../status-sections.tsx';
 
 export function OriginalSections(): ReactElement {
@@ -38,6 +39,7 @@ export function OriginalInspector({ name }: { readonly name: string }): ReactEle
       <Section>
         <ul>{member !== undefined && <Server member={member} />}</ul>
       </Section>
+      <ReachSection name={name} />
       <MemberProblems name={name} />
       <Unseen />
     </>

@@ -1,19 +1,12 @@
-/** Reads what the map of all topics counts. Scripts and handlers rarely change, so they are read slowly. */
-import { use, useEffect, useMemo, useState } from 'react';
+/** Reads what the map of all topics counts. */
+import { use, useMemo } from 'react';
 import { isEnabled } from '../../../../electron/contract/survey.ts';
 import type { Problem } from '../../../../electron/contract/verdict/problem.ts';
-import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { passesOn, type Wiring } from '../../../../member/handlers/routes/routes.ts';
-import { catalogs, type Catalog } from '../../../shared/api/catalog.ts';
-import { nothingYet } from '../../../shared/api/poll.ts';
-import { useHandlers } from '../../../shared/api/topics.ts';
-import { useAnswering, type Live } from '../../../shared/api/use-live.ts';
-import { usePicked } from '../../../shared/api/use-source.ts';
-import { useAreOriginals, useLab, useWorldParts } from '../../../shared/app/lab-context.tsx';
+import { useAllHandlers, useLastAnswering, useSlowCatalog } from '../../../shared/api/slow-readings.ts';
+import { useAreOriginals, useWorldParts } from '../../../shared/app/lab-context.tsx';
 import { handlerProblems } from '../../../shared/verdict/handler-problems.ts';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
-import { useStable } from '../../../ui/use-stable.ts';
 import { ShownReceivers } from '../shown-receivers.ts';
 import { databaseEntries, overviewTask, receiverEntries, type OverviewEntry, type OverviewTask } from './overview.ts';
 
@@ -25,10 +18,6 @@ export interface Overview {
   /** What an empty column says. */
   readonly emptyText: string;
 }
-
-const everyMs = { catalog: 60_000, eachTopic: 10_000 };
-/** The handlers of more topics are read one by one, within the member's budget. */
-const mostReadAtOnce = 8;
 
 export function useOverview(): Overview {
   const surveys = useWorldParts(({ host }) => host?.members.flatMap(({ survey }) => survey ?? []) ?? []);
@@ -69,39 +58,4 @@ export function useOverview(): Overview {
     outages: verdict.problems.filter(({ code }) => code === 'influxdb-unreachable'),
     emptyText: isRead ? 'None is known.' : unreadText,
   };
-}
-
-/** Stays with one member for as long as no other responds instead, so that its last readings remain on the map. */
-function useLastAnswering(): string | null {
-  const answering = useAnswering();
-  const [member, setMember] = useState<string | null>(null);
-
-  const [first] = answering;
-  if (first !== undefined && !answering.includes(member ?? '')) setMember(first);
-  return member;
-}
-
-function useSlowCatalog(member: string | null): Live<Catalog> {
-  const { bridge } = useLab();
-  useEffect(() => {
-    if (member === null) return undefined;
-    return catalogs.of(bridge).follow(member, '', { everyMs: everyMs.catalog, isBackground: true });
-  }, [bridge, member]);
-
-  const [live] = usePicked(catalogs, (lives) => [lives.get(member ?? '')]);
-  return live ?? nothingYet;
-}
-
-/** Each topic that has handlers, with those. They are null until they have been read. */
-function useAllHandlers(member: string | null): readonly (readonly [string, readonly HandlerSpec[] | null])[] {
-  const topics = useWorldParts(
-    ({ host }) =>
-      host?.topics
-        .filter(({ topic, handlers }) => handlers > 0 && taskOfTopic(topic) === undefined)
-        .map(({ topic }) => topic) ?? [],
-  );
-  const pace = topics.length > mostReadAtOnce ? { urgent: [] } : {};
-  const read = useHandlers(member, topics, { everyMs: topics.length * everyMs.eachTopic, ...pace });
-
-  return useStable(Array.from(read, ([topic, { handlers }]) => [topic, handlers] as const));
 }

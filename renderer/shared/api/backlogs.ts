@@ -2,6 +2,9 @@
 import type { HandlerBacklogView } from '../../../member/api/cluster-routes.ts';
 import { getClusterTopics } from '../../../member/api/routes/cluster.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
+import { useStable } from '../../ui/use-stable.ts';
+import { useLacks } from '../app/lab-context.tsx';
+import { useAnswering, useEachLive } from './use-live.ts';
 
 /** `topics` are the shared topics. An inline handler's topic is not among them. */
 export const getBacklogs = getClusterTopics(['topics', 'backlogs']);
@@ -60,4 +63,23 @@ function rowOf(views: readonly [Reported, ...Reported[]], isInline: boolean): Ba
     lastError,
     givenUp: views.reduce((sum, view) => sum + view['given-up'], 0),
   };
+}
+
+export interface Backlogs {
+  readonly rows: readonly BacklogRow[];
+  /** The members whose last reading has succeeded. */
+  readonly readFrom: readonly string[];
+}
+
+export function useBacklogs(pace: { readonly everyMs?: number } = {}): Backlogs {
+  const answering = useAnswering();
+  const lives = useEachLive(useLacks('members') ? [] : answering, getBacklogs, pace);
+
+  const reports = new Map<string, BacklogReport>();
+  const readFrom: string[] = [];
+  for (const [member, { value, error }] of lives) {
+    if (value !== null) reports.set(member, value);
+    if (error === null) readFrom.push(member);
+  }
+  return useStable({ rows: backlogRows(reports), readFrom });
 }

@@ -7,29 +7,39 @@ import { wallNow } from '../../ui/clock.ts';
 async function connections(): Promise<RenderedLab> {
   const lab = await renderLab('remote');
   lab.links.add('triangle-mon', openScene('topology', wallNow()));
-  await lab.user.click(screen.getByRole('tab', { name: 'Home' }));
-  await lab.user.click(screen.getByRole('button', { name: 'More for prod-eu' }));
-  await lab.user.click(screen.getByRole('menuitem', { name: 'Members and settings' }));
   await lab.pass(200);
   return lab;
 }
 
+async function choose(user, item) {
+  await user.click(screen.getByRole('button', { name: 'Connection prod-eu' }));
+  await user.click(screen.getByRole('menuitem', { name: item }));
+}
+
+test('a connection is forgotten only after a question', async () => {
+  const { user, asked } = await connections();
+  await choose(user, 'Forget connection…');
+  expect(asked()).not.toContain('connections.remove');
+  await user.click(screen.getByRole('button', { name: 'Forget prod-eu' }));
+  expect(screen.getByRole('main', { name: 'Home' })).toBeTruthy();
+});
+
 test('the inspector shows where the probe of a member failed, and probes again', async () => {
   const { user, asked } = await connections();
-  await user.click(screen.getByRole('button', { name: 'kapacitor-3' }));
+  await user.click(screen.getByRole('link', { name: /^kapacitor-3/ }));
   const inspector = within(screen.getByRole('complementary', { name: 'Inspector' }));
-  expect(inspector.getAllByRole('listitem').at(-1)?.textContent).toContain('port failed connect ECONNREFUSED');
-  expect(inspector.getByText('4 min 12 s old')).toBeTruthy();
+  expect(inspector.getByRole('list', { name: 'Steps' }).textContent).toContain('port failed connect ECONNREFUSED');
+  expect(inspector.getByText('4 min 12 s ago')).toBeTruthy();
   await user.click(inspector.getByRole('button', { name: 'Try now' }));
   expect(asked()).toContain('connection.probe');
 });
 
 test('the copy dialog shows the source and the chosen target', async () => {
   const { user, pass } = await connections();
-  await user.click(screen.getByRole('button', { name: 'Copy into a lab' }));
+  await choose(user, 'Copy into a lab…');
   await pass(100);
   const cards = within(screen.getByRole('group', { name: 'Source and target' }));
-  expect(cards.getByText('3 members, Kapacitor 1.5.4')).toBeTruthy();
+  expect(cards.getByText(/^3 members(, release [\d.]+)?$/)).toBeTruthy();
   await user.selectOptions(cards.getByRole('combobox', { name: 'Into' }), 'triangle-mon');
   expect(cards.getByText('Existing lab, 3 members')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Copy into triangle-mon' })).toBeTruthy();
@@ -37,7 +47,7 @@ test('the copy dialog shows the source and the chosen target', async () => {
 
 test('the copy dialog marks what cannot be copied, and offers the command only while everything is ticked', async () => {
   const { user, pass } = await connections();
-  await user.click(screen.getByRole('button', { name: 'Copy into a lab' }));
+  await choose(user, 'Copy into a lab…');
   await pass(100);
   const dialog = screen.getByRole('dialog');
   expect(dialog.textContent).toContain('cannot be copied: unknown node anomaly');
@@ -48,6 +58,6 @@ test('the copy dialog marks what cannot be copied, and offers the command only w
 
 test('the list shows how many members of an open connection respond', async () => {
   const { user } = await connections();
-  await user.click(screen.getByRole('button', { name: 'Back to Home' }));
+  await user.click(screen.getByRole('tab', { name: 'Home' }));
   expect(screen.getByRole('list', { name: 'Connections' }).textContent).toContain('2 of 3');
 });

@@ -1,0 +1,102 @@
+/** One change of a rollout: its row in the list, and its diff with the evidence. */
+import type { ReactElement } from 'react';
+import { canRollOut, effectOf, type RolloutChange } from '../../../electron/contract/connections.ts';
+import { inList } from '../../../electron/contract/verdict/problem.ts';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { useMemberNames } from '../../shared/app/lab-context.tsx';
+import { openTask, useSession } from '../../shared/app/session.ts';
+import { openBacktest } from '../../shared/backtest/backtest-run.ts';
+import { ChangeDiff } from '../../shared/review/change-diff.tsx';
+import { ChangeDetail, kindGroups, type ChangeRow } from '../../shared/review/change-list.tsx';
+import { languageOf } from '../../shared/text/definition-language.ts';
+import { capital, counted, listed } from '../../state/selectors/words.ts';
+import { LinkButton } from '../../ui/button.tsx';
+import { textDiff } from '../../ui/text-diff.tsx';
+import { keyOf, type Source } from './use-rollout.ts';
+import { PassedChecks, Problems } from './checks.tsx';
+
+/** The name comes from the change itself, because no member knows a new rule yet. */
+const titleOf = ({ id, diffs: [first] }: RolloutChange): string => ruleNameOf(id, first?.after || first?.before || '');
+
+function effectText(change: RolloutChange): string {
+  if (change.risk !== null || change.state !== 'changed') return capital(effectOf(change));
+
+  const { added, removed } = textDiff(change.diffs[0]?.before ?? '', change.diffs[0]?.after ?? '');
+  return added + removed === 0 ? 'Changed' : `${counted(Math.max(added, removed), 'line')} changed`;
+}
+
+export function rowOf(change: RolloutChange, cluster: string): Omit<ChangeRow, 'isTicked'> {
+  const { kind, risk, needs, checks, isAlsoChangedThere } = change;
+  const isBlocked = !canRollOut(change);
+  const hasWarning = checks.some(({ isWarning }) => isWarning);
+
+  const blocked = isAlsoChangedThere ? `Also changed in ${cluster} since the copy` : 'Can’t be rolled out';
+  const facts = [
+    isBlocked ? blocked : effectText(change),
+    hasWarning && !isBlocked && 'with a warning',
+    needs.length > 0 && `only with ${listed(needs.map(({ id }) => id))}`,
+  ];
+
+  return {
+    key: keyOf(change),
+    group: kindGroups[kind],
+    title: titleOf(change),
+    note: facts.filter(Boolean).join(', '),
+    tone: isBlocked || hasWarning || risk !== null ? 'warning' : 'plain',
+    isLocked: isBlocked,
+  };
+}
+
+export function ChangeReview({
+  change,
+  source,
+}: {
+  readonly change: RolloutChange;
+  readonly source: Source;
+}): ReactElement {
+  const tabs = useTabs();
+  const cluster = useSession((state) => state.cluster);
+  const count = useMemberNames().length;
+  const { kind, id, state, diffs, versions } = change;
+
+  const members = diffs.flatMap((diff) => diff.members);
+  const where = members.length === count && count > 1 ? `all ${count} members` : inList(members);
+  const isInLab = kind === 'task' && state !== 'removed' && source.isUndo !== true;
+
+  const openInLab = (): void => {
+    tabs.open(source.lab);
+    openTask(id);
+  };
+  const backtest = ({ before, after }: NonNullable<typeof versions>): void => {
+    const given = { draft: { task: id, ...after }, deployed: { task: id, ...before } };
+    openBacktest({ subject: id, given, isCompared: true, against: null });
+  };
+
+  return (
+    <ChangeDetail
+      label={`Change to ${id}`}
+      title={titleOf(change)}
+      sentence={members.length === 0 ? `${effectText(change)}.` : `${effectText(change)}, on ${where}.`}
+      link={isInLab && <LinkButton onClick={openInLab}>Open in the lab</LinkButton>}
+    >
+      <Problems of={change} />
+      {diffs.map(({ members: own, before, after }) => (
+        <ChangeDiff
+          key={own[0]}
+          title={own.length < count ? `What changes on ${inList(own)}` : `What changes in ${cluster}`}
+          before={before}
+          after={after}
+          language={languageOf[kind]}
+        />
+      ))}
+      <PassedChecks of={change} />
+      {versions !== null && (
+        <p className="flex items-center justify-between gap-3 text-ink-2">
+          How often would each version have paged somebody?
+          <LinkButton onClick={() => backtest(versions)}>Backtest</LinkButton>
+        </p>
+      )}
+    </ChangeDetail>
+  );
+}

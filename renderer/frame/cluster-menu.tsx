@@ -1,0 +1,95 @@
+/** The cluster's name at the top of the sidebar, which opens its menu. */
+import { ChevronsUpDown, Copy, EqualNot, Save, Square } from 'lucide-react';
+import type { ReactElement } from 'react';
+import type { ConnectionSettings } from '../../electron/contract/connections.ts';
+import { useAnswering } from '../shared/api/use-live.ts';
+import { useTabs, useTabsState } from '../shared/app/cluster-tabs.ts';
+import { useFrame } from '../shared/app/frame-context.tsx';
+import { useHost, useIsPast, useMemberNames } from '../shared/app/lab-context.tsx';
+import { goTo, session, useSession } from '../shared/app/session.ts';
+import { useActions } from '../shared/app/use-actions.tsx';
+import { connectionMenu } from '../shared/connections/connection-menu.ts';
+import { redundancyInEffect } from '../state/selectors/owner-settings.ts';
+import { Button } from '../ui/button.tsx';
+import { classes } from '../ui/class-names.ts';
+import { copyText } from '../ui/clipboard.ts';
+import { Icon } from '../ui/icon.tsx';
+import { ButtonMenu, type MenuItem } from '../ui/menu.tsx';
+import { Spoken } from '../ui/spoken.tsx';
+
+export function ClusterMenu(): ReactElement {
+  const settings = useHost(({ connection }) => connection?.settings);
+  return settings === undefined ? <LabMenu /> : <ConnectionMenu settings={settings} />;
+}
+
+function ConnectionMenu({ settings }: { readonly settings: ConnectionSettings }): ReactElement {
+  const answering = useAnswering().length;
+  const members = useMemberNames().length;
+  // The list has a change before the connection has begun anew with it.
+  const saved = useTabsState(({ list }) => list?.clusters.find(({ name }) => name === settings.name)?.connection);
+  const groups = connectionMenu(useTabs(), saved ?? settings);
+
+  return <Head kind="Connection" name={settings.name} note={`${answering} of ${members} responding`} groups={groups} />;
+}
+
+function LabMenu(): ReactElement {
+  const plan = useHost((host) => host.lab.plan);
+  const redundancy = useHost(redundancyInEffect);
+  const state = useHost(
+    (host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? 'not started',
+  );
+  const actions = useActions();
+  const isPast = useIsPast();
+
+  const copy = { name: 'Copy folder path', icon: Copy, run: () => void copyText(plan.dir) };
+  const compare = { name: 'Compare members', icon: EqualNot, run: () => goTo('differences') };
+  const ending = [
+    { name: 'Save lab profile', icon: Save, run: () => void actions.saveProfile() },
+    { name: 'Stop lab', icon: Square, run: () => session.setState({ isStopAsked: true }) },
+  ];
+
+  const owners = redundancy === 1 ? 'one owner' : `${redundancy} owners`;
+  const note = state === 'initialized' ? `${owners} for each topic` : state;
+  return <Head kind="Lab" name={plan.name} note={note} groups={isPast ? [[copy]] : [[compare, copy], ending]} />;
+}
+
+interface HeadProps {
+  readonly kind: 'Lab' | 'Connection';
+  readonly name: string;
+  readonly note: string;
+  readonly groups: readonly (readonly MenuItem[])[];
+}
+
+function Head({ kind, name, note, groups }: HeadProps): ReactElement {
+  const { isNarrow } = useFrame();
+  const isOpen = useSession((state) => state.isClusterMenuOpen);
+  const label = `${kind} ${name}`;
+
+  const button = (
+    <button
+      type="button"
+      className="-mt-1 mb-1.5 w-full rounded-sm px-2 pt-1 pb-1.5 hover:bg-hover aria-expanded:bg-press"
+    >
+      <Spoken layout="through" name={label}>
+        <span className="flex items-center gap-2">
+          <span className="overflow-hidden font-semibold text-ellipsis">{name}</span>
+          <Icon of={ChevronsUpDown} size={14} className="ml-auto text-ink-3" />
+        </span>
+        <span className={classes('block overflow-hidden text-xs text-ellipsis', isOpen ? 'text-ink-2' : 'text-ink-3')}>
+          {note}
+        </span>
+      </Spoken>
+    </button>
+  );
+
+  return (
+    <ButtonMenu
+      label={label}
+      width={196}
+      groups={groups}
+      isOpen={isOpen}
+      onOpenChange={(isClusterMenuOpen) => session.setState({ isClusterMenuOpen })}
+      trigger={isNarrow ? <Button look="ghost" bare icon={ChevronsUpDown} aria-label={label} title={label} /> : button}
+    />
+  );
+}
