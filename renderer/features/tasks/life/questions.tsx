@@ -1,5 +1,5 @@
 /** The questions that a change to a rule asks. They outlast its page, and the palette asks them too. */
-import { Fragment, useState, type ReactElement } from 'react';
+import { Fragment, useState, type ComponentProps, type ReactElement } from 'react';
 import { create } from 'zustand';
 import type { RuleAlert, RuleChoice } from '../../../../electron/contract/rule-change.ts';
 import { firingKey } from '../../../../member/api/firing-account.ts';
@@ -29,6 +29,10 @@ export function ask<T>(cluster: string, render: (answer: (value: T) => void) => 
     const question = <Fragment key={askedCount++}>{render(answer)}</Fragment>;
     useQuestions.setState((all) => ({ [cluster]: [...(all[cluster] ?? []), question] }));
   });
+}
+
+function Question(props: Omit<ComponentProps<typeof Dialog>, 'isOpen'>): ReactElement {
+  return <Dialog role="alertdialog" isOpen width={560} className="wrap-anywhere" {...props} />;
 }
 
 /** What becomes of open alerts. It is `none` if there is none that the app could end. */
@@ -69,12 +73,8 @@ function AlertsDialog({
   const them = clearable.length === 1 ? 'it' : 'them';
 
   return (
-    <Dialog
-      role="alertdialog"
+    <Question
       label={title}
-      isOpen
-      width={560}
-      className="wrap-anywhere"
       onClose={() => answer(null)}
       confirm={{ children: action, isOff: result === null, onClick: () => answer(result) }}
     >
@@ -110,7 +110,7 @@ function AlertsDialog({
           </>
         )}
       </div>
-    </Dialog>
+    </Question>
   );
 }
 
@@ -144,12 +144,8 @@ interface RetryQuestion {
 
 export function askToRetry(cluster: string, { title, failures, left, skip }: RetryQuestion) {
   return ask<'retry' | 'skip' | 'stop'>(cluster, (answer) => (
-    <Dialog
-      role="alertdialog"
+    <Question
       label={title}
-      isOpen
-      width={560}
-      className="wrap-anywhere"
       onClose={() => answer('stop')}
       foot={
         <>
@@ -168,7 +164,7 @@ export function askToRetry(cluster: string, { title, failures, left, skip }: Ret
       }
     >
       <Sentences first={failures} rest={left} />
-    </Dialog>
+    </Question>
   ));
 }
 
@@ -183,12 +179,8 @@ interface FinishQuestion {
 export function askToFinish(cluster: string, { title, left, canFinish }: FinishQuestion): Promise<boolean> {
   const advice = canFinish ? 'You can finish it now.' : 'Open the rule to check it, and save it again if needed.';
   return ask(cluster, (answer) => (
-    <Dialog
-      role="alertdialog"
+    <Question
       label={title}
-      isOpen
-      width={560}
-      className="wrap-anywhere"
       onClose={() => answer(false)}
       foot={
         <span className="ml-auto flex gap-2">
@@ -204,7 +196,7 @@ export function askToFinish(cluster: string, { title, left, canFinish }: FinishQ
       }
     >
       <Sentences first={left} rest={[advice]} />
-    </Dialog>
+    </Question>
   ));
 }
 
