@@ -1,6 +1,7 @@
 /** The list of all TICK nodes except the sources. To add a node, create a file in `nodes/` and add a line here. */
 import { addNodeModule } from './graph/chain-node.ts';
 import type { NodeModule } from './graph/chain-node.ts';
+import type { BuiltInKind, InfluxqlKind } from './graph/kinds.ts';
 import { alertModule } from './nodes/alert/alert.ts';
 import { ec2AutoscaleModule } from './nodes/autoscale/ec2-autoscale.ts';
 import { k8sAutoscaleModule } from './nodes/autoscale/k8s-autoscale.ts';
@@ -32,37 +33,45 @@ import { unionModule } from './nodes/union.ts';
 import { whereModule } from './nodes/where.ts';
 import { windowModule } from './nodes/window.ts';
 
-const nodeModules: readonly NodeModule[] = [
-  alertModule,
-  barrierModule,
-  changeDetectModule,
-  combineModule,
-  deadmanModule,
-  defaultModule,
-  deleteModule,
-  derivativeModule,
-  ec2AutoscaleModule,
-  evalModule,
-  flattenModule,
-  groupByModule,
-  httpOutModule,
-  httpPostModule,
-  influxdbOutModule,
-  influxqlModule,
-  joinModule,
-  k8sAutoscaleModule,
-  kapacitorLoopbackModule,
-  logModule,
-  sampleModule,
-  shiftModule,
-  sideloadModule,
-  stateTrackingModule,
-  statsModule,
-  swarmAutoscaleModule,
-  trickleModule,
-  unionModule,
-  whereModule,
-  windowModule,
-];
+/** Scripts begin with these kinds. `noop` is never written: `stats` adds it. */
+type UnchainedKind = 'stream' | 'from' | 'batch' | 'query' | 'queryFlux' | 'noop';
 
-for (const module of nodeModules) addNodeModule(module);
+/** One module has all InfluxQL functions. `deadman` is no kind, because it adds other nodes. */
+type Entry = Exclude<BuiltInKind, UnchainedKind | InfluxqlKind> | 'influxql' | 'deadman';
+
+/** A new kind doesn't compile until it has an entry here. */
+const nodeModules: Readonly<Record<Entry, NodeModule>> = {
+  alert: alertModule,
+  barrier: barrierModule,
+  changeDetect: changeDetectModule,
+  combine: combineModule,
+  deadman: deadmanModule,
+  default: defaultModule,
+  delete: deleteModule,
+  derivative: derivativeModule,
+  ec2_autoscale: ec2AutoscaleModule,
+  eval: evalModule,
+  flatten: flattenModule,
+  groupby: groupByModule,
+  http_out: httpOutModule,
+  http_post: httpPostModule,
+  influxdb_out: influxdbOutModule,
+  influxql: influxqlModule,
+  join: joinModule,
+  k8s_autoscale: k8sAutoscaleModule,
+  kapacitor_loopback: kapacitorLoopbackModule,
+  log: logModule,
+  sample: sampleModule,
+  shift: shiftModule,
+  sideload: sideloadModule,
+  state_count: stateTrackingModule,
+  state_duration: stateTrackingModule,
+  stats: statsModule,
+  swarm_autoscale: swarmAutoscaleModule,
+  trickle: trickleModule,
+  union: unionModule,
+  where: whereModule,
+  window: windowModule,
+};
+
+for (const module of new Set(Object.values(nodeModules))) addNodeModule(module);
