@@ -8,6 +8,7 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { TerminalNotice } from '../../../electron/contract/notices.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { copyText } from '../../ui/clipboard.ts';
+import { isResting } from '../../ui/rest.ts';
 
 export type ShellState =
   | { readonly kind: 'opening' }
@@ -27,6 +28,7 @@ export class TerminalSession {
   private readonly bridge: LabBridge;
   private readonly fitAddon = new FitAddon();
   private readonly listeners = new Set<() => void>();
+  private readonly stopFollowingRest: () => void;
   private id: string | null = null;
   private stop: (() => void) | null = null;
   private resizeTimer: ReturnType<typeof setTimeout> | null = null;
@@ -53,6 +55,8 @@ export class TerminalSession {
       overviewRuler: { width: 8 },
       theme: themeFromTokens(),
     });
+    // Without a graphics card, a blinking cursor costs more than all the rest of an idle window.
+    this.stopFollowingRest = isResting.subscribe((isAtRest) => (this.terminal.options.cursorBlink = !isAtRest));
     this.terminal.loadAddon(this.fitAddon);
     this.terminal.onData((data) => this.onTyped(data));
     this.terminal.attachCustomKeyEventHandler((event) => {
@@ -168,6 +172,7 @@ export class TerminalSession {
     this.isClosed = true;
     this.stop?.();
     if (this.id !== null) void this.bridge.request('terminal.close', { id: this.id });
+    this.stopFollowingRest();
     this.terminal.dispose();
     this.element.remove();
   }
