@@ -58,7 +58,8 @@ export async function chooseForConnection(page: Page, item: string): Promise<voi
     .getByRole('navigation', { name: 'Main' })
     .getByRole('button', { name: /^Connection / })
     .click();
-  await page.getByRole('menu').getByText(item, { exact: true }).click();
+  const named = { name: item };
+  await page.getByRole('menuitem', named).or(page.getByRole('menuitemcheckbox', named)).click();
 }
 
 export async function allowChanges(page: Page): Promise<void> {

@@ -78,7 +78,7 @@ export function FloatingStory(): ReactElement {
   const tint = story.glyph === 'failing' ? 'bg-dead-soft' : 'bg-suspect-soft';
 
   return (
-    <div className="absolute top-3 left-5 max-w-[36%] rounded-sm bg-canvas">
+    <div className="absolute top-3 left-5 max-w-[31%] rounded-sm bg-canvas">
       <div
         role="status"
         aria-label="What is happening"
