@@ -97,8 +97,8 @@ const shots = {
     'scene=topology&still&screen=tasks',
     async (page) => {
       await openScript(page);
-      await page.getByRole('tab', { name: 'Pipeline' }).click();
-      await page.getByRole('button', { name: 'alert node' }).click();
+      await page.getByRole('tab', { name: 'Steps' }).click();
+      await page.getByRole('button', { name: /^alert / }).click();
       await page.waitForTimeout(1_500);
     },
   ],
@@ -115,7 +115,7 @@ const shots = {
     (page) => page.getByRole('row', { name: /^host_threshold/ }).click(),
   ],
   'tasks-list': ['scene=topology&still&screen=tasks'],
-  'try-points': ['scene=topology&still&screen=tasks', tryScript('Points')],
+  'try-points': ['scene=topology&still&screen=tasks', tryScript('Steps')],
   'try-events': ['scene=topology&still&screen=tasks', tryScript('Events')],
   'try-lines': ['scene=topology&still&screen=tasks', tryScript('Events', 'cpu,cpu=cpu-total,host=a usage_idle=5')],
   data: [
@@ -157,7 +157,6 @@ const shots = {
     'scene=recordings-full&still&screen=tasks',
     openRecordings((page) => page.getByRole('button', { name: 'Delete old recordings' }).click()),
   ],
-  'recordings-empty': ['scene=bare&still&screen=tasks', openRecordings()],
   'tasks-empty': ['scene=bare&still&screen=tasks'],
   'topics-empty': ['scene=bare&still&screen=topics'],
   'inbox-empty': ['scene=bare&still&screen=alerts', openTab(/^Inbox/)],
@@ -234,7 +233,6 @@ function beforeReading(state, scene, wait) {
   ];
   return {
     [`tasks-${state}`]: at('tasks'),
-    [`recordings-${state}`]: at('tasks', openRecordings()),
     [`differences-${state}`]: at('differences'),
     [`topics-${state}`]: at('topics'),
     [`inbox-${state}`]: at('alerts', openTab(/^Inbox/)),
@@ -266,12 +264,12 @@ async function chooseInMenu(page, button, item) {
 function tryScript(view, lines) {
   return async (page) => {
     await openScript(page);
-    const region = page.getByRole('region', { name: 'Try before saving' });
+    const region = page.getByRole('region', { name: 'What the rule sees' });
     if (lines !== undefined) {
-      await chooseInMenu(page, 'Test data', 'Pasted lines');
-      await region.getByRole('textbox').fill(lines);
+      await chooseInMenu(page, /^Data: /, 'Pasted lines');
+      await region.getByRole('textbox', { name: 'Pasted lines' }).fill(lines);
     }
-    await region.getByRole('radio', { name: view }).click();
+    await region.getByRole('tab', { name: view }).click();
     await region.getByRole('status').waitFor();
     await page.waitForTimeout(600);
   };
@@ -344,6 +342,7 @@ async function compareVersions(page) {
   await editor.getByText('20.0', { exact: true }).dblclick();
   await page.keyboard.type('16');
   await openRecordings()(page);
+  await page.getByRole('button', { name: 'Use this recording' }).click();
   await page.waitForTimeout(1_500);
 }
 
@@ -411,7 +410,8 @@ async function writeWrongDelay(page) {
 
 function openRecordings(act) {
   return async (page) => {
-    await page.evaluate(() => window.demo.session.setState({ views: { tasks: 'recordings' } }));
+    await page.evaluate(() => window.demo.session.setState({ task: 'cpu_high' }));
+    await chooseInMenu(page, /^Data: /, 'Recordings');
     await page.waitForTimeout(800);
     await act?.(page);
   };

@@ -68,7 +68,15 @@ test('no editor loses a line break while a line is wrong', async ({ start, home 
   );
   await lab.data.add('Write points');
   await retype(app, editor(/^Line protocol/), ['cpu v=1', 'cpu v=', 'cpu v=3'], '25', message);
-  await lab.runFromPalette('recordings', 'Recordings');
+  await lab.tasks.showList();
+  await lab.tasks.task('cpu_high').or(lab.tasks.view).first().click();
+  await lab.tasks.openRecordings();
   await page.getByRole('button', { name: 'Record a query' }).click();
-  await retype(app, page.getByRole('dialog').locator('.cm-content'), ['SELECT v', 'FROM ', 'WHERE v > 1'], '7', null);
+  await retype(
+    app,
+    page.getByRole('dialog', { name: 'Record data' }).locator('.cm-content'),
+    ['SELECT v', 'FROM ', 'WHERE v > 1'],
+    '7',
+    null,
+  );
 });

@@ -1,4 +1,4 @@
-/** The members' tasks: list, script editor and pipeline. */
+/** The members' tasks: list, script editor and view. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class Tasks {
@@ -7,7 +7,8 @@ export class Tasks {
   readonly status: Locator;
   readonly save: Locator;
   readonly discard: Locator;
-  readonly pipeline: Locator;
+  readonly view: Locator;
+  readonly headline: Locator;
   /** The error message under the offending line. */
   readonly problem: Locator;
   readonly underlined: Locator;
@@ -18,7 +19,8 @@ export class Tasks {
     this.status = page.getByRole('group', { name: 'Status', exact: true });
     this.save = page.getByRole('main').getByRole('button', { name: 'Save', exact: true });
     this.discard = page.getByRole('main').getByRole('button', { name: 'Discard', exact: true });
-    this.pipeline = page.getByRole('complementary', { name: 'Pipeline' });
+    this.view = page.getByRole('region', { name: 'What the rule sees' });
+    this.headline = this.view.getByRole('status', { name: 'What it sees' });
     this.problem = page.locator('.cm-problem');
     this.underlined = page.locator('.cm-lintRange-error');
   }
@@ -36,19 +38,18 @@ export class Tasks {
     await this.page.getByRole('button', { name: 'Back to Tasks' }).click();
   }
 
-  async show(tab: 'Form' | 'Script' | 'Try' | 'Pipeline'): Promise<void> {
-    await this.page.getByRole('tab', { name: tab, exact: true }).click();
+  async show(tab: 'Form' | 'Script' | 'Groups' | 'Events' | 'Steps'): Promise<void> {
+    await this.page.getByRole('tab', { name: new RegExp(`^${tab}\\b`) }).click();
   }
 
-  async tryOn(data: 'Last 5 min' | 'Pasted lines' | 'Recording'): Promise<void> {
-    await this.page.getByRole('button', { name: /^Test data/ }).click();
+  async tryOn(data: 'Last 5 minutes' | 'Last hour' | 'Pasted lines' | 'Recordings'): Promise<void> {
+    await this.page.getByRole('button', { name: /^Data: / }).click();
     await this.page.getByRole('menuitem', { name: data }).click();
   }
 
-  /** From the script that is open. */
+  /** From the rule that is open. */
   async openRecordings(): Promise<void> {
-    await this.tryOn('Recording');
-    await this.page.getByRole('button', { name: 'Record and compare' }).click();
+    await this.tryOn('Recordings');
   }
 
   task(id: string): Locator {
@@ -79,7 +80,7 @@ export class Tasks {
   }
 
   /** `title` is the name of a node, such as `from` or `alert`. */
-  node(title: string): Locator {
-    return this.pipeline.getByRole('button', { name: `${title} node` });
+  step(title: string): Locator {
+    return this.view.getByRole('list', { name: 'Steps' }).getByRole('button', { name: new RegExp(`^${title} `) });
   }
 }

@@ -89,10 +89,17 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   await page.getByRole('tab', { name: 'File' }).click();
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
+  await expect(lab.tasks.view.getByRole('group', { name: /^Chart of/ })).toBeVisible();
   await expectNoViolation(page, 'a task');
+  await lab.tasks.show('Form');
+  await lab.tasks.show('Steps');
+  await lab.tasks.step('from').click();
+  await expect(page.getByRole('region', { name: 'Points of from1' })).toBeVisible();
+  await expectNoViolation(page, 'a form, and the steps');
   await lab.runFromPalette('backtest', 'Backtest');
   await expectNoViolation(page, 'a backtest');
-  await lab.runFromPalette('recordings', 'Recordings');
+  await page.getByRole('button', { name: 'Back to the rule' }).click();
+  await lab.tasks.openRecordings();
   await page.getByRole('button', { name: 'Record the stream' }).click();
   await expect(page.getByRole('dialog', { name: 'Record data' })).toBeVisible();
   await expectNoViolation(page, 'a new recording');
@@ -100,8 +107,8 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   const api = (await runningMembers(lab.home))[0]?.api ?? '';
   await kapacitor(api, 'record', 'stream', '-task', 'cpu_high', '-duration', '2s', '-recording-id', 'for_axe');
   await page.getByRole('option', { name: /^for.axe, / }).click();
-  await expect(page.getByRole('status', { name: 'Outcome' })).toBeVisible();
   await expectNoViolation(page, 'a recording');
+  await page.keyboard.press('Escape');
   await kapacitor(api, 'delete', 'recordings', 'for_axe');
   await lab.runFromPalette('new task', 'New task');
   await expect(page.getByRole('button', { name: 'Discard', exact: true })).toBeVisible();

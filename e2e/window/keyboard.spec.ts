@@ -115,7 +115,11 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await keys.activate(page.getByRole('button', { name: 'Send 1 line' }));
   await expect(page.getByRole('status', { name: 'Outcome' })).toHaveText('1 line sent to 3 members.');
 
-  await keys.runFromPalette('recordings', 'Recordings');
+  await keys.runFromPalette('cpu_high', 'cpu_high');
+  await keys.activate(page.getByRole('button', { name: /^Data: / }));
+  await page.keyboard.type('Rec');
+  await expect(page.getByRole('menuitem', { name: 'Recordings' })).toBeFocused();
+  await keys.press('Enter');
   await keys.activate(page.getByRole('button', { name: 'Record the stream' }));
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await keys.write(dialog.getByRole('textbox', { name: 'Name' }), 'by keys');
@@ -126,6 +130,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await keys.activate(page.getByRole('button', { name: 'Delete by keys' }));
   await expect(lab.note('by keys was deleted.')).toBeVisible();
   await expect(page.getByRole('option', { name: /^by keys, / })).toBeHidden();
+  await keys.activate(page.getByRole('button', { name: 'Close Recordings' }));
 });
 
 test('a member is crashed and restarted, the past is shown, and a lesson begins', async ({ lab }) => {

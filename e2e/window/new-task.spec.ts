@@ -24,19 +24,30 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
-  await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(
-    /It would (not )?have fired/,
-  );
+  await expect(lab.tasks.headline).toContainText(/the threshold of 15|would be critical/);
 
   // The threshold can be changed in the chart, too.
   await page.getByRole('slider', { name: 'Critical threshold' }).press('ArrowUp');
   await expect(critical).toHaveValue('16');
 
-  // What the user types in the script appears in the form, unless the form has no field for it.
+  // What the user types in the script appears in the form, or else in the form of its vars.
   await lab.tasks.show('Script');
-  const typed = (await lab.tasks.editor(id).locator('.cm-line').allTextContents()).join('\n');
+  const lines = await lab.tasks
+    .editor(id)
+    .locator('.cm-line')
+    .evaluateAll((all) =>
+      all.map((line) =>
+        line.textContent.slice(
+          0,
+          line.textContent.length - (line.querySelector('.cm-line-note')?.textContent.length ?? 0),
+        ),
+      ),
+    );
+  const typed = lines.join('\n');
   await lab.tasks.write(id, typed.replace('    |alert()', '    |log()\n    |alert()'));
-  await expect(page.getByRole('tab', { name: 'Form' })).toHaveAccessibleDescription('The form can’t show this script.');
+  await lab.tasks.show('Form');
+  await expect(page.getByRole('textbox', { name: 'crit', exact: true })).toHaveValue('16.0');
+  await lab.tasks.show('Script');
   await lab.tasks.write(id, typed.replace('var crit = 16.0', 'var crit = 12.0'));
   await lab.tasks.show('Form');
   await expect(critical).toHaveValue('12');
@@ -136,7 +147,7 @@ test('a rule for data that the lab lacks gets made-up data and a Slack handler, 
   await page.keyboard.type('queue');
   await page.getByLabel('Field', { exact: true }).fill('length');
   await page.getByRole('spinbutton', { name: 'Critical at' }).fill('100');
-  await page.getByRole('button', { name: 'Make up data' }).click();
+  await page.getByRole('button', { name: 'Simulate data' }).click();
   await page.getByLabel('Send to').selectOption('Slack');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#queues');
   await lab.tasks.saveRule();

@@ -51,7 +51,9 @@ test('a percentile for each endpoint reaches the inbox', async ({ lab }) => {
   await labCommand(lab.home, 'inbox', 'wait', 'id=latency_ms_high:/pay', 'level=CRITICAL');
 });
 
-test('a pasted script gets what it needs, and Try does not deny what went straight to a member', async ({ lab }) => {
+test('a pasted script gets what it needs, and its view does not deny what went straight to a member', async ({
+  lab,
+}) => {
   const { page } = lab;
   const [{ api }] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
@@ -69,8 +71,8 @@ test('a pasted script gets what it needs, and Try does not deny what went straig
   const task = async () => (await labFetch(`${api}/kapacitor/v1/tasks/e2e_orders`)).json();
   await expect.poll(task).toMatchObject({ executing: true, dbrps: [{ db: 'shop', rp: 'autogen' }] });
 
-  const trial = page.getByRole('region', { name: 'Try before saving' });
-  await lab.tasks.tryOn('Last 5 min');
+  const trial = lab.tasks.view;
+  await lab.tasks.tryOn('Last 5 minutes');
   await labFetch(`${api}/write?db=shop`, { method: 'POST', body: 'orders n=1' });
   await expect(trial).toContainText('orders has arrived without a retention policy');
   await labFetch(`${api}/write?db=shop&rp=autogen`, { method: 'POST', body: 'orders n=1' });
@@ -94,7 +96,7 @@ test('a new rule reaches Slack from its one page, and is saved as a file', async
   await page.getByLabel('Send to').selectOption('Slack');
   await page.getByLabel('Webhook address').fill(`http://127.0.0.1:${slack.address().port}/hook`);
   await page.getByRole('button', { name: 'Make it fire' }).click();
-  const news = page.getByRole('status', { name: 'The made-up alert' });
+  const news = page.getByRole('status', { name: 'The simulated alert' });
   await expect(news).toContainText('CRITICAL checkout_ms_high:made-up was delivered', { timeout: 60_000 });
   expect(posts).toEqual([expect.stringContaining('checkout_ms_high:made-up is CRITICAL')]);
   await page.getByRole('button', { name: 'End the alert' }).click();

@@ -103,9 +103,9 @@ test('a lab, for the manual', async ({ fresh }) => {
 
   await lab.goTo('Tasks');
   await lab.tasks.choose('cpu_high');
-  const trial = page.getByRole('region', { name: 'Try before saving' });
-  await lab.tasks.tryOn('Last 5 min');
-  await expect(trial.getByRole('status', { name: 'Trial run result' })).toHaveText(/would have fired/);
+  const trial = lab.tasks.view;
+  await lab.tasks.tryOn('Last 5 minutes');
+  await expect(trial.getByRole('group', { name: /^Chart of/ })).toBeVisible();
   await takeForManual(page, 'tasks');
   await ruleForShop(lab);
   await takeForManual(page, 'rule');
@@ -182,7 +182,7 @@ async function ruleForShop(lab: LabWindow): Promise<void> {
   await page.getByLabel('Critical at').fill('500');
   await page.getByLabel('Send to').selectOption('Slack');
   await page.getByLabel('Channel').fill('#shop-alerts');
-  await expect(page.getByRole('status', { name: 'Rule result' })).toContainText('fired once');
+  await expect(lab.tasks.headline).toContainText('last fired for');
 }
 
 test('a connection, for the manual', async ({ fresh }) => {

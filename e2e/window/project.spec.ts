@@ -125,8 +125,8 @@ test('a file saved outside reaches all members, and a broken one leaves the last
   await expect(file('handlers/touch.json, same on 3 members')).toBeVisible();
   await expect(file('tasks/warm.test.yml, fails')).toBeVisible();
   await file(/^tasks\/warm.test.yml/).click();
-  await button('Show in Try').click();
-  await expect(app.page.getByRole('radio', { name: 'Test', exact: true })).toBeChecked();
+  await button('Show its data').click();
+  await expect(app.page.getByRole('button', { name: 'Data: warm.test.yml' })).toBeVisible();
 
   const savedMs = performance.now();
   save('tasks/room.tick', script('30.0'));
@@ -135,10 +135,11 @@ test('a file saved outside reaches all members, and a broken one leaves the last
   await expectAlertFromAll('kitchen');
   await expect(editor()).toContainText('30.0');
   await expect(file('tasks/warm.test.yml, passes')).toBeVisible();
-  await expect(app.page.getByRole('status', { name: 'Trial run result' })).toContainText('1 event would fire');
+  await expect(app.page.getByRole('status', { name: 'What it sees' })).toContainText('would be critical');
   await expectNoViolation(app.page, 'the project');
   await withHugeText(app.page, () => expectToFit(app.page.getByText('The lab follows this folder').first()));
-  await app.page.getByRole('radio', { name: 'Last 5 min' }).click();
+  await button(/^Data: /).click();
+  await app.page.getByRole('menuitem', { name: 'Last 5 minutes' }).click();
 
   save('tasks/room.tick', script('30.0').replace('.crit(', '.critical('));
   await expect(file('tasks/room.tick, has an error')).toBeVisible();
@@ -206,9 +207,12 @@ test('one click starts InfluxDB for a subquery, whose incident becomes a test', 
     `batch|query('SELECT mean(usage_idle) FROM (SELECT * FROM telegraf.autogen.cpu)').period(10s).every(5s).align()|alert().crit(lambda: TRUE).topic('rooms')`,
   );
   await button('Start InfluxDB').click();
-  await expect(app.page.getByRole('status', { name: 'Trial run result' })).toContainText(/events? would fire/, {
-    timeout: 120_000,
-  });
+  await expect(app.page.getByRole('status', { name: 'What it sees' })).toContainText(
+    /With this change|would have raised|Neither version|would have been the same/,
+    {
+      timeout: 120_000,
+    },
+  );
   await button('Backtest').click();
   await button('Last 7 days').click();
   await app.page.getByRole('menu').getByText('Last hour').click();
@@ -242,13 +246,13 @@ test('at 1280 by 720, the editor shows 20 lines, with Try or the tests beside it
       .first()
       .evaluate((box) => box.clientHeight / (box.querySelector('.cm-line')?.clientHeight ?? Infinity));
   const beside = [
-    page.getByRole('region', { name: 'Try before saving' }),
+    page.getByRole('region', { name: 'What the rule sees' }),
     page.getByRole('complementary', { name: 'Tests' }),
   ];
   await expect(page.getByRole('textbox', { name: 'Text of room.tick' })).toBeVisible();
-  for (const pane of (await beside[0].isVisible()) ? beside : beside.toReversed()) {
+  for (const pane of beside) {
+    if (!(await pane.isVisible())) await page.keyboard.press('ControlOrMeta+i');
     await expect(pane).toBeVisible();
     expect(await lines()).toBeGreaterThanOrEqual(20);
-    await page.keyboard.press('ControlOrMeta+i');
   }
 });

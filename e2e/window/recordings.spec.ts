@@ -2,7 +2,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Locator } from '@playwright/test';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { labCommand, labFolder, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
@@ -10,14 +9,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 const folder = mkdtempSync(join(tmpdir(), 'kapacitor-recordings-'));
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const rowsOf = (table: Locator): Promise<readonly (readonly string[])[]> =>
-  table.evaluate((element) =>
-    Array.from(element.querySelectorAll('tbody tr'), (row) =>
-      Array.from(row.querySelectorAll('td'), ({ textContent }) => textContent),
-    ),
-  );
-
-test('a stream is recorded, replayed at once and in real time, and the command line lists the same alerts', async ({
+test('a stream is recorded, replayed in the view and on its member, and the command line lists the same alerts', async ({
   lab,
 }) => {
   const { page } = lab;
@@ -32,38 +24,40 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await dialog.getByRole('button', { name: 'Record', exact: true }).click();
   const row = page.getByRole('option', { name: /^web-06 runs hot, stream/ });
   await expect(row).toContainText(/\d+ points/);
-  await lab.runFromPalette('raise web-06', 'Raise an alert for web-06');
+  await labCommand(lab.home, 'fault', 'incident', 'web-06', 'hot');
   await expect
     .poll(async () => (await kapacitor(member?.api ?? '', 'show-topic', 'cpu-alerts')).stdout, { timeout: 30_000 })
     .toMatch(/cpu_high:web-06\s+CRITICAL/);
   await page.getByRole('button', { name: 'Stop recording web-06 runs hot' }).click();
-  await lab.runFromPalette('end web-06', 'End the alert for web-06');
+  await labCommand(lab.home, 'fault', 'incident', 'web-06', 'none');
   expect((await kapacitor(member?.api ?? '', 'list', 'recordings')).stdout).toMatch(
     /web-06_runs_hot\s+stream\s+finished/,
   );
 
-  await page.getByRole('combobox', { name: 'Task' }).selectOption('cpu_high');
-  await expect(page.getByRole('status', { name: 'Outcome' })).toContainText('web-06');
-  const table = page.getByRole('table', { name: 'Alerts' });
-  const shown = (await rowsOf(table)).map(([time, event]) => `${time} ${event}`);
-  expect(shown.join()).toContain('CRITICALcpu_high:web-06');
+  await page.getByRole('button', { name: 'Use this recording' }).click();
+  await expect(lab.tasks.headline).toContainText('web-06');
+  await lab.tasks.show('Events');
+  const shown = await page
+    .getByRole('list', { name: 'Events that would fire' })
+    .getByRole('listitem')
+    .evaluateAll((items) =>
+      items.map((item) => `${item.querySelector('.sr-only')?.textContent}${item.getAttribute('title')?.split(' ')[0]}`),
+    );
+  expect(shown).toContain('CRITICAL cpu_high:web-06');
   const printed = await labCommand(lab.home, 'replay', 'web-06_runs_hot', '--task', 'cpu_high');
   const lines = printed.trim().split('\n').slice(0, -1);
-  expect(lines.map((line) => line.replace(/^(\S+)\s+(\S+)\s+(\S+)$/, '$1 $2$3'))).toEqual(shown);
+  expect(lines.map((line) => line.replace(/^\S+\s+(\S+)\s+(\S+)$/, '$1 $2'))).toEqual(shown.toReversed());
 
-  await page.getByRole('radio', { name: 'Real time' }).click();
-  await page.getByRole('button', { name: 'Replay again' }).click();
-  await expect(table.getByRole('row')).toHaveCount(1);
-  await expect.poll(async () => (await rowsOf(table)).length, { timeout: 60_000 }).toBe(shown.length);
-
-  await page.getByRole('button', { name: 'More replay options' }).click();
-  await page.getByRole('menuitem', { name: 'Replay and send alerts' }).click();
+  await lab.tasks.tryOn('Last hour');
+  await lab.tasks.openRecordings();
+  await page.getByRole('button', { name: 'Replay and send alerts' }).click();
   await expect
     .poll(async () => (await kapacitor(member?.api ?? '', 'list', 'replays')).stdout)
     .toMatch(/cpu_high\s+web-06_runs_hot\s+/);
 
   await page.getByRole('button', { name: 'Delete web-06 runs hot' }).click();
   await expect(row).toBeHidden();
+  await page.getByRole('button', { name: 'Close Recordings' }).click();
 });
 
 /**
@@ -82,7 +76,7 @@ function sampleLines(): string {
   ).join('');
 }
 
-test('two versions of a script are compared on the same recording: lost, moved and the same', async ({ lab }) => {
+test('two versions of a script are compared on the same recording', async ({ lab }) => {
   const { page } = lab;
   const [member] = await runningMembers(lab.home);
   const recorded = await fetch(`${member?.api}/kapacitor/v1/recordings/points`, {
@@ -102,31 +96,25 @@ test('two versions of a script are compared on the same recording: lost, moved a
   await lab.tasks.write('cpu_high', edited);
   await lab.tasks.openRecordings();
   await page.getByRole('option', { name: /^e2e data, stream, 2 min 29 s/ }).click();
-  const table = page.getByRole('table', { name: 'Alerts compared' });
-  await expect(table.getByRole('row', { name: /− lost.*WARNING.*web-02/ })).toBeVisible();
-  await expect(table.getByRole('row', { name: /moved.*CRITICAL.*web-03.*later/ })).toBeVisible();
-  await expect(page.getByRole('status', { name: 'Outcome' })).toContainText('no longer alerts about web-02');
-  await expect(page.getByRole('region', { name: 'Changes to the script' })).toContainText('var warn = 15.0');
+  await page.getByRole('button', { name: 'Use this recording' }).click();
+  await expect(lab.tasks.headline).toContainText(
+    /^With this change, web-02 would not have been warning at .* And web-03 would be/,
+  );
 
   const file = join(folder, 'cpu_high.tick');
   writeFileSync(file, edited);
   const printed = await labCommand(lab.home, 'replay', 'e2e_data', '--task', 'cpu_high', '--compare', file);
-  const changes = (await rowsOf(table)).map(([change]) => change?.replace('−', '-'));
-  expect(
-    printed
-      .trim()
-      .split('\n')
-      .slice(0, -1)
-      .map((line) => line.slice(0, 8).trim()),
-  ).toEqual(changes);
+  expect(printed).toMatch(/- lost.*WARNING.*web-02/);
+  expect(printed).toMatch(/moved.*CRITICAL.*web-03/);
 
+  await lab.tasks.show('Events');
   await page.getByRole('button', { name: 'Save as test' }).click();
   await page.getByRole('button', { name: 'Save test' }).click();
   await expect(lab.note(/^Saved as a test that expects \d+ alerts/)).toBeVisible();
   // It expects the draft's alerts, so it would fail for whoever runs this lab's tests next.
   rmSync(join(labFolder(lab.home), 'tests'), { recursive: true });
 
-  await page.getByRole('button', { name: 'Back to the script' }).click();
+  await lab.tasks.tryOn('Last hour');
   await lab.tasks.write('cpu_high', script);
   await kapacitor(member?.api ?? '', 'delete', 'recordings', 'e2e_data');
 });

@@ -28,11 +28,12 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
   await page.getByRole('textbox', { name: 'crit', exact: true }).fill('96');
   await lab.tasks.save.click();
   await expect(lab.tasks.status).toBeVisible();
+  await lab.tasks.show('Script');
   await expect(lab.tasks.editor('var_full')).toContainText('var crit = 96.0');
   expect(await holds()).toEqual(['default', 'default', 'default']);
 
   await page.getByRole('button', { name: 'Make it fire' }).click();
-  await expect(page.getByRole('status', { name: 'The made-up alert' })).toContainText('the lab shortens hold to 10s');
+  await expect(page.getByRole('status', { name: 'The simulated alert' })).toContainText('the lab shortens hold to 10s');
   expect(await holds()).toEqual([10e9, 10e9, 10e9]);
   await labCommand(lab.home, 'inbox', 'wait', 'id=var_full:web-03:/var', 'level=CRITICAL', '--timeout', '60s');
   // This member misses the recovery.

@@ -94,8 +94,9 @@ test('production asks once before a task is redefined, and its tab returns after
     }
   };
   const define = tasks.save;
-  const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
+  const dialog = page.getByRole('alertdialog', { name: `Change ${id} in prod-eu?` });
   await define.click();
+  await expect(dialog.getByRole('region', { name: 'Script' })).toContainText(/removed: .*before.*added: .*after/);
   for (const api of apis) await expect(dialog).toContainText(`:${new URL(api).port} define ${id}`);
   await expect(dialog).not.toContainText(`disable ${id}`);
   await expectNoViolation(page, 'confirmation');

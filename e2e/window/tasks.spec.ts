@@ -102,25 +102,25 @@ test('shows the figures of `kapacitor show` at each node', async ({ lab }) => {
   await defineOn(apis);
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  await lab.tasks.show('Pipeline');
-  await expect(lab.tasks.node('alert')).toBeVisible();
+  await lab.tasks.show('Steps');
+  await expect(lab.tasks.step('alert')).toBeVisible();
   const lines = [
     'room,floor=first celsius=35 1000000000',
     'room,floor=first celsius=20 2000000000',
     'room,floor=second celsius=40 3000000000',
   ];
   await write(apis.slice(0, 1), lines.join('\n'), 'rooms');
-  await expect(lab.tasks.node('from')).toContainText('2 of 3 pass');
-  await expect(lab.tasks.node('stream')).toContainText('3 points in');
-  await expect(lab.tasks.node('alert')).toContainText('2 events');
+  await expect(lab.tasks.step('from')).toContainText('on the member: 2');
+  await expect(lab.tasks.step('alert')).toContainText('on the member: 2');
   const shown = await cli(apis[0] ?? '', 'show', id);
   expect(shown).toMatch(/stream0 -> from1 \[processed="3"\]/);
   expect(shown).toMatch(/from1 -> alert2 \[processed="2"\]/);
   expect(shown).toMatch(/alerts_triggered="2"/);
 
   await write(apis, lines.join('\n'), 'rooms');
-  await lab.tasks.pipeline.getByRole('radio', { name: 'Sum' }).click();
-  await expect(lab.tasks.node('stream')).toContainText('12 points in');
+  await lab.tasks.view.getByRole('button', { name: /^Counters from/ }).click();
+  await lab.page.getByRole('menuitem', { name: 'All members' }).click();
+  await expect(lab.tasks.step('from')).toContainText('on the member: 8');
 });
 
 test('defines a task on several members, says who refused, and repeats only that', async ({ lab }) => {

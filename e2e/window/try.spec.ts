@@ -30,24 +30,24 @@ test('shows the points after every node and the alerts of pasted lines, without 
   const before = await tasksOn(apis);
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
+  const panel = lab.tasks.view;
   await lab.tasks.tryOn('Pasted lines');
   await panel
-    .getByRole('textbox')
+    .getByRole('textbox', { name: 'Pasted lines' })
     .fill('room,floor=first celsius=35 1000000000\nroom,floor=first celsius=20 2000000000');
   await lab.tasks.write(id, script);
-  const outcome = panel.getByRole('status', { name: 'Trial run result' });
-  await expect(outcome).toHaveText(/^It would have fired once, for room:nil at /);
-  await panel.getByRole('radio', { name: 'Points' }).click();
+  const outcome = lab.tasks.headline;
+  await expect(outcome).toHaveText(/^With this change, room:nil would have been critical at /);
+  await lab.tasks.show('Steps');
   for (const [node, text] of [
-    ['from1', /celsius.*35.*20/],
-    ['eval2', /twice.*70.*40/],
+    ['from1', /celsius.*20.*35/],
+    ['eval2', /twice.*40.*70/],
   ] as const) {
-    await panel.getByRole('button', { name: new RegExp(`^${node}`) }).click();
+    await lab.tasks.step(node.slice(0, -1)).click();
     await expect(panel.getByRole('region', { name: `Points of ${node}` })).toHaveText(text);
   }
-  await panel.getByRole('radio', { name: 'Events' }).click();
-  await expect(panel.getByTitle('room:nil goes to topic rooms')).toHaveText([/CRITICAL$/, /OK$/]);
+  await lab.tasks.show('Events');
+  await expect(panel.getByTitle('room:nil goes to topic rooms')).toHaveText([/is OK/, /is CRITICAL/]);
 
   expect(await tasksOn(apis)).toEqual(before);
   await lab.tasks.discard.click();
@@ -57,29 +57,28 @@ test('shows on the last five minutes what a hot host would cause', async ({ lab 
   await labCommand(lab.home, 'fault', 'incident', 'web-03', 'hot');
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
-  await lab.tasks.tryOn('Last 5 min');
-  await expect(panel.getByRole('status', { name: 'Trial run result' })).toHaveText(
-    /would have fired .*(web-03|alert IDs)/,
-    {
-      timeout: 40_000,
-    },
-  );
-  await expect(panel.getByRole('img', { name: 'idle and the events that would fire' })).toContainText('web-03');
+  const panel = lab.tasks.view;
+  await lab.tasks.tryOn('Last 5 minutes');
+  await expect(lab.tasks.headline).toHaveText(/web-03 is below the threshold of 10\./, {
+    timeout: 40_000,
+  });
+  await expect(panel.getByRole('group', { name: /^Chart of/ })).toContainText('web-03');
   await labCommand(lab.home, 'fault', 'incident', 'web-03', 'none');
 });
 
 test('stops a script that never ends, and then tries the next one', async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
+  const panel = lab.tasks.view;
   await lab.tasks.tryOn('Pasted lines');
-  await panel.getByRole('textbox').fill('room celsius=35 1000000000\nroom celsius=20 2000000000');
-  const outcome = panel.getByRole('status', { name: 'Trial run result' });
+  await panel
+    .getByRole('textbox', { name: 'Pasted lines' })
+    .fill('room celsius=35 1000000000\nroom celsius=20 2000000000');
+  const outcome = lab.tasks.headline;
   await lab.tasks.write(id, 'stream|from()|deadman(0.0, 1u)');
   await expect(outcome).toHaveText(/^Stopped: /);
   await lab.tasks.write(id, script);
-  await expect(outcome).toHaveText(/^It would have fired once, for room:nil at /);
+  await expect(outcome).toHaveText(/^With this change, room:nil would have been critical at /);
   await lab.tasks.discard.click();
 });
 
@@ -100,8 +99,10 @@ test('runs all tests that are saved in the lab, and shows the command that does 
 test("warns of a series that doesn't give what it seems to say", async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.tasks.choose(id);
-  const panel = lab.page.getByRole('region', { name: 'Try before saving' });
+  const panel = lab.tasks.view;
   await lab.tasks.tryOn('Pasted lines');
-  await panel.getByRole('textbox').fill('cpu,cpu=cpu-total,host=a usage_idle: 80 to 4 over 2m, 80');
+  await panel
+    .getByRole('textbox', { name: 'Pasted lines' })
+    .fill('cpu,cpu=cpu-total,host=a usage_idle: 80 to 4 over 2m, 80');
   await expect(panel.getByText('this ramp stops one point short of 4')).toBeVisible();
 });

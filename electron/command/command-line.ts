@@ -3,7 +3,7 @@
  * `-name=value`, and may appear anywhere.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { nearest } from '../../member/config/nearest.ts';
+import { nearest } from '../../member/base/nearest.ts';
 import type { Command, Invocation } from './command.ts';
 import { commandNamed, commands } from './commands.ts';
 import { quotedArgument, type Variables } from './options.ts';

@@ -6,7 +6,7 @@ import { declaredPlace, withPlace } from '../../member/base/dbrp-statement.ts';
 import { errorText } from '../../member/base/error-text.ts';
 import { isProjectPath, loadFolderOf, pathsBelow, unloadedFolderOf } from '../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { nearest } from '../../member/config/nearest.ts';
+import { nearest } from '../../member/base/nearest.ts';
 import { commandLine } from '../contract/shell-word.ts';
 import { isRuleId, ruleFacts, ruleId, rulesTopic, ruleVersion, type RuleId } from '../contract/shipped-rules.ts';
 import { ruleFiles, shippedScript } from '../lab/data/rule-files.ts';

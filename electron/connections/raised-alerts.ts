@@ -16,7 +16,7 @@ export async function readRaised(
   { fromMs, untilMs, offset }: RaisedQuestion,
 ): Promise<Result<RaisedPiece, string>> {
   const series = await ask(
-    `SELECT "message", "duration", *::tag FROM "chronograf"."autogen"."alerts" WHERE time >= ${fromMs}ms AND time < ${untilMs}ms ` +
+    `SELECT "message", "duration", "value", *::tag FROM "chronograf"."autogen"."alerts" WHERE time >= ${fromMs}ms AND time < ${untilMs}ms ` +
       `ORDER BY time DESC LIMIT ${pieceRows} OFFSET ${offset}`,
   );
   if (!series.ok) return series;
@@ -42,7 +42,17 @@ function rowTime(row: Row | undefined): number {
 
 /** Undefined if the row is no alert, because anybody can write other points there. */
 function parseEvent(row: Row): RaisedPiece['events'][number] | undefined {
-  const { time: _time, triggerType: _kind, alertName, alertID, level, message, duration, ...otherColumns } = row;
+  const {
+    time: _time,
+    triggerType: _kind,
+    alertName,
+    alertID,
+    level,
+    message,
+    duration,
+    value: tested,
+    ...otherColumns
+  } = row;
   const tags = Object.entries(otherColumns).filter(([, value]) => typeof value === 'string' && value !== '');
 
   const event = {
@@ -52,6 +62,7 @@ function parseEvent(row: Row): RaisedPiece['events'][number] | undefined {
     level,
     message: message ?? '',
     durationMs: Number(duration ?? 0) / 1e6,
+    ...(typeof tested === 'number' && { value: tested }),
     tags: Object.fromEntries(tags),
   };
   return raisedEvent.safeParse(event).data;

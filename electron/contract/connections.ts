@@ -57,6 +57,8 @@ export const connectionSettings = z.strictObject({
   isProduction: z.boolean(),
   /** Whether the desktop app shows a notification for each new alert. Files from earlier versions lack this field. */
   notifies: z.boolean().default(false),
+  /** Set if a rule's view must not read the cluster's InfluxDB. */
+  isReplayOff: z.boolean().exactOptional(),
   /** The members that were found the last time. Only the host sets this, never a page or an imported file. */
   found: z.array(foundMember).readonly().exactOptional(),
 });

@@ -10,6 +10,8 @@ export const raisedEvent = z.object({
   message: z.string(),
   /** How long the alert had been open. */
   durationMs: z.number(),
+  /** The value that the rule has tested. */
+  value: z.number().optional(),
   tags: z.record(z.string(), z.string()),
 });
 

@@ -3,12 +3,13 @@
  * `changes` flag is true for calls that modify state.
  */
 import { z } from 'zod';
-import { linkSettings } from '../../member/api/link-settings.ts';
+import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
 import { followCost, followSource } from '../../member/api/follow.ts';
 import { latestPoint } from '../../member/api/lab-store.ts';
+import { linkSettings } from '../../member/api/link-settings.ts';
+import { editTrialJob, trialResults } from '../../member/api/trial.ts';
 import { sizeLimits } from '../../member/base/size-limits.ts';
 import { call, nothing } from './call.ts';
-import { definitionName, projectReview, rolloutChange } from './connections.ts';
 import {
   alignedItem,
   appliedConfig,
@@ -21,23 +22,23 @@ import {
   placedMessage,
   tomlChange,
 } from './configuration.ts';
+import { definitionName, projectReview, rolloutChange } from './connections.ts';
 import { exerciseSchema } from './exercise.ts';
-import { inboxPage } from './inbox.ts';
 import { inboxFault } from './inbox-faults.ts';
+import { inboxPage } from './inbox.ts';
+import { influxSections } from './influx-sections.ts';
 import { describedSeries } from './lab-series.ts';
 import { logReading, logReadingEnd } from './log-reading.ts';
+import { mark } from './marks.ts';
 import { memberChange } from './member-faults.ts';
 import { pastChange } from './notices.ts';
-import { incident, shape } from './sample-data.ts';
-import { mark } from './marks.ts';
-import { stirRun, stirSeed } from './stir.ts';
-import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
-import { editTrialJob, trialResults } from '../../member/api/trial.ts';
 import { currentScripts, exportResult, fileText, folderListing, folderPath, projectState } from './project.ts';
-import { ruleRequests } from './rule-change.ts';
-import { windowRequests } from './window-requests.ts';
 import { raisedPiece, raisedQuestion } from './raised-alerts.ts';
-import { influxSections } from './influx-sections.ts';
+import { ruleRequests } from './rule-change.ts';
+import { incident, shape } from './sample-data.ts';
+import { stirRun, stirSeed } from './stir.ts';
+import { windowRequests } from './window-requests.ts';
+import { sightAnswer, sightJob } from '../../member/api/sight.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
 const leftSubscription = z.object({
@@ -489,7 +490,7 @@ export const requests = {
   ),
   /** Runs the tests in the project or the lab's folder, as `kapacitor-lab test` does. No member is needed. */
   'tests.run': call(currentScripts.nullable(), z.object({ tests: z.array(testResult) }), false),
-  /** The data and settings of one test of the project, so that *Try* can run on them. */
+  /** The data and settings of one test of the project, so that a rule's view can run on them. */
   'tests.data': call(z.object({ path: z.string() }), testInput, false),
   /** Lists the subfolders of a folder on this computer. Null is the user's home folder. */
   'project.browse': call(z.object({ dir: folderPath.nullable() }), folderListing, false),
@@ -522,6 +523,8 @@ export const requests = {
   'backtest.estimate': call(backtestJob, backtestEstimate, false),
   /** Tries edited tasks on the recent data, as a plan does. It only reads. */
   'backtest.trial': call(editTrialJob, trialResults, false),
+  /** Replays a rule on the points in InfluxDB, for its view. It only reads. */
+  'backtest.sight': call(sightJob, sightAnswer, false),
   'terminal.open': call(
     z.object({ member: memberName, columns: z.number().int().min(2), rows: z.number().int().min(1) }),
     z.object({ id: z.string() }),

@@ -12,10 +12,12 @@ import {
 } from '../../member/api/backtest.ts';
 import { trialResults, type TrialJob } from '../../member/api/trial.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
-import { childEnvironment } from '../system/child-environment.ts';
+import type { Detour } from '../connections/access.ts';
 import { outputOf } from '../lab/processes/run-program.ts';
+import { childEnvironment } from '../system/child-environment.ts';
 import type { CallGroup } from './calls/call-group.ts';
 import { HostFailure } from './host-failure.ts';
+import { SightProgram } from './sights.ts';
 
 /** The last notice is `done` or `failed`. Returns a function that cancels the backtest, after which no notice comes. */
 export function followBacktest(
@@ -47,11 +49,25 @@ export function followBacktest(
   };
 }
 
-export function backtestCalls(program: string): CallGroup<'backtest'> {
+/** What the host adds to a job for this InfluxDB: the way to it, or the project with the files for `sideload`. */
+type Additions = (influx: string) => Promise<{ readonly detour?: Detour; readonly project?: string | undefined }>;
+
+export function backtestCalls(
+  program: string,
+  additions: Additions,
+  sights = new SightProgram(program),
+): CallGroup<'backtest'> {
+  const whole = async <Job extends { readonly influx: string }>(job: Job): Promise<Job> => ({
+    ...(await additions(job.influx)),
+    ...job,
+  });
+
   return {
-    'backtest.sample': (job) => answerOf([program], job, backtestSample),
-    'backtest.estimate': (job) => answerOf([program, '--estimate'], job, backtestEstimate),
-    'backtest.trial': (job) => answerOf([program], { ...job, matches: [], places: [] }, trialResults),
+    'backtest.sample': async (job) => answerOf([program], await whole(job), backtestSample),
+    'backtest.estimate': async (job) => answerOf([program, '--estimate'], await whole(job), backtestEstimate),
+    'backtest.trial': async (job) =>
+      answerOf([program], await whole({ ...job, matches: [], places: [] }), trialResults),
+    'backtest.sight': async (job) => sights.ask(await whole(job)),
   };
 }
 

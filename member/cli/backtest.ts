@@ -5,27 +5,63 @@
  * `tags` asks for a sample of the data instead, and `--estimate` for its size. One with `folder` runs a whole project.
  * One with `matches` tries a plan's changes on the recent data, and one with `windows` says what those select.
  * One with `step` reads production's data for a copy.
+ * With `--sight`, each line is a question of a rule's view, and gets one line as its answer.
  */
+import type { AgentOptions } from 'node:https';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import type { FollowJob } from '../api/follow.ts';
+import type { SightAnswer } from '../base/sight.ts';
 import type { ReachJob, TrialJob } from '../api/trial.ts';
-import { errorText } from '../base/error-text.ts';
-import { backtestProject } from '../authoring/shell/project-run/backtest-project.ts';
-import { tuneRuntime } from '../daemon/tune-runtime.ts';
-import { backtest, estimate, backtestSample } from '../authoring/shell/backtest/backtest.ts';
+import { backtest, backtestSample, estimate } from '../authoring/shell/backtest/backtest.ts';
 import { followRound } from '../authoring/shell/backtest/follow.ts';
 import { InfluxReader } from '../authoring/shell/backtest/influx-reader.ts';
 import { RecentPoints } from '../authoring/shell/backtest/recent-points.ts';
 import { runTrials } from '../authoring/shell/backtest/trial.ts';
 import { windowReach } from '../authoring/shell/backtest/window-reach.ts';
+import { backtestProject } from '../authoring/shell/project-run/backtest-project.ts';
+import { Sights, type ProgramSightJob } from '../authoring/shell/sight/sights.ts';
+import { errorText } from '../base/error-text.ts';
+import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
 
 function print(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value)}\n`);
 }
 
+/** Only the host sets `detour`, for a connection through SSH. */
+type Reached = {
+  readonly influx?: string | undefined;
+  readonly skipVerify: boolean;
+  readonly detour?: AgentOptions | null;
+};
+
+function readerFor({ influx = '', skipVerify, detour }: Reached, silenceLimitMs?: number): InfluxReader {
+  const tls = () => systemAuthorities.addedTo({ rejectUnauthorized: !skipVerify });
+  return new InfluxReader(influx, tls, silenceLimitMs, detour ?? {});
+}
+
+async function serveSights(): Promise<void> {
+  const sights = new Sights();
+
+  for await (const line of createInterface({ input: process.stdin })) {
+    const job = JSON.parse(line) as ProgramSightJob;
+    let influx: InfluxReader | undefined;
+    try {
+      influx = readerFor(job, 15_000);
+      print(await sights.answer(job, influx));
+    } catch (error) {
+      print({ kind: 'failed', cause: 'refused', message: errorText(error) } satisfies SightAnswer);
+    } finally {
+      influx?.close();
+    }
+  }
+}
+
 async function main(): Promise<void> {
+  if (process.argv.includes('--sight')) return serveSights();
+
   const job = JSON.parse(await text(process.stdin)) as
     | BacktestJob
     | SampleJob
@@ -34,13 +70,8 @@ async function main(): Promise<void> {
     | ReachJob
     | FollowJob;
   if ('windows' in job && job.influx === undefined) return print(await windowReach(job, undefined));
-  const tls = () => systemAuthorities.addedTo({ rejectUnauthorized: !job.skipVerify });
   // A trial's queries are small, and a plan can do without them.
-  const influx = new InfluxReader(
-    job.influx ?? '',
-    tls,
-    'step' in job || 'matches' in job || 'windows' in job ? 30_000 : undefined,
-  );
+  const influx = readerFor(job, 'step' in job || 'matches' in job || 'windows' in job ? 30_000 : undefined);
   try {
     if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
     else if ('step' in job) print(await followRound(job, influx));

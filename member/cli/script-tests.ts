@@ -3,7 +3,7 @@
  * Runs the tests in a folder or file. `test-command.ts` declares its options, and passes them as `--name=value`. With `--current`,
  * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
  * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
- * `script-tests.js TEST --data` prints one test's data instead, for *Try*.
+ * `script-tests.js TEST --data` prints one test's data instead, for a rule's view.
  */
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -2,7 +2,7 @@ import { ofLists, type Field, type Fields } from '../base/config-fields.ts';
 import { declined } from '../base/declined.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { isObject } from '../base/shape.ts';
-import { nearest } from './nearest.ts';
+import { nearest } from '../base/nearest.ts';
 import { sections, top } from './schema.ts';
 import { shown, valueFromText } from './value.ts';
 

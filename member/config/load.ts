@@ -13,7 +13,7 @@ import { withUnixLineEnds } from '../base/text-decoding.ts';
 import { withEnvironment, type Environment, type RawConfig } from './environment.ts';
 import { elementProblem, fileProblem, listProblem } from './cross-checks.ts';
 import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fields.ts';
-import { nearest } from './nearest.ts';
+import { nearest } from '../base/nearest.ts';
 import type { Section } from '../base/config-section.ts';
 import { isObject } from '../base/shape.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';

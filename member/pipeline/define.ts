@@ -2,24 +2,21 @@
  * Turns a script into a definition. Evaluating the script creates nodes and links them into a graph. Then the whole
  * graph is checked. `definePipeline` is the entry point of this layer.
  */
-import { err, ok } from '../base/result.ts';
-import type { Result } from '../base/result.ts';
-import { expectDataVar } from '../health/tasks/task-counters.ts';
+import { err, ok, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';
+import { expectDataVar } from '../health/tasks/task-counters.ts';
 import type { GlobalFunction, Scope, ScriptObject } from '../tick/evaluate/describe.ts';
-import { evaluate } from '../tick/evaluate/evaluate.ts';
-import type { Evaluation } from '../tick/evaluate/evaluate.ts';
+import { evaluate, type Evaluation } from '../tick/evaluate/evaluate.ts';
 import type { ScriptValue } from '../tick/evaluate/value.ts';
-import { parseScript } from '../tick/syntax/parser.ts';
 import type { Node, Position, Program, ScriptError, StatementNode } from '../tick/syntax/node.ts';
-import type { DeadmanSettings, DefineError, DefineOptions, Dbrp, PipelineDefinition, TaskType } from './definition.ts';
+import { parseScript } from '../tick/syntax/parser.ts';
+import type { Dbrp, DeadmanSettings, DefineError, DefineOptions, PipelineDefinition, TaskType } from './definition.ts';
 import type { Graph, PipelineNode } from './graph/node.ts';
 import { wholeHash } from './graph/parameters.ts';
 import { timeFunction } from './graph/time-dimension.ts';
 import { graphText, walkOrder } from './graph/walk.ts';
-import { AlertNode, numberAlerts } from './nodes/alert/alert.ts';
+import { numberAlerts } from './nodes/alert/alert.ts';
 import { applyGoneVars } from './nodes/alert/gone-vars.ts';
-import { watchedField } from './nodes/alert/watched-field.ts';
 import { BatchNode } from './nodes/batch.ts';
 import { addDeadman } from './nodes/deadman.ts';
 import { measurementsOf } from './nodes/from.ts';
@@ -27,10 +24,11 @@ import { planQueries } from './nodes/query/planned-queries.ts';
 import { ScheduledQueryNode } from './nodes/query/scheduled-query.ts';
 import { StreamNode } from './nodes/stream.ts';
 import { udfMethods } from './nodes/udf/udf.ts';
-// Registers the methods that create nodes, such as `|window()`.
-import './registry.ts';
 import { startRun } from './start.ts';
 import { unalignedNodes } from './unaligned.ts';
+
+// Registers the methods that create nodes, such as `|window()`.
+import './registry.ts';
 
 /** The work limit for parsing a script, evaluating its constants and building its graph (see `spend`). */
 const scriptWork = 500_000_000;
@@ -125,7 +123,6 @@ function definitionOf(
     places: placesOf(program, nodes, evaluation),
     measurements: measurementsOf(nodes),
     unaligned: unalignedNodes(nodes),
-    watched: nodes.flatMap((node) => (node instanceof AlertNode ? (watchedField(node) ?? []) : [])),
     planQueries: (options) =>
       planQueries(
         nodes.filter((node) => node instanceof ScheduledQueryNode),

@@ -3,16 +3,15 @@
  * the result.
  */
 import type { Result } from '../base/result.ts';
+import type { JsonValue } from '../base/store.ts';
 import type { TimeZone } from '../base/time-zone.ts';
-import type { Position } from '../tick/syntax/node.ts';
 import type { InfluxQuery } from '../influx/query.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
+import type { Position } from '../tick/syntax/node.ts';
 import type { PipelineEnvironment } from './environment.ts';
-import type { PipelineRun, RunWatch } from './run.ts';
-import type { JsonValue } from '../base/store.ts';
-import type { WatchedField } from './nodes/alert/watched-field.ts';
-import type { UdfInfo } from './nodes/udf/messages.ts';
 import type { PipelineNode } from './graph/node.ts';
+import type { UdfInfo } from './nodes/udf/messages.ts';
+import type { PipelineRun, RunWatch } from './run.ts';
 
 export type TaskType = 'stream' | 'batch';
 
@@ -75,8 +74,6 @@ export interface PipelineDefinition {
   readonly measurements: readonly string[];
   /** The windows and queries that need `align()` in a cluster (see `unaligned.ts`). */
   readonly unaligned: readonly string[];
-  /** The fields that the alert nodes check. */
-  readonly watched: readonly WatchedField[];
   /**
    * Returns the queries that a batch task would have run in a time range, as one plan per `query` node in graph order.
    * If the task would fail to start, returns that error instead.

@@ -1,73 +1,120 @@
-import { useState, type FormEvent, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { useStore } from 'zustand';
+import { ruleNameOf } from '../../member/base/rule-name.ts';
 import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
 import { useLab } from '../shared/app/lab-context.tsx';
-import { EditEvidence } from '../shared/tasks/edit-evidence.tsx';
 import { counted, listed } from '../state/selectors/words.ts';
 import { Chip } from '../ui/chip.tsx';
+import { classes } from '../ui/class-names.ts';
 import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
-import { TextField } from '../ui/fields.tsx';
+import { control } from '../ui/fields.tsx';
+import { Fold } from '../ui/fold.tsx';
+import { EditReview } from './edit-review.tsx';
 
 /**
  * Asks the user to confirm changes. For a production cluster, the user must type the cluster's name. For any other
- * cluster, one click is enough. The changes are shown as commands, because nothing says more exactly what will happen.
+ * cluster, one click is enough. A rule's save shows its diff and its effect. Any other change is shown as commands,
+ * because nothing says more exactly what will happen.
  */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
-  const shownCluster = useStore(useLab().feed.store, ({ host }) => host?.connection?.settings.name);
+  const host = useLab().feed.store;
+  const shownCluster = useStore(host, (state) => state.host?.connection?.settings.name);
+  const memberCount = useStore(host, (state) => state.host?.members.length);
   if (asked === null) return null;
+
   const { cluster, isProduction, changes, mates } = asked;
   const isRight = !isProduction || typed === cluster;
   const answer = (isConfirmed: boolean): void => {
     setTyped('');
     answerChanges(isConfirmed);
   };
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    if (isRight) answer(true);
-  };
+
   const members = [...new Set(changes.map(({ member }) => member))];
-  // The trial reads from the tab that is shown.
-  const edit = shownCluster === cluster ? changes.find(({ saves }) => saves !== undefined) : undefined;
+  // The review reads from the tab that is shown.
+  const saving = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
+  const edit = saving[0]?.saves;
+  const savers = [...new Set(saving.map(({ member }) => member))];
+  const where =
+    savers.length > 1 && savers.length === memberCount ? `on all ${savers.length} members` : `on ${listed(savers)}`;
+  const title = isProduction ? 'Confirm a change in production' : 'Confirm this change';
+
+  const commands = [...new Set(changes.map(({ command }) => command))].map((command) => (
+    <p key={command} className="flex shrink-0 items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
+      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">{command}</span>
+      <CopyButton label="Copy command" text={command} />
+    </p>
+  ));
+
   return (
     <Dialog
-      label={isProduction ? 'Confirm a change in production' : 'Confirm this change'}
+      label={edit === undefined ? title : `Change ${ruleNameOf(edit.content.id, edit.content.script)} in ${cluster}?`}
+      badge={isProduction && <Chip tone="line">production</Chip>}
       role="alertdialog"
       isOpen
       onClose={() => answer(false)}
-      width={640}
+      width={660}
+      className={classes(edit !== undefined && 'top-[4%]! max-h-[92%]!')}
+      lead={isProduction && <NameField cluster={cluster} value={typed} onChange={setTyped} />}
       confirm={{
         children: mates.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
         isOff: !isRight,
         onClick: () => answer(true),
       }}
     >
-      <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
-        <p className="text-ink-2">
-          {isProduction && <Chip tone="line">production</Chip>} This {mates.length > 0 ? 'is sent to' : 'changes'}{' '}
-          <b className="text-ink-1">{listed(members)}</b> in {cluster}.
-        </p>
+      <div
+        role="group"
+        aria-label="The change"
+        tabIndex={0}
+        className="flex min-h-0 flex-col gap-3 overflow-y-auto px-[22px] pt-2 pb-3.5"
+      >
+        {edit === undefined ? (
+          <p className="-mt-2 text-ink-2">
+            This {mates.length > 0 ? 'is sent to' : 'changes'} <b className="text-ink-1">{listed(members)}</b> in{' '}
+            {cluster}.
+          </p>
+        ) : (
+          <EditReview edit={edit} members={savers} where={where} onLeave={() => answer(false)} />
+        )}
         {mates.length > 0 && (
           <p className="text-ink-2">
             Whatever the cluster shares also changes on <b className="text-ink-1">{listed(mates)}</b>. It shares
             handlers, alerts and silences, and tasks and templates if <code>share-tasks</code> is on.
           </p>
         )}
-        {edit?.saves !== undefined && <EditEvidence member={edit.member} content={edit.saves} />}
-        <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
-          {[...new Set(changes.map(({ command }) => command))].map((command) => (
-            <p key={command} className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
-              <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">{command}</span>
-              <CopyButton label="Copy command" text={command} />
-            </p>
-          ))}
-        </div>
-        {isProduction && (
-          <TextField label={`Type ${cluster} to continue`} autoFocus value={typed} onChange={setTyped} />
+        {edit === undefined ? (
+          <div className="grid grid-cols-1 gap-1.5">{commands}</div>
+        ) : (
+          <Fold summary="Show the commands">{commands}</Fold>
         )}
-      </form>
+      </div>
     </Dialog>
+  );
+}
+
+function NameField({
+  cluster,
+  value,
+  onChange,
+}: {
+  readonly cluster: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactElement {
+  return (
+    <label className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1 text-ink-2">
+      <span className="wrap-anywhere">
+        Type <b className="font-semibold text-ink-1">{cluster}</b> to continue
+      </span>
+      <input
+        value={value}
+        spellCheck={false}
+        autoComplete="off"
+        onChange={(event) => onChange(event.target.value)}
+        className={classes(control, 'h-7 w-32! px-2 text-ink-1')}
+      />
+    </label>
   );
 }

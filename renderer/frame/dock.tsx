@@ -32,7 +32,7 @@ const screenPx = 244;
 
 /** The header, the headline, and 296 px for the map. */
 const mapPx = 392;
-/** An editor keeps 15 lines, below the header and its own bar, and above the bar of *Try*. */
+/** An editor keeps 15 lines below the header and its own bar, and a rule's view its headline and its chart. */
 const editorPx = 448;
 /** A lesson's card needs more room than the map beside it. In a slim window, it lies below the map. */
 const lessonPx = { beside: 440, below: 560 };

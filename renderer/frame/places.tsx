@@ -54,7 +54,6 @@ const DataScreen = lazy(() => import('../features/data/data-screen.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
 const TroubleshootingScreen = lazy(() => import('../features/troubleshooting/troubleshooting-screen.tsx'));
 const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
-const RecordingsScreen = lazy(() => import('../features/recordings/recordings-screen.tsx'));
 
 /** A lab that follows a folder shows its files first. */
 function Scripts(): ReactElement {
@@ -84,7 +83,7 @@ export interface ScreenView {
   /** True if the view is left out for InfluxData's Kapacitor, except while the past is shown. */
   readonly needsOurs?: boolean;
   /** Set for a part of another page that needs the whole screen. It has no tab, and is opened from there. */
-  readonly partOf?: 'Try' | 'Data' | 'Tasks';
+  readonly partOf?: 'Data' | 'Tasks';
 }
 
 export interface ScreenPlace {
@@ -118,8 +117,7 @@ const screens: readonly ScreenPlace[] = [
     icon: FileCode2,
     body: [
       { id: 'scripts', name: 'Scripts', body: <Scripts /> },
-      { id: 'recordings', name: 'Recordings', body: <RecordingsScreen />, partOf: 'Try' },
-      { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, partOf: 'Try' },
+      { id: 'backtest', name: 'Backtest', body: <BacktestScreen />, partOf: 'Tasks' },
       { id: 'rollout', name: 'Roll out', body: <RolloutView />, only: 'connections', partOf: 'Tasks' },
     ],
   },

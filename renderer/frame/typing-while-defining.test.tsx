@@ -32,6 +32,8 @@ async function typeWhileDefining(lab: RenderedLab, label: string | RegExp): Prom
 
 test('what is typed while a task is being defined stays a draft of the new script', async () => {
   const lab = await tasks();
+  fireEvent.click(screen.getByText('Script'));
+  await lab.pass(100);
   await typeWhileDefining(lab, 'TICKscript of cpu_high');
   expect(editorOf('TICKscript of cpu_high').state.doc.toString()).toMatch(/^\/\/ typed later\n\/\/ sent\n/);
   fireEvent.click(screen.getByText('Discard'));

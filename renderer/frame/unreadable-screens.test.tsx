@@ -5,14 +5,12 @@ import '../features/alerts/history/history-view.tsx';
 import '../features/configuration/what-if/what-if-view.tsx';
 import '../features/differences/differences-view.tsx';
 import '../features/inbox/inbox-pane.tsx';
-import '../features/recordings/recordings-screen.tsx';
 import '../features/topics/topics-screen.tsx';
 import { renderLab } from '../testing/render-lab.tsx';
 
 test.each([
   ['alerts', 'history', 'The history could not be read.'],
   ['configuration', 'what-if', 'The settings could not be read.'],
-  ['tasks', 'recordings', 'The recordings could not be read.'],
   ['differences', 'differences', 'The members could not be compared.'],
   ['topics', 'topics', 'The handlers could not be read.'],
 ] as const)('%s, %s: says what could not be read and why, and offers a retry', async (place, view, title) => {

@@ -1,5 +1,6 @@
 /** The calls for projects, backtests and drafts. The fake lab has no InfluxDB and follows no folder. */
 import type { HostCalls, RequestName } from '../../electron/contract/requests.ts';
+import { sampleSight } from './fake-sight.ts';
 
 type Name = Extract<
   RequestName,
@@ -27,6 +28,7 @@ export function fakeProjectCalls(): Pick<HostCalls, Name> {
     'project.write': async ({ text }) => ({ onDisk: text }),
     'project.createFolders': nothing,
     'project.export': async ({ dir }) => ({ dir, files: [], secrets: [], notes: [] }),
+    'backtest.sight': async (job) => sampleSight(job),
     'backtest.sample': async () => ({ writes: [], queries: [] }),
     'backtest.trial': async ({ tasks }) =>
       tasks.map(() => ({ result: 'good', text: 'It was tried on 60 recent points.' })),

@@ -12,6 +12,10 @@ interface DialogProps {
   readonly children: ReactNode;
   /** Whether to show the label as a heading. Otherwise it is only available to screen readers. */
   readonly hasHeading?: boolean;
+  /** Shown after the heading. */
+  readonly badge?: ReactNode;
+  /** Shown at the start of the usual foot. */
+  readonly lead?: ReactNode;
   readonly foot?: ReactNode;
   /** The usual foot: *Cancel*, and then this button. */
   readonly confirm?: ButtonProps;
@@ -55,6 +59,8 @@ export function Dialog({
   onClose,
   children,
   hasHeading = true,
+  badge,
+  lead,
   confirm,
   cancelName = 'Cancel',
   foot = confirm && <Button look="primary" {...confirm} />,
@@ -83,11 +89,12 @@ export function Dialog({
           )}
         >
           <FocusReturn />
-          <Radix.Title
-            className={hasHeading ? 'px-[22px] pt-[18px] pb-3 text-lg font-semibold tracking-[-.012em]' : 'sr-only'}
-          >
-            {label}
-          </Radix.Title>
+          <div className={hasHeading ? 'flex shrink-0 items-center gap-2.5 pt-[18px] pr-12 pb-3 pl-[22px]' : 'sr-only'}>
+            <Radix.Title className="min-w-0 text-lg font-semibold tracking-[-.012em] wrap-anywhere">
+              {label}
+            </Radix.Title>
+            {badge}
+          </div>
           {hasHeading && (
             <Radix.Close asChild>
               <Button
@@ -103,6 +110,7 @@ export function Dialog({
           {children}
           {foot !== undefined && (
             <div data-foot className="flex items-center gap-2 border-t border-line-2 px-[22px] py-3">
+              {lead}
               {confirm && (
                 <Button look="ghost" className="ml-auto" onClick={onClose}>
                   {cancelName}

@@ -3,22 +3,23 @@
  * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
 import { dirname } from 'node:path';
+import type { BacktestJob, BacktestNotice } from '../../../member/api/backtest.ts';
 import { intendedPath } from '../../../member/api/paths.ts';
 import { intention } from '../../../member/api/task-health.ts';
+import { errorText } from '../../../member/base/error-text.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import type { Result } from '../../../member/base/result.ts';
 import { parseJson } from '../../../member/base/text-checks.ts';
-import { readFromInflux } from '../../connections/recent-data.ts';
+import type { Detour } from '../../connections/access.ts';
+import { changeLog } from '../../connections/change-log.ts';
+import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
+import { ReadBudget } from '../../connections/read-budget.ts';
+import { readFromInflux } from '../../connections/recent-data.ts';
+import { RemoteCluster } from '../../connections/remote-cluster.ts';
+import { alignRemote, compareRemote, type RemoteMembers } from '../../connections/remote-comparison.ts';
+import { RemoteLogs } from '../../connections/remote-logs.ts';
 import { Surveys } from '../../connections/surveys.ts';
-import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
-import type { LongWork } from '../../deploy/server/reached-member.ts';
-import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
-import type { AskInflux } from '../../watch/subscriptions.ts';
-import type { Programs } from '../../system/programs.ts';
-import type { Noticed } from '../../watch/cluster-watch.ts';
-import { jsonOf } from '../../watch/http-call.ts';
-import { StateStore } from '../../watch/state-store.ts';
 import {
   needsConfirmation,
   type ConnectionSecrets,
@@ -27,23 +28,26 @@ import {
 } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
+import { unfinishedFile, unfinishedFileOf } from '../../deploy/rules/unfinished-file.ts';
+import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
+import type { LongWork } from '../../deploy/server/reached-member.ts';
+import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
-import { changeLog } from '../../connections/change-log.ts';
-import { ReadBudget } from '../../connections/read-budget.ts';
-import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
-import { alignRemote, compareRemote, type RemoteMembers } from '../../connections/remote-comparison.ts';
-import { RemoteCluster } from '../../connections/remote-cluster.ts';
-import { RemoteLogs } from '../../connections/remote-logs.ts';
-import { HostFailure } from '../host-failure.ts';
-import { RunningWork } from '../running-work.ts';
-import { serveContract, type Served } from '../transport/serve-contract.ts';
-import { clusterStreams } from '../streams.ts';
-import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
+import type { Programs } from '../../system/programs.ts';
+import type { Noticed } from '../../watch/cluster-watch.ts';
+import { jsonOf } from '../../watch/http-call.ts';
+import { StateStore } from '../../watch/state-store.ts';
+import { withoutLogin, type AskInflux } from '../../watch/subscriptions.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
 import type { CallGroup } from '../calls/call-group.ts';
-import { ruleCalls } from '../calls/rule-calls.ts';
-import { unfinishedFile, unfinishedFileOf } from '../../deploy/rules/unfinished-file.ts';
 import { browse, exportFrom } from '../calls/project-calls.ts';
+import { ruleCalls } from '../calls/rule-calls.ts';
+import { HostFailure } from '../host-failure.ts';
+import { RunningWork } from '../running-work.ts';
+import { SightProgram } from '../sights.ts';
+import { clusterStreams } from '../streams.ts';
+import { serveContract, type Served } from '../transport/serve-contract.ts';
+import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
 import { RemoteTerminals } from './remote-terminals.ts';
 import { Rollouts } from './rollouts.ts';
 
@@ -75,6 +79,7 @@ export class ConnectionGateway implements WireServer {
   private readonly logs = new RemoteLogs();
   private readonly budgets = new Map<string, ReadBudget>();
   private readonly running = new RunningWork();
+  private readonly sights: SightProgram;
   private found: readonly FoundMember[];
   private cluster: RemoteCluster | null = null;
   private surveys: Surveys | null = null;
@@ -84,6 +89,7 @@ export class ConnectionGateway implements WireServer {
     const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
     this.options = options;
     this.found = settings.found ?? [];
+    this.sights = new SightProgram(programs.backtest);
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
       store: this.store,
@@ -111,7 +117,7 @@ export class ConnectionGateway implements WireServer {
           (member, listener) => this.logs.follow(member, listener),
         ),
         terminal: (id, listener) => this.terminals.shells.follow(id, listener),
-        backtest: (job, listener) => followBacktest(programs.backtest, job, listener),
+        backtest: (job, listener) => this.followBacktest(job, listener),
       },
       {
         checksOutputs,
@@ -196,6 +202,7 @@ export class ConnectionGateway implements WireServer {
     if (this.pages.size === 0) this.terminals.shells.closeAll();
     if (this.pages.size > 0 || this.isRollingOut) return;
     this.surveys?.close();
+    this.sights.close();
     this.influxAccess = {};
     this.cluster?.close();
     this.cluster = null;
@@ -208,7 +215,7 @@ export class ConnectionGateway implements WireServer {
 
   private calls(): Partial<ClusterCalls> {
     return {
-      ...backtestCalls(this.options.programs.backtest),
+      ...this.backtestCalls(),
       ...this.terminals.calls,
       'project.browse': browse,
       'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
@@ -261,6 +268,33 @@ export class ConnectionGateway implements WireServer {
         return null;
       },
     };
+  }
+
+  private backtestCalls(): CallGroup<'backtest'> {
+    const { programs, settings } = this.options;
+    const calls = backtestCalls(programs.backtest, (influx) => this.routeTo(influx), this.sights);
+    if (settings.isReplayOff !== true) return calls;
+
+    const refusal = new HostFailure('refused', `replays are switched off for ${settings.name}`);
+    return { ...calls, 'backtest.sight': () => Promise.reject(refusal) };
+  }
+
+  private followBacktest(job: BacktestJob, listener: (notice: BacktestNotice) => void): () => void {
+    const following = this.routeTo(job.influx).then(
+      (route) => followBacktest(this.options.programs.backtest, { ...job, ...route }, listener),
+      (error: unknown) => listener({ kind: 'failed', message: errorText(error) }),
+    );
+    return () => void following.then((cancel) => cancel?.());
+  }
+
+  /** The connection's way to an InfluxDB, which may lead through SSH. */
+  private async routeTo(influx: string): Promise<{ readonly detour: Detour }> {
+    if (this.options.settings.tunnel === null || !URL.canParse(influx)) return { detour: null };
+    if (this.cluster === null) throw new HostFailure('unreachable', 'the connection is not open');
+
+    const detour = await this.cluster.detourTo(withoutLogin(influx));
+    if (!detour.ok) throw new HostFailure('unreachable', detour.error);
+    return { detour: detour.value };
   }
 
   /** The calls that reach the members' own API, by single requests or as the change of a rule. */

@@ -27,10 +27,6 @@ const recordingPath = (id: string): string => `${recordingsPath}/${encodeURIComp
 
 export const listRecordings = read(recordingsPath, recordingList, { limit: unlimited });
 
-const recordingStates = z.object({ recordings: z.array(recordingBody.pick({ id: true, status: true })) });
-
-export const listRecordingStates = read(recordingsPath, recordingStates, { limit: unlimited, fields: 'status' });
-
 /** Reads a recording's first `limit` points. An original lacks this route. */
 export const getRecordedData = (id: string, limit: number) =>
   readItem(`${recordingPath(id)}/data`, recordedData, { limit });

@@ -17,16 +17,15 @@ import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';
+import type { PipelineRun } from '../../pipeline/run.ts';
+import { jsonVars } from '../../tasks/json-vars.ts';
 import { Bounds } from '../preview/bounds.ts';
-import { Curves } from '../preview/curves.ts';
 import { firedEvents } from '../preview/fired-events.ts';
 import type { SideloadFolders } from '../preview/input.ts';
 import type { PreviewAlert, PreviewShown } from '../preview/outcome.ts';
 import { part, sameTimeEnd } from '../preview/sample.ts';
 import { Watcher } from '../preview/watcher.ts';
-import { PreviewWorld } from '../preview/world.ts';
-import type { PipelineRun } from '../../pipeline/run.ts';
-import { jsonVars } from '../../tasks/json-vars.ts';
+import { PreviewWorld, type Observer } from '../preview/world.ts';
 import { testLimits } from '../script-tests/run-test.ts';
 
 export interface BacktestScript {
@@ -50,6 +49,7 @@ export interface PreparedScript extends Pick<BacktestScript, 'task' | 'dbrps'> {
 /** Only a run with one of these counts what its nodes pass on, because that costs time. */
 interface RunOptions {
   readonly onRows?: RowsListener | undefined;
+  readonly observers?: readonly Observer[];
   /** Limits a short run. It generates no code for its lambdas, so it also works on the app's page. */
   readonly bounds?: Bounds;
 }
@@ -91,9 +91,9 @@ export class ScriptRun {
 
   static startPrepared(script: PreparedScript, startNs: bigint, options: RunOptions): Result<ScriptRun, string> {
     const { task, definition, dbrps, sideload, zone } = script;
-    const { onRows, bounds = new Bounds(limits, () => 0) } = options;
+    const { onRows, observers = [], bounds = new Bounds(limits, () => 0) } = options;
     const isShort = options.bounds !== undefined;
-    const isCounted = isShort || onRows !== undefined;
+    const isCounted = isShort || onRows !== undefined || observers.length > 0;
 
     const watcher = new Watcher(limits, bounds);
     const server = { hostname: 'localhost', clusterId: '', serverId: '' };
@@ -105,7 +105,7 @@ export class ScriptRun {
       limits,
       bounds,
       watcher,
-      curves: new Curves([]),
+      observers: [],
       sideload,
     });
 
@@ -118,9 +118,11 @@ export class ScriptRun {
         rows(of, rows, selected, count) {
           if (isCounted) watcher.rows(of, rows, selected, count);
           onRows?.(of.name, rows, selected, count);
+          for (const observer of observers) observer.rows(of, rows, selected, count);
         },
         batch(of, batch) {
           if (isCounted) watcher.batch(of, batch);
+          for (const observer of observers) observer.batch(of, batch);
         },
       },
     });
@@ -234,7 +236,7 @@ export function backtestRefusal({ nodes }: PipelineDefinition): string | undefin
     : undefined;
 }
 
-function prepareAlert(node: AlertNode): void {
+export function prepareAlert(node: AlertNode): void {
   // The handlers of such a node are global ones, in a configuration that a backtest doesn't know.
   if (node.topic === '' && node.handlers.length === 0) node.topic = 'backtest';
   // Nobody reads the details, and the default ones take longer to render than all the rest.

@@ -128,7 +128,7 @@ function rankSources({ nodes }: AlertPath, { run, series, passedBy }: ObservedRu
   return sources.filter(({ length }) => length > 0);
 }
 
-function groupingTags(node: PipelineNode): readonly string[] {
+export function groupingTags(node: PipelineNode): readonly string[] {
   if (!(node instanceof FromNode || node instanceof GroupByNode)) return [];
 
   const dimensions = node.dimensions.flatMap((dimension) => (dimension.type === 'list' ? dimension.value : dimension));

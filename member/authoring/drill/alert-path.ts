@@ -36,7 +36,10 @@ export function callsAny({ parts }: AlertPath, names: readonly string[]): boolea
   return parts.some((part) => part.kind === 'call' && names.includes(part.name));
 }
 
-export function countFlow({ alert, nodes }: AlertPath, counted: readonly PreviewNode[]): AlertFlow {
+export function countFlow(
+  { alert, nodes }: Pick<AlertPath, 'nodes'> & { readonly alert: PipelineNode },
+  counted: readonly PreviewNode[],
+): AlertFlow {
   const byName = new Map(counted.map((node) => [node.name, node]));
   const { collected: points = 0, working_cardinality: groups = 0 } = byName.get(alert.name)?.stats ?? {};
   if (points > 0) return { points, groups, endsAt: undefined };

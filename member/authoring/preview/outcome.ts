@@ -1,10 +1,9 @@
 /** The result of a preview. It is plain data, so that a web worker can post it to the page. */
 import type { Level } from '../../alerts/model/publication.ts';
-import type { ResultValue } from '../../influx/result.ts';
 import type { JsonValue } from '../../base/store.ts';
+import type { ResultValue } from '../../influx/result.ts';
 import type { TaskType } from '../../pipeline/definition.ts';
 import type { LogEntry } from '../../pipeline/environment.ts';
-import type { AlertLimit } from '../../pipeline/nodes/alert/watched-field.ts';
 
 export type PreviewOutcome = PreviewRefusal | PreviewShown;
 
@@ -32,11 +31,6 @@ export interface PreviewShown {
   readonly cutAlerts: number;
   /** What `influxDBOut` and `kapacitorLoopback` have written, in full. Empty unless the input has `keepsWrites`. */
   readonly written: readonly PreviewWritten[];
-  /**
-   * The values that each alert node checked, for drawing a chart. An alert node is left out if its conditions don't
-   * reference a field.
-   */
-  readonly curves: readonly PreviewCurve[];
   /** The error that stopped the task, such as `alert2: …`. Null if there was none. */
   readonly taskError: string | null;
   /** Number of points or batches that were processed. */
@@ -59,19 +53,6 @@ export interface PreviewNote {
   readonly kind: 'time' | 'work' | 'groups' | 'input' | 'failure';
   /** A sentence to show to the user. */
   readonly text: string;
-}
-
-/** A time series of the field that an alert node checks. */
-export interface PreviewCurve {
-  readonly alert: string;
-  readonly field: string;
-  readonly limits: readonly AlertLimit[];
-  /** One chart line per tag set, with timestamps in milliseconds since 1970. */
-  readonly lines: readonly {
-    readonly tags: Readonly<Record<string, string>>;
-    readonly timesMs: readonly number[];
-    readonly values: readonly number[];
-  }[];
 }
 
 export interface PreviewNode {

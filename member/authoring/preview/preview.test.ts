@@ -124,36 +124,6 @@ describe('the content of a preview', () => {
     expect(outcome.taskError).toMatch(/^http_out3: multiple registrations/);
   });
 
-  test('curves show the values each alert node checks, with the thresholds of simple conditions', () => {
-    const script = `var warn = 20
-      stream|from().groupBy('host')|eval(lambda: float("v") * 1.0).as('idle').keep('idle', 'v')
-        |alert().warn(lambda: "idle" < 20.0 AND "v" > -5).crit(lambda: 10 >= "idle").topic('t')`;
-    const { curves } = show(script, { writes: [{ points: lines(4, (i) => `m,host=h${i % 2} v=${i}`) }] });
-    const line = (host: string, ...values: readonly number[]) => ({
-      tags: { host },
-      timesMs: values.map((value) => Number(startNs / 1_000_000n) + value * 1_000),
-      values,
-    });
-    expect(curves).toEqual([
-      {
-        alert: 'alert3',
-        field: 'idle',
-        limits: [
-          { level: 'CRITICAL', operator: '<=', value: 10 },
-          { level: 'WARNING', operator: '<', value: 20 },
-        ],
-        lines: [line('h0', 0, 2), line('h1', 1, 3)],
-      },
-    ]);
-  });
-
-  test('behind a selector, a curve has one line for each group, whichever series was picked', () => {
-    const script = `stream|from().groupBy('route')|window().periodCount(3).everyCount(3)|max('v')
-      |alert().crit(lambda: "max" > 9).topic('t')`;
-    const { curves } = show(script, { writes: [{ points: lines(6, (i) => `m,route=/a,method=m${i % 2} v=${i}`) }] });
-    expect(curves[0].lines.map(({ tags, values }) => [tags, values])).toEqual([[{ route: '/a' }, [2, 5]]]);
-  });
-
   test('a batch script is played with the batches of a recording', () => {
     const script = `batch|query('SELECT mean(v) FROM "db"."rp"."m"').period(10s).every(10s)
       |alert().crit(lambda: "mean" > 1.0).topic('t')`;

@@ -9,28 +9,29 @@
  * files, configured endpoints, user-defined functions or InfluxDB servers.
  */
 import type { Millis } from '../../base/deadline.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/result.ts';
 import { localZone, type TimeZone } from '../../base/time-zone.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
 import { defineWithStandIns } from '../../pipeline/outline/stand-ins.ts';
 import type { PipelineRun } from '../../pipeline/run.ts';
 import { Bounds, PreviewEnded } from './bounds.ts';
-import { Curves } from './curves.ts';
-import { defaultLimits } from './input.ts';
-import type { PreviewInput, PreviewLimits } from './input.ts';
+import { defaultLimits, type PreviewInput, type PreviewLimits } from './input.ts';
 import type { PreviewNote, PreviewOutcome, PreviewRefusal, PreviewShown } from './outcome.ts';
-import { queryPoints, readRecorded, readWrites } from './sample.ts';
-import type { Sample } from './sample.ts';
+import { queryPoints, readRecorded, readWrites, type Sample } from './sample.ts';
 import { Watcher } from './watcher.ts';
-import { PreviewWorld } from './world.ts';
+import { PreviewWorld, type Observer } from './world.ts';
 
 /**
  * `nowMs` is a monotonic clock, used only for the preview's time limit. The default time zone is this machine's, as in
  * a member.
  */
-export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone = localZone()): PreviewOutcome {
+export function preview(
+  input: PreviewInput,
+  nowMs: () => Millis,
+  zone: TimeZone = localZone(),
+  observe?: (definition: PipelineDefinition) => readonly Observer[],
+): PreviewOutcome {
   const limits = { ...defaultLimits, ...input.limits };
   const bounds = new Bounds(limits, nowMs);
   const defined = define(input, limits, zone);
@@ -40,7 +41,6 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
   const sample = readSample(input, definition, dbrps, limits);
   if (!sample.ok) return sample.error;
   const watcher = new Watcher(limits, bounds, input.keepsWrites);
-  const curves = new Curves(definition.watched);
   const world = new PreviewWorld({
     taskId: input.taskId ?? 'preview',
     server: input.server ?? { hostname: 'localhost', clusterId: '', serverId: '' },
@@ -49,7 +49,7 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
     limits,
     bounds,
     watcher,
-    curves,
+    observers: observe?.(definition) ?? [],
     sideload: input.sideload,
   });
   const started = definition.start(world.environmentOf(''), { dbrps, watch: world });
@@ -64,7 +64,6 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
     alerts: world.alerts,
     cutAlerts: world.cutAlerts,
     written: watcher.written,
-    curves: curves.shown(),
     taskError: run.error(),
     played,
     ...(sample.value.statements !== undefined && { statements: sample.value.statements }),

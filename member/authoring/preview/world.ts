@@ -1,21 +1,23 @@
 /** The environment for a previewed task. Nothing is sent, every request succeeds, and the caller advances the clock. */
-import type { EventState } from '../../alerts/model/register.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
 import type { Level, Publication } from '../../alerts/model/publication.ts';
+import type { EventState } from '../../alerts/model/register.ts';
+import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
 import type { Millis } from '../../base/deadline.ts';
-import { ok } from '../../base/result.ts';
 import { seededRandom } from '../../base/random.ts';
+import { ok } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { AlertPort, PipelineEnvironment, ServerInfo } from '../../pipeline/environment.ts';
 import type { UdfConnection } from '../../pipeline/nodes/udf/udf-port.ts';
 import type { PipelineRun, RunWatch } from '../../pipeline/run.ts';
 import type { Bounds } from './bounds.ts';
-import type { Curves } from './curves.ts';
 import { effectPorts } from './effects.ts';
 import type { PreviewLimits, SideloadFolders } from './input.ts';
 import type { PreviewAlert } from './outcome.ts';
 import type { Watcher } from './watcher.ts';
+
+/** Hears of all that the nodes pass on. */
+export type Observer = Pick<RunWatch, 'rows' | 'batch'>;
 
 export interface WorldOptions {
   readonly taskId: string;
@@ -26,7 +28,7 @@ export interface WorldOptions {
   readonly limits: PreviewLimits;
   readonly bounds: Bounds;
   readonly watcher: Watcher;
-  readonly curves: Curves;
+  readonly observers: readonly Observer[];
   readonly sideload: SideloadFolders | undefined;
 }
 
@@ -54,12 +56,12 @@ export class PreviewWorld implements RunWatch {
   }
 
   readonly rows: RunWatch['rows'] = (of, ...passedOn) => {
-    this.options.curves.rows(of, ...passedOn);
+    for (const observer of this.options.observers) observer.rows(of, ...passedOn);
     this.options.watcher.rows(of, ...passedOn);
   };
 
   readonly batch: RunWatch['batch'] = (of, batch) => {
-    this.options.curves.batch(of, batch);
+    for (const observer of this.options.observers) observer.batch(of, batch);
     this.options.watcher.batch(of, batch);
   };
 

@@ -1,5 +1,5 @@
 /**
- * Answers a subset of InfluxQL's SELECT from points in memory, for labs, *Try* and tests (tests-and-backtests.md#queries). It is no database:
+ * Answers a subset of InfluxQL's SELECT from points in memory, for labs, pasted lines and tests (tests-and-backtests.md#queries). It is no database:
  * whatever it can't answer exactly as InfluxDB does, it refuses by name. Every extension needs a draw in
  * `member/daemon/tests/select.system.test.ts`, which compares it with a real one.
  */

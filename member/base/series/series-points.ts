@@ -1,4 +1,4 @@
-/** Turns a description of series into all of its points, for tests and for *Try*. */
+/** Turns a description of series into all of its points, for tests and for pasted lines. */
 import { err, ok, type Result } from '../result.ts';
 import { readSeries } from './read-series.ts';
 import { problemText, type SeriesProblem } from './series-problem.ts';

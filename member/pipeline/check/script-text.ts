@@ -47,6 +47,13 @@ export class ScriptText {
     return token !== undefined && offsetOf(this.script, line, char) === token.from ? token : undefined;
   }
 
+  /** Where a value ends whose last operand or name is this token. */
+  endOfValue(last: Span): number {
+    let index = this.byOffset.get(last.from) ?? this.tokens.length;
+    while (['(', ')', ']', ','].includes(this.tokens[index + 1]?.type ?? '')) index++;
+    return this.tokens[index]?.to ?? last.to;
+  }
+
   /** Each place where this name is written. */
   spansOf(name: string): readonly Span[] {
     return this.tokens.filter(({ text }) => text === name);

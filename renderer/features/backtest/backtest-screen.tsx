@@ -1,15 +1,17 @@
 /** How often a script would have paged somebody, alone or beside the deployed version (backtest.md). */
-import { History } from 'lucide-react';
+import { ArrowLeft, History } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { useHost, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
-import { useSession } from '../../shared/app/session.ts';
+import { openScripts, useSession } from '../../shared/app/session.ts';
 import { startBacktest, useBacktest, type BacktestChoice } from '../../shared/backtest/backtest-run.ts';
+import { addressWithLogin, useClusterInflux } from '../../shared/backtest/cluster-influx.ts';
+import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
 import { idOfFile } from '../../shared/project/use-project.ts';
 import { TroubleLine } from '../../shared/screen/list-parts.tsx';
+import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { StartInflux } from '../../shared/try/start-influx.tsx';
-import { TryHeader } from '../../shared/try/try-choice.tsx';
 import { Button } from '../../ui/button.tsx';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { EmptyPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
@@ -17,8 +19,6 @@ import { Estimate, isRunOf, jobUntilNow, type PlannedJob } from './backtest-esti
 import { BacktestResults } from './backtest-results.tsx';
 import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
 import { useDeployed } from './use-deployed.ts';
-import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
-import { addressWithLogin, useClusterInflux } from '../../shared/backtest/cluster-influx.ts';
 import { useSubjects } from './use-subjects.ts';
 
 export default function BacktestScreen(): ReactElement {
@@ -59,7 +59,10 @@ export default function BacktestScreen(): ReactElement {
       className="flex min-h-0 flex-1 flex-col"
       onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start()}
     >
-      <TryHeader source="backtest" />
+      <ScreenHeader
+        title="Backtest"
+        lead={<Button look="ghost" bare icon={ArrowLeft} aria-label="Back to the rule" onClick={openScripts} />}
+      />
       {offer}
       <BacktestToolbar
         subjects={subjects ?? []}

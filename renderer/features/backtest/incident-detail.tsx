@@ -1,17 +1,21 @@
 import { ListChecks, ZoomOut } from 'lucide-react';
-import { useState, type PointerEvent, type ReactElement } from 'react';
+import { useState, type ComponentProps, type PointerEvent, type ReactElement } from 'react';
 import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob } from '../../../member/api/backtest.ts';
-import { ok } from '../../../member/base/result.ts';
+import { isAlertOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
+import { longestWindow } from '../../../member/authoring/backtest/compare-alerts.ts';
 import { lengthText } from '../../../member/base/duration.ts';
-import { useIsLab } from '../../shared/app/lab-context.tsx';
+import { err } from '../../../member/base/result.ts';
+import { useIsLab, useLab } from '../../shared/app/lab-context.tsx';
+import { chartThresholds, lineOf } from '../../shared/sight/chart-parts.ts';
+import { SightChart, type ChartFrame, type ChartLane } from '../../shared/sight/sight-chart.tsx';
+import { troubleHeadline } from '../../shared/sight/sight-parts.tsx';
+import { useSight } from '../../shared/sight/use-sight.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { LineChart, type ChartScale, type ChartSeries } from '../../ui/line-chart.tsx';
 import { dayText } from './backtest-words.ts';
-import { rangeAround, useIncidentData, type IncidentData } from './use-incident-data.ts';
 
 interface IncidentProps {
   readonly job: BacktestJob;
@@ -24,14 +28,28 @@ interface Range {
 }
 
 export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
-  const data = useIncidentData(job, incident);
+  const { bridge } = useLab();
+  const around = rangeAround(job, incident);
+  const question = { draft: job.draft, saved: job.deployed, wanted: [{ id: incident.id, tags: incident.tags }] };
+  const backtest = { influx: job.influx, skipVerify: job.skipVerify };
+  const { seen, trouble } = useSight(question, {
+    toMs: around.toMs,
+    lengthMs: Math.max(1_000, around.toMs - around.fromMs),
+    only: incident.tags,
+    backtest,
+  });
+  const group = seen?.sight.groups.find((one) => isAlertOf(one, incident));
   const isLab = useIsLab();
   const [isSaving, setSaving] = useState(false);
   const [zoom, setZoom] = useState<Range | null>(null);
   const { id, fromMs, pages } = incident;
   const { draft } = job;
-  const sample = typeof data === 'string' ? undefined : data?.sample;
-  const hasNoValues = data !== null && typeof data !== 'string' && data.draft === null && data.deployed === null;
+  const hasNoValues = seen !== null && (group === undefined || seen.sight.kind !== 'value');
+
+  const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
+    const sample = await bridge.request('backtest.sample', { ...job, ...around, tags: incident.tags });
+    return sample.ok ? sample : err(sample.error.message);
+  };
   const told = (who: string, own: Incident['pages']['draft']): string =>
     own.length === 0
       ? `${who} does not page.`
@@ -52,7 +70,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
           />
         )}
         {isLab && (
-          <Button look="primary" icon={ListChecks} isOff={sample === undefined} onClick={() => setSaving(true)}>
+          <Button look="primary" icon={ListChecks} onClick={() => setSaving(true)}>
             Save as test
           </Button>
         )}
@@ -64,25 +82,26 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
             : `${told('The deployed script', pages.deployed)} ${told('The draft', pages.draft)}`}
           {hasNoValues && ' No checked value could be drawn for this time, so the chart has only the pages.'}
         </p>
-        {data === null || typeof data === 'string' ? (
+        {seen === null ? (
           <p className="px-5 py-8 text-center text-xs text-ink-2">
-            {data === null ? 'Reading its points' : `Its points could not be read: ${data}`}
+            {trouble === null ? 'Reading its points' : Object.values(troubleHeadline(trouble)).join(' ')}
           </p>
         ) : (
           <IncidentChart
             job={job}
             incident={incident}
-            data={data}
-            range={zoom ?? rangeAround(job, incident)}
+            sight={seen.sight}
+            group={group}
+            range={zoom ?? around}
             onZoom={setZoom}
           />
         )}
       </div>
-      {isSaving && sample !== undefined && (
+      {isSaving && (
         <SaveTestDialog
           suggestedName={`${id}_${dayText(fromMs)}`.toLowerCase()}
           test={{ ...draft, dbrps: hasOwnDbrps(draft.script) ? [] : draft.dbrps }}
-          readData={() => Promise.resolve(ok(sample))}
+          readData={readData}
           onClose={() => setSaving(false)}
         />
       )}
@@ -91,76 +110,68 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
 }
 
 interface IncidentChartProps extends IncidentProps {
-  readonly data: IncidentData;
+  readonly sight: Sight;
+  readonly group: SightGroup | undefined;
   readonly range: Range;
   readonly onZoom: (range: Range) => void;
 }
 
-const laneHeight = 24;
+function IncidentChart({
+  job,
+  incident,
+  sight,
+  group,
+  range: { fromMs, toMs },
+  onZoom,
+}: IncidentChartProps): ReactElement {
+  const laneOf = (label: string, version: 'draft' | 'deployed'): ChartLane => {
+    const pages = incident.pages[version].filter((page) => page.toMs >= fromMs && page.fromMs <= toMs);
+    return { label, spells: pages.map((page) => ({ level: 'CRITICAL', fromMs: page.fromMs, toMs: page.toMs })) };
+  };
+  const curve = group?.curve?.filter(([atMs]) => atMs >= fromMs && atMs <= toMs) ?? [];
 
-function IncidentChart({ job, incident, data, range: { fromMs, toMs }, onZoom }: IncidentChartProps): ReactElement {
-  const versions = job.deployed === null ? (['draft'] as const) : (['deployed', 'draft'] as const);
-  const series = versions.flatMap((version): ChartSeries[] =>
-    (data[version]?.series ?? []).map(({ name, points }) => ({
-      name: versions.length === 1 ? name : version,
-      points: points.filter(({ at }) => at >= fromMs && at <= toMs),
-      isStrong: version === 'draft',
-    })),
-  );
-  const lanes = ({ x, left, right, floor }: ChartScale): ReactElement[] =>
-    versions.map((version, index) => {
-      const y = floor + 18 + index * laneHeight;
-      return (
-        <g key={version}>
-          <line x1={left} x2={right} y1={y} y2={y} stroke="var(--kl-line-2)" />
-          {incident.pages[version]
-            .filter((page) => page.toMs >= fromMs && page.fromMs <= toMs)
-            .map((page) => {
-              const [start, end] = [x(Math.max(fromMs, page.fromMs)), x(Math.min(toMs, page.toMs))];
-              return (
-                <g key={page.fromMs} fill="var(--kl-critical)">
-                  <rect x={start} y={y - 4} width={Math.max(0, end - start)} height={8} rx={2} opacity={0.35} />
-                  {page.fromMs >= fromMs && <circle cx={start} cy={y} r={5} />}
-                </g>
-              );
-            })}
-          <text x={left} y={y - 5} fontSize={11} fill="var(--kl-ink-2)">
-            {versions.length === 1 ? 'Pages' : version === 'draft' ? 'Draft' : 'Deployed'}
-          </text>
-        </g>
-      );
-    });
   return (
-    <LineChart
-      label={`The values of ${incident.id}, and its pages. Drag to zoom.`}
-      from={fromMs}
-      to={toMs}
-      height={226}
-      series={series}
-      limits={data.draft?.limits ?? []}
-      below={versions.length * laneHeight + 6}
-      timeText={hourMinute}
-      className="mx-2.5"
-    >
-      {(scale) => (
-        <>
-          {lanes(scale)}
+    <div className="px-5">
+      <p className="truncate pl-12 text-2xs text-ink-3">{sight.captions[sight.chart]}</p>
+      <SightChart
+        label={`The values of ${incident.id}, and its pages. Drag to zoom.`}
+        fromMs={fromMs}
+        toMs={toMs}
+        height={226}
+        lines={group !== undefined && sight.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '', curve }] : []}
+        thresholds={chartThresholds(sight)}
+        lanes={
+          job.deployed === null ? [laneOf('Pages', 'draft')] : [laneOf('Saved', 'deployed'), laneOf('Draft', 'draft')]
+        }
+      >
+        {(frame) => (
           <ZoomArea
-            scale={scale}
+            frame={frame}
             onZoom={(a, b) => onZoom({ fromMs: fromMs + a * (toMs - fromMs), toMs: fromMs + b * (toMs - fromMs) })}
           />
-        </>
-      )}
-    </LineChart>
+        )}
+      </SightChart>
+    </div>
   );
+}
+
+const minuteMs = 60_000;
+const longestMs = 360 * minuteMs;
+
+/** The incident, with time before it for the windows to fill. A very long one is cut short. */
+function rangeAround({ draft, deployed, ...job }: BacktestJob, incident: Incident): Range {
+  const marginMs = Math.max(10 * minuteMs, (3 * Number(longestWindow(draft.script, deployed?.script ?? ''))) / 1e6);
+  const fromMs = Math.max(job.fromMs, Math.floor((incident.fromMs - marginMs) / minuteMs) * minuteMs);
+  const endMs = Math.min(incident.toMs, incident.fromMs + longestMs) + marginMs;
+  return { fromMs, toMs: Math.min(job.toMs, Math.ceil(endMs)) };
 }
 
 /** Reports the part that the user drags over, as two fractions of the chart's width. */
 function ZoomArea({
-  scale: { left, right, floor },
+  frame: { left, right, floor },
   onZoom,
 }: {
-  readonly scale: ChartScale;
+  readonly frame: ChartFrame;
   readonly onZoom: (from: number, to: number) => void;
 }): ReactElement {
   const [drag, setDrag] = useState<readonly [number, number] | null>(null);

@@ -155,7 +155,7 @@ export function SeriesSteps(): ReactElement {
         ))}
       </dl>
       <p className="mt-2.5 text-xs text-ink-2">
-        Put commas between the steps. The last one goes on. The same text works in Try and in tests.
+        Put commas between the steps. The last one goes on. The same text works in pasted lines and in tests.
       </p>
     </SideSection>
   );

@@ -1,48 +1,43 @@
-/** The live counts shown at the end of script lines. */
-import { figure, percent } from '../../state/selectors/words.ts';
-import type { ScriptNodes } from './editor/script-nodes.ts';
+/** The counts at the end of a script's lines: what each node passes on. */
+import type { Sight } from '../../../member/base/sight.ts';
+import { figure } from '../../state/selectors/words.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
-import type { Pipeline, PipelineNode } from './pipeline-figures.ts';
+import type { ScriptNodes } from './editor/script-nodes.ts';
+import { passedOn, type Pipeline } from './pipeline-figures.ts';
 
-const levels = [
-  ['.info(', 'infos_triggered'],
-  ['.warn(', 'warns_triggered'],
-  ['.crit(', 'crits_triggered'],
-] as const;
+/** From the replay of the script on screen. */
+export function replayFigures({ steps, stop }: Sight): ReadonlyMap<number, LineNote> {
+  // A line with several nodes shows the last one's count, unless the points stop there.
+  const ordered = steps.toSorted((a, b) => Number(a.node === stop?.node) - Number(b.node === stop?.node));
 
-/**
- * The count to show on each script line. Empty if the script's nodes differ from the running task's, because the counts
- * would be misleading.
- */
-export function lineFigures(
-  { nodes }: Pipeline,
-  nodesOfScript: ScriptNodes,
-  script: string,
-): ReadonlyMap<number, LineNote> {
+  return new Map(
+    ordered.map(({ node, title, line, received, passed, errors }) => {
+      const isReached = received > 0 || passed > 0 || node === stop?.node;
+      const note = isReached
+        ? noteOf(title, title === 'alert' || passed > 0 || node === stop?.node ? passed : null, errors)
+        : { text: 'nothing in' };
+      return [line, node === stop?.node ? { ...note, tone: 'warning' } : note];
+    }),
+  );
+}
+
+/** From a member's counters. Empty if the script's nodes differ from the running task's, because the counts would mislead. */
+export function memberFigures({ nodes }: Pipeline, script: ScriptNodes): ReadonlyMap<number, LineNote> {
   const notes = new Map<number, LineNote>();
-  if (!nodes.every(({ name }) => nodesOfScript.names.includes(name))) return notes;
-  const text = script.split('\n');
+  if (!nodes.every(({ name }) => script.names.includes(name))) return notes;
+
   for (const node of nodes) {
-    const [first, ...others] = nodesOfScript.linesOf(node.name);
-    if (first === undefined || Object.keys(node.stats).length <= 1) continue;
-    // A line with several nodes shows the last node's count.
-    notes.set(first, noteOf(node));
-    for (const line of others) {
-      const level = levels.find(([call]) => text[line - 1]?.trimStart().startsWith(call));
-      const count = level === undefined ? undefined : node.stats[level[1]];
-      if (count !== undefined) notes.set(line, { figure: figure(count), text: count === 1 ? 'event' : 'events' });
-    }
+    const [line] = script.linesOf(node.name);
+    if (line !== undefined && Object.keys(node.stats).length > 1)
+      notes.set(line, noteOf(node.title, passedOn(node), node.stats['errors'] ?? 0));
   }
   return notes;
 }
 
-function noteOf({ title, stats, passed }: PipelineNode): LineNote {
-  const { errors = 0, collected = 0, alerts_triggered: alerts } = stats;
+/** `passed` is null for a node that has got points, and only sends or writes them. */
+function noteOf(title: string, passed: number | null, errors: number): LineNote {
   if (errors > 0) return { figure: figure(errors), text: errors === 1 ? 'error' : 'errors', tone: 'bad' };
-  if (alerts !== undefined) return { figure: figure(alerts), text: alerts === 1 ? 'event' : 'events' };
-  if (title === 'stream') return { figure: figure(passed), text: 'in' };
-  if (title === 'window' || title === 'query') return { figure: figure(passed), text: 'batches' };
-  if ((title === 'from' || title === 'where') && collected > 0)
-    return { figure: figure(passed), text: `out, ${percent(passed / collected)}` };
-  return { figure: figure(passed > 0 ? passed : collected), text: 'points' };
+  if (passed === null) return { text: '' };
+  if (title === 'alert') return { figure: figure(passed), text: passed === 1 ? 'event' : 'events' };
+  return { figure: figure(passed), text: 'out' };
 }

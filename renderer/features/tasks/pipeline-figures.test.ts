@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
 import { ScriptNodes } from './editor/script-nodes.ts';
-import { lineFigures } from './line-figures.ts';
-import { pipelineOf, rateOf, shortTime, summaryOf, withSample, type Sample } from './pipeline-figures.ts';
-import { layoutOf, nodeHeight } from './pipeline-layout.ts';
+import { memberFigures } from './line-figures.ts';
+import { pipelineOf, rateOf, shortTime, passedOn, withSample, type Sample } from './pipeline-figures.ts';
 
 const dot = (count: number): string => `digraph t {
 graph [throughput="2.00 points/s"];
@@ -44,7 +43,7 @@ const detail = (count: number, ns: number, series: number): TaskDetail => ({
 test('shows the figures of one member as they are', () => {
   const { nodes, edges } = pipelineOf([detail(10, 1_000, 3)]);
   expect(nodes.map(({ title }) => title)).toEqual(['stream', 'from', 'alert', 'httpOut']);
-  expect(nodes.map(summaryOf)).toEqual(['10 points in', '10 of 10 pass', '1 event', '10 points']);
+  expect(nodes.map(passedOn)).toEqual([10, 10, 1, 10]);
   expect(edges.map(({ from, to, processed }) => [from, to, processed])).toEqual([
     ['stream0', 'from1', 10],
     ['from1', 'http_out3', 10],
@@ -54,8 +53,8 @@ test('shows the figures of one member as they are', () => {
 
 test('a line of the script counts each point once, even if its node has two children', () => {
   const script = "var data = stream\n|from()\ndata|alert().crit(lambda: TRUE)\ndata|httpOut('a')";
-  const notes = lineFigures(pipelineOf([detail(10, 1_000, 3)]), new ScriptNodes(script, new Map()), script);
-  expect(notes.get(2)).toEqual({ figure: '10', text: expect.stringMatching(/^out, 100\s%$/) });
+  const notes = memberFigures(pipelineOf([detail(10, 1_000, 3)]), new ScriptNodes(script, new Map()));
+  expect(notes.get(2)).toEqual({ figure: '10', text: 'out' });
 });
 
 test('adds up the counts of several members, and averages their times', () => {
@@ -73,18 +72,4 @@ test('calculates rates over the last seconds, and begins again after a restart',
 
 test('writes times with one unit', () => {
   expect([0, 840, 3_100, 14_300, 2_100_000].map(shortTime)).toEqual(['0 ns', '840 ns', '3.1 µs', '14 µs', '2.1 ms']);
-});
-
-test('nodes of a pipeline do not overlap, whatever the width of the pane', () => {
-  const pipeline = pipelineOf([detail(10, 1_000, 3)]);
-  for (const room of [200, 320, 388]) {
-    const { places, width } = layoutOf(pipeline, room);
-    const boxes = [...places.values()];
-    for (const [index, a] of boxes.entries()) {
-      expect(a.x).toBeGreaterThanOrEqual(0);
-      expect(a.x + a.width).toBeLessThanOrEqual(width);
-      for (const b of boxes.slice(index + 1))
-        expect(a.x + a.width <= b.x || b.x + b.width <= a.x || Math.abs(a.y - b.y) >= nodeHeight).toBe(true);
-    }
-  }
 });

@@ -1,8 +1,5 @@
 /** A running task's nodes and their statistics, as `kapacitor show` prints them, for one or more members. */
-import { formatExpression } from '../../../member/tick/syntax/printer.ts';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
-import type { ScriptNodes } from './editor/script-nodes.ts';
-import { figure, listed, percent } from '../../state/selectors/words.ts';
 
 export interface PipelineNode {
   /** The node's unique name in the pipeline, such as `http_out5`. */
@@ -15,6 +12,8 @@ export interface PipelineNode {
    * the node has several children.
    */
   readonly passed: number;
+  /** True if it has no children. */
+  readonly isLast: boolean;
 }
 
 export interface PipelineEdge {
@@ -58,6 +57,7 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
     title: titleOf(name),
     stats: sumOf(each),
     passed: passed.get(name) ?? 0,
+    isLast: !passed.has(name),
   }));
   return { nodes: nodes.toSorted((a, b) => numberIn(a.name) - numberIn(b.name)), edges: [...edges.values()] };
 }
@@ -93,33 +93,9 @@ function sumOf(each: readonly NodeStats[]): NodeStats {
   return { ...total, avg_exec_time_ns: collected === 0 ? plain : spent / collected };
 }
 
-const givesBatches = new Set(['window', 'query', 'queryFlux']);
-const filters = new Set(['from', 'where', 'sample', 'changeDetect']);
-
-/** A short summary of a node's activity. */
-export function summaryOf({ title, stats, passed }: PipelineNode): string {
-  const { collected = 0, working_cardinality: series = 0, alerts_triggered: alerts } = stats;
-  if (alerts !== undefined) return alerts === 1 ? '1 event' : `${figure(alerts)} events`;
-  if (title === 'stream') return `${figure(passed)} points in`;
-  if (filters.has(title)) return `${figure(passed)} of ${figure(collected)} pass`;
-  if (givesBatches.has(title)) return `${figure(passed)} batches${series > 0 ? `, ${figure(series)} series` : ''}`;
-  return `${figure(passed > 0 ? passed : collected)} points`;
-}
-
-/**
- * Explains why a filter node emits fewer points than it receives. Null if it lets all or none of them through, or if
- * errors may be the cause.
- */
-export function filterHint({ name, title, stats, passed }: PipelineNode, script: ScriptNodes): string | null {
-  const { collected = 0, errors = 0 } = stats;
-  if ((title !== 'from' && title !== 'where') || errors > 0 || passed === 0) return null;
-  const dropped = 1 - passed / collected;
-  const [measurement] = script.texts(name, 'measurement');
-  const conditions = script.lambdas(name, title === 'from' ? 'where' : null).map((one) => formatExpression(one));
-  if (dropped < 0.01 || (measurement === undefined && conditions.length === 0)) return null;
-  const points = measurement === undefined ? 'points' : `${measurement} points`;
-  const where = conditions.length === 0 ? '' : ` where ${listed(conditions)}`;
-  return `drops ${dropped > 0.99 ? 'over 99 %' : percent(dropped)} of its input. It only passes ${points}${where}.`;
+/** For an alert node, its events. Another node without children has passed on what it has got. */
+export function passedOn({ stats, passed, isLast }: PipelineNode): number {
+  return stats['alerts_triggered'] ?? (isLast ? (stats['collected'] ?? 0) : passed);
 }
 
 /** Formats a short duration, such as `840 ns`, `14 µs` or `2.1 ms`. */

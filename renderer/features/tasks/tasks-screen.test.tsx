@@ -47,6 +47,7 @@ test('lists the tasks of all members, who has them and where they differ', async
   expect(row('disk_forecast').textContent).toContain('it is missing on kapacitor-2 and kapacitor-3.');
   expect(row('host_threshold').textContent).toBe('host_thresholdTemplate');
   fireEvent.click(row('cpu_high'));
+  click('Script');
   expect(screen.getByLabelText('TICKscript of cpu_high').textContent).toContain('var warn = 20.0');
 });
 
@@ -155,6 +156,7 @@ test('after a failure, only the member that failed is asked again', async () => 
 test('a read-only connection shows scripts and figures, and offers no change', async () => {
   const lab = await renderLab('remote', { screen: 'tasks', task: 'cpu_high' });
   await lab.pass(100);
+  click('Script');
   const editor = screen.getByLabelText('TICKscript of cpu_high');
   expect(editor.getAttribute('aria-readonly')).toBe('true');
   expect(screen.queryByText('Save')).toBeNull();
@@ -169,14 +171,15 @@ test('a read-only connection shows scripts and figures, and offers no change', a
 test("the sum of all members shows its age if it includes a silent member's last figures", async () => {
   const lab = await tasks();
   await open(lab, 'cpu_high');
-  click('Pipeline');
-  click('Sum');
+  click('Steps');
+  fireEvent.keyDown(screen.getByLabelText(/^Counters from/), { key: 'Enter' });
+  click('All members');
   await lab.pass(1_100);
-  const pipeline = within(screen.getByLabelText('Pipeline'));
+  const pipeline = within(screen.getByLabelText('What the rule sees'));
   expect(pipeline.queryByText(/ old$/)).toBeNull();
   lab.host.crash('kapacitor-3');
-  await lab.pass(8_000);
-  expect(pipeline.getByText(/^\d s old$/)).toBeTruthy();
+  await lab.pass(14_000);
+  expect(pipeline.getByText(/^All members, 1\d s old$/)).toBeTruthy();
 });
 
 test('the sidebar counts the tasks of all members, and follows a change', async () => {
@@ -185,16 +188,6 @@ test('the sidebar counts the tasks of all members, and follows a change', async 
   expect(count()).toBe('4');
   await act(lab, 'disk_forecast', 'Delete');
   expect(count()).toBe('3');
-});
-
-test('explains why a filter drops points', async () => {
-  const lab = await tasks();
-  await open(lab, 'cpu_high');
-  click('Pipeline');
-  await lab.pass(200);
-  expect(document.querySelector('[role=note]')?.textContent).toBe(
-    `from drops 80 % of its input. It only passes cpu points where "cpu" == 'cpu-total'.`,
-  );
 });
 
 test('a new task can start from a template', async () => {

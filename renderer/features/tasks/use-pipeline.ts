@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
 import { getTaskDetail, type TaskDetail } from '../../shared/api/tasks.ts';
-import { useEachLive, type Live } from '../../shared/api/use-live.ts';
-import { growthOf, withReading, type SeriesReading } from './task-costs.ts';
+import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
 import { pipelineOf, rateOf, withSample, type Pipeline, type Sample } from './pipeline-figures.ts';
+import { growthOf, withReading, type SeriesReading } from './task-costs.ts';
+import type { TaskRow } from './task-rows.ts';
 
 export interface LivePipeline {
   readonly pipeline: Pipeline;
-  readonly rate: (from: string, to: string) => number | null;
   /** Points or batches per second that reach a node. Null until this is known. */
   readonly arriving: (node: string) => number | null;
   /** How many series a node gains per minute. Null unless the number keeps growing. */
@@ -18,7 +18,7 @@ export interface LivePipeline {
 }
 
 /** A task's pipeline on these members. Null until one of them has responded. */
-export function usePipeline(id: string, members: readonly string[], everyMs = 1_000): LivePipeline | null {
+function usePipeline(id: string, members: readonly string[], everyMs: number): LivePipeline | null {
   const details = useEachLive(members, getTaskDetail(id), { everyMs });
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
@@ -39,7 +39,6 @@ export function usePipeline(id: string, members: readonly string[], everyMs = 1_
     pipeline,
     details,
     growth: (node) => growthOf(nextReadings, node),
-    rate,
     arriving: (node) => {
       const rates = pipeline.edges.filter(({ to }) => to === node).map(({ from }) => rate(from, node));
       return rates.includes(null) ? null : rates.reduce<number>((sum, each) => sum + (each ?? 0), 0);
@@ -47,4 +46,28 @@ export function usePipeline(id: string, members: readonly string[], everyMs = 1_
     readAt: readTimes.length === 0 ? null : Math.min(...readTimes),
     isRunning: known.some(({ executing }) => executing),
   };
+}
+
+export interface MemberCounters {
+  readonly live: LivePipeline | null;
+  readonly holders: readonly string[];
+  /** Null is the sum of all members. */
+  readonly member: string | null;
+  readonly setMember: (member: string | null) => void;
+  /** An original names a task's template only in its details. It is undefined until they have been read. */
+  readonly templateId: string | undefined;
+}
+
+/** The running task's counters, on the member that the user has chosen. */
+export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
+  const [chosen, setMember] = useState<string | null>('');
+  const answering = useAnswering();
+  const holders = task?.holders ?? [];
+  const usual = holders.find((name) => answering.includes(name)) ?? holders[0] ?? null;
+  const member = chosen === null || holders.includes(chosen) ? chosen : usual;
+  const live = usePipeline(task?.id ?? '', member === null ? holders : [member], 2_000);
+
+  const [detail] = [...(live?.details.values() ?? [])].flatMap(({ value }) => value ?? []);
+  const templateId = task === undefined ? '' : (task.model['template-id'] ?? (detail && (detail['template-id'] ?? '')));
+  return { live, holders, member, setMember, templateId };
 }

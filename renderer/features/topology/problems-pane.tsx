@@ -10,7 +10,7 @@ import { useAreOriginals, useHost } from '../../shared/app/lab-context.tsx';
 import { goTo } from '../../shared/app/session.ts';
 import { Section } from '../../shared/screen/inspector-parts.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
-import { ProblemList } from '../../shared/verdict/problem-list.tsx';
+import { ProblemList } from './problem-list.tsx';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
 import { counted, figure, inWords } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';

@@ -9,7 +9,7 @@ import { useHost } from '../../shared/app/lab-context.tsx';
 import { select } from '../../shared/app/session.ts';
 import { Section } from '../../shared/screen/inspector-parts.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
-import { ProblemList } from '../../shared/verdict/problem-list.tsx';
+import { ProblemList } from './problem-list.tsx';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
 import { problemTitle } from '../../state/selectors/problem-words.ts';
 import { membersByRelease, releaseOf } from '../../state/selectors/releases.ts';

@@ -3,16 +3,22 @@
  * clusters. If one action changes several members, the user confirms only once.
  */
 import { createStore } from 'zustand/vanilla';
-import type { HostState, LabMember } from '../../../electron/contract/state.ts';
 import { areOriginals } from '../../../electron/contract/originals.ts';
+import type { IntentOf } from '../../../electron/contract/rule-change.ts';
+import type { HostState, LabMember } from '../../../electron/contract/state.ts';
 import type { TaskContent } from './tasks.ts';
+
+/** A rule's save. The handlers are its own before and after, and both are missing if it stays as it is. */
+export interface SavedEdit extends Pick<IntentOf<'save'>, 'oldHandler' | 'newHandler'> {
+  readonly content: TaskContent;
+}
 
 export interface AskedChange {
   readonly member: string;
   /** The equivalent command line. */
   readonly command: string;
   /** The task or template that this change helps to save. */
-  readonly saves?: TaskContent | undefined;
+  readonly saves?: SavedEdit | undefined;
 }
 
 interface Asked {

@@ -23,7 +23,7 @@ export interface BacktestChoice extends InfluxChoice {
   readonly subject: string | null;
   /** The two versions of a change that is about to be rolled out. They replace those of the task. */
   readonly given: { readonly draft: ScriptVersion; readonly deployed: ScriptVersion } | null;
-  /** The script that *Try* was showing. It is used only if no task or file has its name. */
+  /** The script that a rule's view was showing. It is used only if no task or file has its name. */
   readonly unsaved: ScriptVersion | null;
   readonly isCompared: boolean;
   /** The connection that has the deployed version. Null for the cluster of this tab. */

@@ -34,6 +34,12 @@ export function connectionMenu(tabs: ClusterTabs, settings: ConnectionSettings):
     isOn: isReadOnly,
     run: () => void save({ isReadOnly: !isReadOnly }),
   };
+  const replays = {
+    name: 'Replay rules',
+    hint: 'Their charts read InfluxDB',
+    isOn: settings.isReplayOff !== true,
+    run: () => void save({ isReplayOff: settings.isReplayOff !== true }),
+  };
   const notifications = {
     name: 'Notifications',
     hint: 'When an alert fires',
@@ -42,7 +48,7 @@ export function connectionMenu(tabs: ClusterTabs, settings: ConnectionSettings):
   };
 
   return [
-    window.desktop === undefined ? [readOnly] : [readOnly, notifications],
+    window.desktop === undefined ? [readOnly, replays] : [readOnly, notifications, replays],
     [
       { name: 'Compare members', icon: EqualNot, run: inTab(() => goTo('differences')) },
       { name: 'Copy into a lab…', icon: FlaskConical, run: inTab(() => copyIntoLab(name)) },

@@ -38,6 +38,8 @@ export interface NewTask {
   readonly leftOut: readonly string[];
   readonly shipped: RuleId;
   /** The values that the user has typed for the shipped rule's vars. */
+  /** What was typed into the form of a script's vars, and the script that came of it. */
+  readonly typed?: { readonly script: string; readonly texts: Readonly<Record<string, string>> };
   readonly shippedValues: Readonly<Record<string, string>>;
   /** Where the shipped rule's measurement arrives. */
   readonly shippedPlace: Dbrp | null;

@@ -133,7 +133,7 @@ function drillModels({ id, script, dbrps, vars }: Compiled, models: readonly Rea
     });
     return searchModels(players, models);
   } catch (error) {
-    return err(`it can't run on made-up points: ${errorText(error)}`);
+    return err(`it can't run on simulated points: ${errorText(error)}`);
   }
 }
 
@@ -143,7 +143,7 @@ function searchModels(players: readonly Player[], models: readonly RealSeries[])
     const calm = players.map((player) => player.play([candidate]));
     return calm.some(({ flow }) => flow.points > 0) && !calm.some(({ wasFiring }) => wasFiring);
   });
-  if (model === undefined) return err('no made-up point gets through to its alert at the level OK');
+  if (model === undefined) return err('no simulated point gets through to its alert at the level OK');
 
   let refusal = 'none of the values that the lab has tried reaches its condition';
   for (const player of players) {
@@ -169,7 +169,7 @@ function incidentStep(field: RealField, { changes }: Incident): string {
 }
 
 const sharedGroup =
-  'made-up points would share one alert with your real ones, which would end it at once. Give it one alert for each value of a tag';
+  'simulated points would share one alert with your real ones, which would end it at once. Give it one alert for each value of a tag';
 
 const hasDeadman = ({ definition }: Compiled): boolean => definition.nodes.some((node) => node instanceof StatsNode);
 

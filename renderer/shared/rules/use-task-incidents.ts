@@ -57,10 +57,10 @@ export function useTaskIncidents() {
       showNote(
         refusal === null
           ? {
-              title: 'The lab makes up data for this alert.',
-              text: 'It fires as soon as the rule’s own times allow. Data lists the made-up series.',
+              title: 'The lab simulates data for this alert.',
+              text: 'It fires as soon as the rule’s own times allow. Data lists the simulated series.',
             }
-          : { title: 'Could not make up data for this alert.', original: refusal.why, tone: 'bad' },
+          : { title: 'Could not simulate data for this alert.', original: refusal.why, tone: 'bad' },
       );
       return true;
     }
@@ -82,7 +82,7 @@ export function useTaskIncidents() {
     const isEnded = await actions.writeSeries(name, calm?.text ?? null, settings);
     if (isEnded && calm !== null && calm.seconds === undefined)
       showNote({
-        title: 'The made-up series goes on with normal values.',
+        title: 'The simulated series goes on with normal values.',
         text: 'A deadman would miss it. You can stop it in Data.',
       });
   };

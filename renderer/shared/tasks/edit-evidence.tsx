@@ -6,13 +6,14 @@ import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { TaskContent } from '../api/tasks.ts';
 import { useLab } from '../app/lab-context.tsx';
-import { addressWithLogin, useClusterInflux } from '../backtest/cluster-influx.ts';
-import { useInfluxChoice } from '../backtest/influx-choice.tsx';
+import { useAccess } from '../sight/use-access.ts';
 import { tryEdit } from './edit-trial.ts';
 
 type Line = Pick<RolloutCheck, 'result' | 'text'>;
 
 const untried = (cause: string): Line => ({ result: 'unknown', text: `It was not tried on recent data: ${cause}` });
+
+const causes = { off: 'replays are switched off for this connection.', 'no-influx': 'no InfluxDB is known.' };
 
 export function EditEvidence({
   member,
@@ -22,33 +23,22 @@ export function EditEvidence({
   readonly content: TaskContent;
 }): ReactElement {
   const { bridge } = useLab();
-  const choice = useInfluxChoice();
-  const clusterInflux = useClusterInflux();
+  const access = useAccess();
   const [tried, setTried] = useState<readonly Line[] | null>(null);
 
-  const address = choice.influx || clusterInflux;
-  const influx = URL.canParse(address) ? addressWithLogin(address, choice) : null;
-  const isLoginRead = choice.keeper !== undefined;
-  const { skipVerify } = choice;
-
   useEffect(() => {
-    if (influx === null || !isLoginRead) return undefined;
+    if (typeof access === 'string') return undefined;
 
     let isWanted = true;
-    void tryEdit(bridge, member, content, { influx, skipVerify, toMs: Math.floor(wallNow()) }).then(
+    void tryEdit(bridge, member, content, { ...access, toMs: Math.floor(wallNow()) }).then(
       (checks) => isWanted && setTried(checks.ok ? checks.value : [untried(checks.error.message)]),
     );
     return () => void (isWanted = false);
-  }, [bridge, member, content, influx, skipVerify, isLoginRead]);
+  }, [bridge, member, content, access]);
 
-  const lines = influx === null ? [untried('no InfluxDB is known. Choose one under Backtest.')] : tried;
+  const lines = access === 'off' || access === 'no-influx' ? [untried(causes[access])] : tried;
   return (
-    <div
-      role="status"
-      aria-label="What it does"
-      tabIndex={0}
-      className="grid max-h-48 min-h-11 shrink-0 content-start gap-1.5 overflow-y-auto"
-    >
+    <div role="status" aria-label="What it does" className="grid shrink-0 content-start gap-1.5">
       {lines === null && <p className="text-ink-3">Trying it on recent data</p>}
       {lines?.length === 0 && <p className="text-ink-3">No enabled task uses this template.</p>}
       {lines?.map((line) => (

@@ -4,12 +4,12 @@ import type { RolloutCheck } from '../../../electron/contract/connections.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { sampleTemplateTasks } from '../../../electron/contract/template-sample.ts';
 import { sampleChecks, type TrialSample } from '../../../electron/contract/trial-checks.ts';
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { getTask, getTemplate, listTasks } from '../../../member/api/routes/tasks.ts';
 import type { TrialJob } from '../../../member/api/trial.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { memberApi, type MemberApi } from '../api/member-api.ts';
-import type { ListedTask, TaskContent } from '../api/tasks.ts';
+import type { TaskContent } from '../api/tasks.ts';
+import { versionOf } from '../sight/use-sight.ts';
 
 type Sampled = Promise<Result<TrialSample, HostError>>;
 
@@ -37,8 +37,8 @@ async function fetchTaskSample(api: MemberApi, member: string, content: TaskCont
     content.templateId === '' ? ok(content) : await api.read(member, getTemplate(content.templateId, ['script']));
   if (!source.ok) return source;
 
-  const draft = toVersion({ ...content, script: source.value.script });
-  return ok({ trials: [{ draft, deployed: old.ok ? toVersion(old.value) : null }], total: 1 });
+  const draft = versionOf({ ...content, script: source.value.script });
+  return ok({ trials: [{ draft, deployed: old.ok ? versionOf(old.value) : null }], total: 1 });
 }
 
 async function fetchTemplateSample(api: MemberApi, member: string, { id, script }: TaskContent): Sampled {
@@ -55,18 +55,9 @@ async function fetchTemplateSample(api: MemberApi, member: string, { id, script 
     return isUser && task.status === 'enabled';
   });
   const trials = sampleTemplateTasks(users).map((task) => ({
-    draft: toVersion({ ...task, script }),
-    deployed: toVersion(task),
+    draft: versionOf({ ...task, script }),
+    deployed: versionOf(task),
     template: id,
   }));
   return ok({ trials, total: users.length });
-}
-
-function toVersion({
-  id,
-  script,
-  dbrps,
-  vars,
-}: Pick<TaskContent, 'id' | 'script' | 'dbrps'> & Pick<ListedTask, 'vars'>): ScriptVersion {
-  return { task: id, script, dbrps: [...dbrps], vars: vars ?? {} };
 }

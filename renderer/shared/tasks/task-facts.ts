@@ -1,4 +1,5 @@
 /** What a task's script says about it, from its outline. */
+import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { alertsIn, topicsIn, type Outline } from '../../../member/health/routes/outline.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
@@ -62,4 +63,15 @@ export async function learnFacts(tasks: readonly Task[]): Promise<void> {
     await scheduler.yield();
     startMs = performance.now();
   }
+}
+
+/** Whether an edit changes the topics or the handlers in a script. */
+export function changesReceivers(saved: ScriptVersion | null, draft: ScriptVersion): boolean {
+  const receiversOf = ({ task, script, vars }: ScriptVersion): string => {
+    const outline = outlineOfTask({ id: task, script, vars: vars as Task['vars'] });
+    const handlers = alertsIn(outline).flatMap((alert) => alert.handlers.map(({ kind, options }) => [kind, options]));
+    return JSON.stringify([topicsIn(outline), handlers]);
+  };
+
+  return saved !== null && receiversOf(saved) !== receiversOf(draft);
 }

@@ -1,8 +1,10 @@
 /** Runs one script on sample data, and measures how long that takes. The worker calls this, and so do tests. */
-import type { WireValue } from '../../../member/base/wire-value.ts';
+import type { SightAnswer, SightQuestion } from '../../../member/base/sight.ts';
 import type { PreviewInput } from '../../../member/authoring/preview/input.ts';
 import type { PreviewOutcome } from '../../../member/authoring/preview/outcome.ts';
 import { preview } from '../../../member/authoring/preview/preview.ts';
+import { seeSample, type Sample } from '../../../member/authoring/sight/see-sample.ts';
+import type { WireValue } from '../../../member/base/wire-value.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 
 /** Plain data, so that it can be sent to a worker. */
@@ -16,6 +18,20 @@ export interface TryInput extends Omit<PreviewInput, 'wallNs' | 'vars'> {
 export interface Tried {
   readonly outcome: PreviewOutcome;
   readonly tookMs: number;
+}
+
+export interface SeeInput {
+  readonly question: SightQuestion;
+  readonly sample: Omit<Sample, 'wallNs'>;
+  readonly nowMs: number;
+}
+
+/** What the worker does with a message. */
+export function runInWorker(input: TryInput | SeeInput): Tried | SightAnswer {
+  if (!('question' in input)) return runTry(input);
+
+  const wallNs = BigInt(Math.round(input.nowMs)) * 1_000_000n;
+  return seeSample(input.question, { ...input.sample, wallNs }, () => performance.now());
 }
 
 export function runTry(input: TryInput): Tried {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WorkerStandIn } from '../../testing/worker-stand-in.ts';
 import type { TryInput } from './run-try.ts';
-import { startTry, tryScript } from './try-script.ts';
+import { startSeeing, tryScript } from './try-script.ts';
 
 const input = (script: string): TryInput => ({ script, type: null, nowMs: 1_600_000_000_000 });
 const counting = `stream|from()|alert().crit(lambda: "v" > 1.0).topic('t')`;
@@ -71,7 +71,14 @@ test('ends a worker that does not answer, and runs the next script in a new one'
 test('never runs a script that was cancelled while it waited', async () => {
   const done = vi.fn<() => void>();
   const first = tryScript(input(counting));
-  const cancel = startTry(input('stream|from()|log()'), done);
+  const cancel = startSeeing(
+    {
+      question: { draft: { task: 't', script: 'stream|from()|log()', dbrps: [], vars: {} }, saved: null },
+      sample: {},
+      nowMs: 0,
+    },
+    done,
+  );
   cancel();
   await first;
   await tryScript(input(counting));

@@ -2,22 +2,22 @@
  * Runs scripts in a worker, one at a time. Nothing is sent, and no task is created. An unresponsive worker is
  * terminated, and the next script gets a new one.
  */
-import type { Tried, TryInput } from './run-try.ts';
+import type { SightAnswer } from '../../../member/base/sight.ts';
+import type { SeeInput, Tried, TryInput } from './run-try.ts';
 
 /** A run normally stops at its own, shorter time limit. This timeout is reached only if a node never returns. */
 const longestMs = 5_000;
 
 interface Asked {
-  readonly input: TryInput;
-  readonly done: (tried: Tried) => void;
+  readonly input: TryInput | SeeInput;
+  readonly done: (result: Tried | SightAnswer) => void;
 }
 
 let waiting: readonly Asked[] = [];
 let running: Asked | null = null;
 let worker: Worker | null = null;
 
-/** Starts the worker early, so that it is loaded when the first script arrives. */
-export function prepareTry(): Worker {
+function prepareTry(): Worker {
   if (worker !== null) return worker;
   worker = new Worker(new URL('./try-worker.ts', import.meta.url), { type: 'module' });
   worker.onerror = forget;
@@ -33,11 +33,20 @@ function forget(): void {
 }
 
 export function tryScript(input: TryInput): Promise<Tried> {
-  return new Promise((done) => startTry(input, done));
+  return new Promise((done) => start(input, (result) => 'outcome' in result && done(result)));
+}
+
+/** Returns a function that cancels it. */
+export function startSeeing(input: SeeInput, done: (answer: SightAnswer) => void): () => void {
+  return start(input, (result) => {
+    if (!('outcome' in result)) done(result);
+    else if (result.outcome.kind === 'refused')
+      done({ kind: 'failed', cause: 'script', message: result.outcome.message });
+  });
 }
 
 /** Returns a function that cancels the run. Once cancelled, a queued run never starts and `done` is never called. */
-export function startTry(input: TryInput, done: (tried: Tried) => void): () => void {
+function start(input: Asked['input'], done: Asked['done']): () => void {
   let isWanted = true;
   const asked: Asked = { input, done: (tried) => isWanted && done(tried) };
   waiting = [...waiting, asked];
@@ -53,7 +62,7 @@ function runNext(): void {
   if (running !== null || next === undefined) return;
   [running, waiting] = [next, later];
   const used = prepareTry();
-  const end = (tried: Tried): void => {
+  const end = (tried: Tried | SightAnswer): void => {
     clearTimeout(timer);
     used.onerror = forget;
     running = null;
@@ -69,7 +78,7 @@ function runNext(): void {
     () => giveUp(`stopped: the script did not finish within ${longestMs / 1_000} s`, longestMs),
     longestMs,
   );
-  used.onmessage = ({ data }: MessageEvent<Tried>) => end(data);
+  used.onmessage = ({ data }: MessageEvent<Tried | SightAnswer>) => end(data);
   used.onerror = ({ message }) => giveUp(`the script could not be run: ${message || 'its worker did not start'}`, 0);
   used.postMessage(next.input);
 }

@@ -174,7 +174,7 @@ export class Gaps {
 /** A sample is sent to the window in one message, and may be saved as a test. */
 const sampleLimit = 3_000_000;
 
-/** The data that the draft would have got, in the form that tests and *Try* take. */
+/** The data that the draft would have got, in the form that tests take. */
 export async function backtestSample(job: SampleJob, influx: InfluxReader): Promise<BacktestSample> {
   const run = start(job, 'draft');
   let size = 0;

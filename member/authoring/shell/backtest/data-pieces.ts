@@ -90,9 +90,10 @@ export async function newestPoints(
   source: StreamSource,
   range: TimeRange,
   count: number,
+  mostBytes?: number,
 ): Promise<Block> {
   const statement = `${source.query}${during(range)} GROUP BY * ORDER BY time DESC LIMIT ${count}`;
-  return blockOf(source, await influx.query(statement, source.stored.db, true));
+  return blockOf(source, await influx.query(statement, source.stored.db, true, mostBytes));
 }
 
 const sampleCount = 6;
@@ -119,7 +120,7 @@ export async function estimatePoints(
   return lengthMs === 0 ? 0 : Math.round((points * stepMs) / lengthMs);
 }
 
-function blockOf({ stored, columns }: StreamSource, { isPacked, body }: RawAnswer): Block {
+export function blockOf({ stored, columns }: StreamSource, { isPacked, body }: RawAnswer): Block {
   if (isPacked) readPackedPoints(body, columns);
   else readJsonPoints(body.toString(), stored.fields, columns);
   return columns.take({ database: stored.db, retentionPolicy: stored.rp, name: stored.name });
@@ -133,7 +134,7 @@ export interface Answered {
   readonly batches: readonly QueriedBatch[];
 }
 
-type Asked = QueryRange & { readonly query: number; readonly plan: QueryPlan };
+export type Asked = QueryRange & { readonly query: number; readonly plan: QueryPlan };
 
 /** Runs the queries that a batch task would have run, in their order. Several of them share a request. */
 export class BatchQueries {
@@ -223,6 +224,21 @@ export class BatchQueries {
       batches: batchesOf(one, lines[index] ?? []),
     }));
   }
+}
+
+/** Runs one query by itself. */
+export async function answerQuery(
+  influx: InfluxReader,
+  asked: Asked,
+  db: string,
+  mostBytes: number,
+): Promise<readonly QueriedBatch[]> {
+  const { body } = await influx.query(selectIn(asked).join(), db, false, mostBytes);
+  const lines = withDocumentLines(body.toString()).split('\n');
+  return batchesOf(
+    asked,
+    lines.filter((line) => line.trim() !== ''),
+  );
 }
 
 /** A backtest runs no Flux (see `ScriptRun.start`). */

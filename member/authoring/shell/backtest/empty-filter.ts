@@ -1,7 +1,7 @@
 /** Explains why a `from` or `where` node has let no point through, if the reason lies in the tags. */
 import { ownOf } from '../../../base/own-members.ts';
 import { utc } from '../../../base/time-zone.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { compileExpression } from '../../../handlers/match.ts';
 import { partsOf } from '../../../pipeline/graph/node-lambdas.ts';
 import { formatExpression } from '../../../tick/syntax/printer.ts';

@@ -36,7 +36,7 @@ interface Chosen extends Size {
 const minuteMs = 60_000;
 /** A lab keeps no more than this. */
 const longestHistoryMs = 120 * minuteMs;
-/** *Try* runs a query over the last minutes, and a derivative reads an interval more than its range. */
+/** A rule's view runs a query over the last minutes, and a derivative reads an interval more than its range. */
 const spareHistoryMs = 5 * minuteMs;
 const mostHistoryBytes = 48_000_000;
 

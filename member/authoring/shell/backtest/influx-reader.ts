@@ -70,8 +70,11 @@ export class InfluxReader {
   private timeout: Error | undefined;
   private queriesLeft = Infinity;
 
-  /** @throws if the address is not valid. The error doesn't quote it, because it may contain a password. */
-  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000) {
+  /**
+   * `detour` is where to connect instead, such as the entrance of a tunnel.
+   * @throws if the address is not valid. The error doesn't quote it, because it may contain a password.
+   */
+  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000, detour: AgentOptions = {}) {
     this.silenceLimitMs = silenceLimitMs;
     const url = URL.canParse(address) ? new URL(address) : null;
     if (url === null || !/^https?:$/.test(url.protocol))
@@ -83,7 +86,9 @@ export class InfluxReader {
     const isToken = url.username === '' && url.password !== '';
     this.login = isToken ? { Authorization: `Token ${decodeURIComponent(url.password)}` } : {};
     this.agent =
-      url.protocol === 'https:' ? new HttpsAgent({ keepAlive: true, ...tls() }) : new Agent({ keepAlive: true });
+      url.protocol === 'https:'
+        ? new HttpsAgent({ keepAlive: true, ...detour, ...tls() })
+        : new Agent({ keepAlive: true, ...detour });
   }
 
   close(): void {
@@ -139,6 +144,12 @@ export class InfluxReader {
     });
   }
 
+  /** The first measurements of a database. They come from its index, so no point is read. */
+  async measurementNames({ db }: Dbrp): Promise<readonly string[]> {
+    const series = await this.series(`SHOW MEASUREMENTS ON ${quoteName(db)} LIMIT 1000`, db);
+    return series.flatMap(({ values }) => values.map(([name]) => textOf(name)));
+  }
+
   private async describe(
     version: InfluxVersion,
     place: Dbrp,
@@ -173,7 +184,7 @@ export class InfluxReader {
     }));
   }
 
-  async query(statement: string, db: string, mayPack: boolean): Promise<RawAnswer> {
+  async query(statement: string, db: string, mayPack: boolean, mostBytes = answerLimitBytes): Promise<RawAnswer> {
     this.queriesLeft -= statement.split(';').length;
     if (this.isOverLimit) throw new Error('it needs too many queries');
 
@@ -181,7 +192,7 @@ export class InfluxReader {
     // Every statement names its database. Up to 3.6, InfluxDB 3 refuses a `db` that differs from `DB/RP`.
     const form = new URLSearchParams(isVersion3 ? { q: statement } : { db, q: statement });
     const response = await this.send(this.url, form.toString(), mayPack && !(await this.mayBeVersion3()));
-    const body = await this.bodyOf(response);
+    const body = await this.bodyOf(response, Math.min(mostBytes, answerLimitBytes));
     const isPacked = response.headers['content-type']?.startsWith(packed) === true;
     const sent = { url: this.url.href, headers: Object.entries(this.login) };
     if (response.statusCode === 200) {
@@ -221,15 +232,15 @@ export class InfluxReader {
     });
   }
 
-  private bodyOf(response: IncomingMessage): Promise<Buffer> {
+  private bodyOf(response: IncomingMessage, mostBytes = answerLimitBytes): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       const chunks: Buffer[] = [];
       let length = 0;
       response.on('data', (chunk: Buffer) => {
         chunks.push(chunk);
         length += chunk.length;
-        if (length <= answerLimitBytes) return;
-        reject(new AnswerTooLarge(`one answer from InfluxDB has more than ${answerLimitBytes >> 20} MiB`));
+        if (length <= mostBytes) return;
+        reject(new AnswerTooLarge(`one answer from InfluxDB has more than ${Math.max(1, mostBytes >> 20)} MiB`));
         response.destroy();
       });
       response.on('error', (error) => reject(this.unreachable(error)));

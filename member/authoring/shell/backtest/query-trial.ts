@@ -3,7 +3,7 @@ import type { ScriptVersion } from '../../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../../api/trial.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
 import { errorText } from '../../../base/error-text.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import type { PipelineNode } from '../../../pipeline/graph/node.ts';
 import { QueryNode } from '../../../pipeline/nodes/query/query.ts';
 import { isRead, readBy } from '../../../pipeline/task-data.ts';

@@ -2,7 +2,7 @@
 import type { ScriptVersion } from '../../../api/backtest.ts';
 import type { TaskTrial, TrialResult } from '../../../api/trial.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import type { Block } from '../../../influx/block.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { PipelineNode } from '../../../pipeline/graph/node.ts';

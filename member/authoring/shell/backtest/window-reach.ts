@@ -4,7 +4,7 @@ import { tagTermsOf, type TagTerm } from '../../../alerts/matchers/tag-terms.ts'
 import type { ReachJob, WindowFinding } from '../../../api/trial.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { ownOf } from '../../../base/own-members.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { possibleAlerts, unknownText, type PossibleAlert } from './possible-alerts.ts';
 import type { RecentPoints } from './recent-points.ts';
 

@@ -20,6 +20,15 @@ test('reads a write as a member does, and gives each point its time', () => {
   expect(write('bad\nm v=1', { allowsPartial: false }).writes).toEqual([]);
 });
 
+test('lists its measurements, and their fields and tags', async () => {
+  write('m,h=a v=1,s="x" 1\nn,g=b w=1i 1');
+
+  expect(await rows('SHOW MEASUREMENTS ON "d" LIMIT 1000')).toEqual([['m'], ['n']]);
+  expect(await rows('SHOW FIELD KEYS ON "d" FROM "autogen"."n"')).toEqual([['w', 'integer']]);
+  expect(await rows('SHOW TAG KEYS FROM "autogen"././')).toEqual([['h']]);
+  expect(await rows('SHOW FIELD KEYS FROM "weekly"."n"')).toBeUndefined();
+});
+
 test('counts two writes of one millisecond as two points', async () => {
   for (const line of ['m v=1', 'm v=1']) write(line, { precision: 'n' });
   expect(await rows('SELECT count(v) FROM m')).toEqual([[0, 2]]);
@@ -74,7 +83,7 @@ test('sends chunks', async () => {
 });
 
 test.for([
-  ['SHOW TAG KEYS FROM m', {}, 'without a real InfluxDB: SHOW TAG KEYS'],
+  ["SHOW TAG KEYS FROM m WHERE h = 'a'", {}, 'without a real InfluxDB: SHOW TAG KEYS'],
   ['CREATE CONTINUOUS QUERY q ON d BEGIN', {}, 'without a real InfluxDB: CREATE CONTINUOUS QUERY'],
   ['SELECT v FROM m', { async: 'true' }, 'without a real InfluxDB: the parameter async'],
   ['SELECT v FROM m WHERE time > now() - 5min', {}, 'invalid duration 5min'],

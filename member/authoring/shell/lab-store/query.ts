@@ -1,5 +1,6 @@
 /** Answers a lab's `/query` in the form of InfluxDB 1.x. */
 import type { QueryParameters, QueryReply } from '../../../api/lab-store.ts';
+import { grouped } from '../../../base/grouped.ts';
 import { needsInflux } from '../../../base/needs-influx.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { invalidDuration, tokensOf } from '../../../influx/influxql/tokens.ts';
@@ -8,9 +9,10 @@ import { rowJson } from '../../../influx/result-json.ts';
 import type { ResultRow } from '../../../influx/result.ts';
 import type { PointStore } from '../../select/point-store.ts';
 import { selectInSteps } from '../../select/select.ts';
+import type { TableName } from '../../select/table.ts';
 import { WorkLimit } from '../../select/work-limit.ts';
 import type { Databases } from './databases.ts';
-import { isOpenToAll, statementsIn, withParameters, type Statement } from './statements.ts';
+import { isOpenToAll, statementsIn, withParameters, type Listing, type Statement } from './statements.ts';
 
 interface Stored {
   readonly points: PointStore;
@@ -87,6 +89,8 @@ function* run(
       const policyOf = (db: string): string => given.get('rp') ?? databases.policyOf(db);
       return yield* selectInSteps(statement.text, points, { nowNs, db: given.get('db') ?? '', policyOf, work });
     }
+    case 'listing':
+      return ok(listNames(statement, points, statement.db ?? given.get('db') ?? ''));
     case 'databases':
       return ok([{ name: 'databases', tags: {}, columns: ['name'], values: databases.names.map((name) => [name]) }]);
     case 'create':
@@ -102,6 +106,37 @@ function* run(
     case 'users':
       return ok([]);
   }
+}
+
+const typeNames = { float: 'float', int: 'integer', string: 'string', bool: 'boolean' } as const;
+
+function listNames({ of, sources }: Listing, points: PointStore, db: string): readonly ResultRow[] {
+  const isNamed = (table: TableName): boolean =>
+    sources.length === 0 ||
+    sources.some(({ rp = table.rp, name = table.name }) => rp === table.rp && name === table.name);
+  const tables = points.tables.filter((table) => table.db === db && table.fields.size > 0 && isNamed(table));
+  const byName = [...grouped(tables, ({ name }) => name)].sort(([a], [b]) => (a < b ? -1 : 1));
+
+  if (of === 'measurements') {
+    const values = byName.slice(0, 1_000).map(([name]) => [name]);
+    return values.length === 0 ? [] : [{ name: 'measurements', tags: {}, columns: ['name'], values }];
+  }
+
+  const rows = byName.map(([name, own]) => {
+    if (of === 'tags') {
+      const keys = new Set(own.flatMap(({ tags }) => [...tags]));
+      return { name, tags: {}, columns: ['tagKey'], values: [...keys].sort().map((key) => [key]) };
+    }
+
+    const fields = [...new Map(own.flatMap((table) => [...table.fields]))].sort(([a], [b]) => (a < b ? -1 : 1));
+    return {
+      name,
+      tags: {},
+      columns: ['fieldKey', 'fieldType'],
+      values: fields.map(([key, type]) => [key, typeNames[type]]),
+    };
+  });
+  return rows.filter(({ values }) => values.length > 0);
 }
 
 function withEpoch(series: readonly ResultRow[], epoch: string | undefined): readonly ResultRow[] {

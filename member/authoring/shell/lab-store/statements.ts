@@ -12,9 +12,18 @@ export type Statement =
   | { readonly kind: 'databases' | 'users' }
   | { readonly kind: 'create'; readonly db: string; readonly policy?: string | undefined }
   | { readonly kind: 'default-policy'; readonly db: string; readonly policy: string }
-  | { readonly kind: 'drop'; readonly db: string };
+  | { readonly kind: 'drop'; readonly db: string }
+  | Listing;
 
-export const isOpenToAll = ({ kind }: Statement): boolean => !['select', 'drop', 'unknown'].includes(kind);
+/** Asks for names. Without `sources`, it is about all measurements. */
+export interface Listing {
+  readonly kind: 'listing';
+  readonly of: 'fields' | 'tags' | 'measurements';
+  readonly db: string | undefined;
+  readonly sources: readonly { readonly rp: string | undefined; readonly name: string | undefined }[];
+}
+
+export const isOpenToAll = ({ kind }: Statement): boolean => !['select', 'drop', 'listing', 'unknown'].includes(kind);
 
 export function statementsIn(text: string): readonly Statement[] {
   const all: Token[][] = [[]];
@@ -31,6 +40,8 @@ function statementOf(tokens: readonly Token[], text: string): Statement {
   const [first = '', second] = tokens.filter(({ kind }) => kind === 'identifier').map((token) => token.text);
   if (form.startsWith('SELECT')) return { kind: 'select', text };
   if (form === 'SHOW DATABASES') return { kind: 'databases' };
+  const listing = listingOf(tokens);
+  if (listing !== undefined) return listing;
   if (form === 'DROP DATABASE identifier') return { kind: 'drop', db: first };
   if (/^(CREATE USER|GRANT) /.test(form)) return { kind: 'users' };
   // Clients from the days of InfluxDB 0.9 add IF NOT EXISTS.
@@ -43,6 +54,27 @@ function statementOf(tokens: readonly Token[], text: string): Statement {
       ? { kind: 'default-policy', db: second, policy: first }
       : { kind: 'create', db: second };
   return { kind: 'unknown', text: /^[A-Z ]+/.exec(form)?.[0].trim() ?? text.slice(0, 40) };
+}
+
+/** Undefined for a statement with any clause but ON, FROM and the LIMIT of measurements. */
+function listingOf(tokens: readonly Token[]): Listing | undefined {
+  const names = tokens.filter(({ kind }) => kind === 'identifier').map(({ text }) => text);
+  const form = tokens.map(({ kind, text }) => (kind === 'identifier' ? 'name' : text.toUpperCase())).join(' ');
+  const [head = '', from] = form.split(' FROM ');
+  const db = head.includes(' ON name') ? names.shift() : undefined;
+
+  if (/^SHOW MEASUREMENTS( ON name)?( LIMIT 1000)?$/.test(form))
+    return { kind: 'listing', of: 'measurements', db, sources: [] };
+  if (!/^SHOW (FIELD|TAG) KEYS( ON name)?$/.test(head)) return undefined;
+
+  const written = from?.split(' , ') ?? [];
+  if (!written.every((source) => /^(name \. )?(name|\/ \. \/|\/\.\/|\.)$/.test(source))) return undefined;
+
+  const sources = written.map((source) => ({
+    rp: source.startsWith('name . ') ? names.shift() : undefined,
+    name: source.endsWith('name') ? names.shift() : undefined,
+  }));
+  return { kind: 'listing', of: head.includes('FIELD') ? 'fields' : 'tags', db, sources };
 }
 
 /** Replaces each `$name` with its value in `json`, as a constant. */

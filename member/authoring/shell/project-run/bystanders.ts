@@ -3,7 +3,7 @@
  * measurement must not break the tests of the older rules, but a misspelt field must (tests-and-backtests.md).
  */
 import { err, ok, type Result } from '../../../base/result.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { AlertNode } from '../../../pipeline/nodes/alert/alert.ts';
 import type { RunnableTask } from '../project/runnable-project.ts';
 import type { NodeProblem } from '../../script-tests/node-doubts.ts';

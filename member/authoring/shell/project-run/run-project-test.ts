@@ -1,7 +1,7 @@
 /** Plays the data of a project's test, and compares what each handler sends with what the test expects (tests-and-backtests.md). */
 import { ownOf } from '../../../base/own-members.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { passesOn, routesOf, wiringOf } from '../../../handlers/routes/routes.ts';
 import { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
 import type { Dbrp } from '../../../pipeline/definition.ts';

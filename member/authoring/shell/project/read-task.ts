@@ -5,7 +5,7 @@ import { everyWayVersion } from '../../../base/format-version.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../../base/wire-value.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import type { KnownOutline } from '../../../health/routes/outline.ts';
 import { findProblems } from '../../check/check-script.ts';
 import { laterError, type CheckOptions } from '../../../pipeline/check/finding.ts';

@@ -5,7 +5,7 @@ import { ignoredRules } from '../../../base/check-ignore.ts';
 import { everyWayVersion } from '../../../base/format-version.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { blankComments } from '../../../base/yaml-comments.ts';
-import { nearest } from '../../../config/nearest.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { handlerTraps, passing, type HandlerTrap } from '../../../handlers/check/handler-traps.ts';
 import type { AlertSource, KnownOutline, OutlinedAlert } from '../../../health/routes/outline.ts';
 import type { Route } from '../../../health/routes/route.ts';

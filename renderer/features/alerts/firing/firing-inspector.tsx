@@ -15,6 +15,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useNow } from '../../../ui/use-now.ts';
+import { AlertMoment } from '../alert-moment.tsx';
 import { AlertFacts, InspectorPane } from '../inspector-pane.tsx';
 import { AlertDelivery } from './alert-delivery.tsx';
 import { alertTitle } from './alert-words.ts';
@@ -93,6 +94,7 @@ export function FiringInspector({
           'This Kapacitor doesn’t report deliveries.'
         )}
       </Section>
+      <AlertMoment key={`${alert.topic} ${id}`} alert={alert} change={{ atMs: sinceMs, level }} isOpen />
       <MembersDiffer alert={alert} members={members} />
       <LevelChanges alert={alert} past={past} />
       <Section>

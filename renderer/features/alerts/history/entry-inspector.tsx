@@ -5,13 +5,17 @@ import { actText, remarksOn } from '../../../../member/api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage } from '../../../../member/api/history.ts';
 import { lengthText } from '../../../../member/base/duration.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
+import { openTask } from '../../../shared/app/session.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { recordedChange } from '../../../shared/sight/chart-parts.ts';
 import { capital, dayAndTime, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { SeverityChip } from '../../../ui/chip.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
+import { Fold } from '../../../ui/fold.tsx';
 import { useNow } from '../../../ui/use-now.ts';
+import { AlertMoment, useRuleOf } from '../alert-moment.tsx';
 import { AlertFacts, HandlerItem, InspectorPane } from '../inspector-pane.tsx';
 import { MatchChips } from '../silences/silence-list.tsx';
 import { hasGivenUp, isAboutSilence, resultWords } from './entry-words.ts';
@@ -22,6 +26,8 @@ import { useNameOf } from './use-history.ts';
 
 interface InspectorProps {
   readonly row: HistoryRow;
+  /** All rows of the list. */
+  readonly rows: readonly HistoryRow[];
   readonly addresses: HistoryPage['members'];
   readonly onClose: () => void;
 }
@@ -35,7 +41,7 @@ interface DetailsProps<Entry> {
 const timeText = (time: string, now: number): string =>
   `${dayAndTime(Date.parse(time), now)} ${zone(Date.parse(time))}`;
 
-export function EntryInspector({ row, addresses, onClose }: InspectorProps): ReactElement {
+export function EntryInspector({ row, rows, addresses, onClose }: InspectorProps): ReactElement {
   const shared = { nameOf: useNameOf(addresses), now: useNow(1000) };
   const { isNarrow, isSlim } = useFrame();
   const { entry, trace } = row;
@@ -43,8 +49,12 @@ export function EntryInspector({ row, addresses, onClose }: InspectorProps): Rea
   const isAct = entry !== null && entry.kind !== 'change';
   const text = entry === null ? `Topic ${topic}` : entry.kind === 'change' ? entry.message : entry.reason;
   const isPast = useIsPast();
+  const isLab = useIsLab();
+  const change = entry?.kind === 'change' ? entry : null;
+  const rule = useRuleOf(change ?? { id, topic: '' });
+  const isWide = trace !== null || change !== null;
   return (
-    <InspectorPane label="History entry" isWide={trace !== null} isDrawer={trace === null ? isNarrow : isSlim}>
+    <InspectorPane label="History entry" isWide={isWide} isDrawer={isWide ? isSlim : isNarrow}>
       <Section>
         <div className="mt-1 flex items-center gap-2">
           {level !== null && <SeverityChip of={level} />}
@@ -59,11 +69,27 @@ export function EntryInspector({ row, addresses, onClose }: InspectorProps): Rea
               Only this alert
             </Button>
           )}
+          {rule !== undefined && !isPast && <Button onClick={() => openTask(rule.id)}>Open the rule</Button>}
           {trace !== null && <TraceActions key={trace.key} alert={trace} />}
         </div>
       </Section>
-      {trace !== null && <Trace alert={trace} />}
+      {change !== null && !isPast && (
+        <AlertMoment
+          key={change.key}
+          alert={change}
+          change={recordedChange(change, rule?.type === 'batch')}
+          entries={rows.flatMap((one) => one.entry ?? [])}
+        />
+      )}
+      {trace !== null && (isLab || change === null) && <Trace alert={trace} />}
       {isAct ? <ActDetails entry={entry} {...shared} /> : entry && <ChangeDetails entry={entry} {...shared} />}
+      {trace !== null && !isLab && change !== null && (
+        <Section>
+          <Fold summary="How the members handled it">
+            <Trace alert={trace} />
+          </Fold>
+        </Section>
+      )}
     </InspectorPane>
   );
 }

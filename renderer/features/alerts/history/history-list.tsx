@@ -8,6 +8,8 @@ import { useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx
 import { session, useSession } from '../../../shared/app/session.ts';
 import { gridIn, HeldGrid, type Holding } from '../../../shared/screen/held-grid.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { valueWords } from '../../../shared/sight/sight-words.ts';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { Time } from '../../../shared/text/time.tsx';
 import { handledBy, hasFailed, outcomeText } from '../../../state/selectors/alerts.ts';
 import { counted, dayAndTime } from '../../../state/selectors/words.ts';
@@ -18,7 +20,6 @@ import { Icon } from '../../../ui/icon.tsx';
 import { EntryInspector } from './entry-inspector.tsx';
 import { actSubject, changeSummary, latenessOf, outcomeLooks } from './entry-words.ts';
 import { subjectOf, traceRow, type HistoryRow } from './history-rows.ts';
-import { Named } from '../../../shared/tasks/rule-names.tsx';
 
 /** The chosen row. Another screen can choose one through the key of its trace, even if the list lacks it. */
 function useChosen(rows: readonly HistoryRow[]) {
@@ -77,7 +78,9 @@ export function HistoryList({ rows, holding, addresses = {}, empty, foot }: Hist
         )}
         {rows.length > 0 && foot}
       </HeldGrid>
-      {chosen !== undefined && isOpen && <EntryInspector row={chosen} addresses={addresses} onClose={close} />}
+      {chosen !== undefined && isOpen && (
+        <EntryInspector row={chosen} rows={rows} addresses={addresses} onClose={close} />
+      )}
     </div>
   );
 }
@@ -86,6 +89,7 @@ export function HistoryList({ rows, holding, addresses = {}, empty, foot }: Hist
 function Cells({ row }: { readonly row: HistoryRow }): ReactElement {
   const { entry } = row;
   const { id, topic, level } = subjectOf(row);
+  const [tested] = entry?.kind === 'change' ? (entry.tested ?? []) : [];
   const [subject, detail] =
     entry === null
       ? [id, topic]
@@ -101,8 +105,13 @@ function Cells({ row }: { readonly row: HistoryRow }): ReactElement {
         <span className="w-3.5 shrink-0 pt-[3px]">{level !== null && <SeverityGlyph of={level} size={14} />}</span>
         <span className="min-w-0">
           {level !== null && <span className="sr-only">{level} </span>}
-          <span title={subject} className={classes('block truncate', level !== null && 'font-[550]')}>
-            {subject}
+          <span title={subject} className={classes('flex items-baseline gap-2', level !== null && 'font-[550]')}>
+            <span className="truncate">{subject}</span>
+            {tested && (
+              <span title={tested.name} className="num shrink-0 text-xs font-normal text-ink-2">
+                <span className="@max-[600px]:sr-only"> {tested.name}</span> {valueWords(tested.value)}
+              </span>
+            )}
           </span>{' '}
           <span title={detail} className="block truncate text-xs text-ink-2 @max-[600px]:hidden">
             <Named text={detail} />

@@ -43,6 +43,7 @@ import { setHistoryFilter, useHistoryFilter } from './open-history.ts';
 import { OtherClusters } from './other-clusters.tsx';
 import { RaisedHistory } from './raised-history.tsx';
 import { RuleSummary } from './rule-summary.tsx';
+import { SeeInRule } from './see-in-rule.tsx';
 import { SeenEntries } from './seen-entries.tsx';
 import { useHistory, useNameOf } from './use-history.ts';
 import { useRaised } from './use-raised.ts';
@@ -238,11 +239,12 @@ function NoEntries({ page, filter }: { readonly page: HistoryPage; readonly filt
       icon={SearchX}
       title={isNarrowed(filter) ? 'No matching entries' : 'No entries in this time'}
       action={
-        <span className="flex gap-2">
+        <span className="flex flex-wrap justify-center gap-2">
           {filter.time !== wholeHistory && (
             <Button onClick={() => setHistoryFilter({ ...filter, time: wholeHistory })}>Search all 30 days</Button>
           )}
           {isNarrowed(filter) && <Button onClick={() => setHistoryFilter(freshFilter)}>Clear filters</Button>}
+          <SeeInRule text={filter.text} />
         </span>
       }
     >

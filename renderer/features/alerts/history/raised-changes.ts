@@ -11,7 +11,7 @@ import type { HistoryChange } from '../../../../member/api/history.ts';
 export function raisedChanges(events: readonly RaisedEvent[]): readonly HistoryChange[] {
   const changes: HistoryChange[] = [];
   const latest = new Map<string, HistoryChange>();
-  for (const { at, rule, id, level, message, durationMs, tags } of events.toSorted((a, b) => a.at - b.at)) {
+  for (const { at, rule, id, level, message, durationMs, value, tags } of events.toSorted((a, b) => a.at - b.at)) {
     const alert = JSON.stringify([rule, id]);
     const before = latest.get(alert);
     if (before?.level === level) {
@@ -32,6 +32,7 @@ export function raisedChanges(events: readonly RaisedEvent[]): readonly HistoryC
       // The level before the first event that was read is unknown, unless the alert has begun with it.
       'previous-level': before?.level ?? (durationMs === 0 ? 'OK' : level),
       message,
+      ...(value !== undefined && { tested: [{ name: 'value', value }] }),
       ...(level === 'OK' && { 'duration-ms': durationMs }),
       outcome: 'unknown',
       handlers: [],

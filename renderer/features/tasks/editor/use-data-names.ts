@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { StoredMeasurement } from '../../../../electron/contract/requests.ts';
 import { namesIn, noNames, type DataNames } from '../../../../member/pipeline/editing/data-names.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
-import { useStoredMeasurements } from '../try/use-stored-measurements.ts';
+import { useStoredMeasurements } from './use-stored-measurements.ts';
 
 const secondsBack = 60;
 

@@ -27,18 +27,18 @@ export function MadeUpData({
   return (
     <div
       role="group"
-      aria-label="Made-up data"
-      className="mx-3.5 mb-1 flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
+      aria-label="Simulated data"
+      className="col-span-full flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
     >
       <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">
         {written === undefined
           ? `No data for ${what} has arrived yet.`
           : written === text
-            ? `The lab makes up ${what}, until you stop it here or in Data.`
-            : `The made-up data for ${what} fits an earlier version of this rule.`}
+            ? `The lab simulates ${what}, until you stop it here or in Data.`
+            : `The simulated data for ${what} fits an earlier version of this rule.`}
       </p>
       {written !== text && (
-        <Button onClick={() => write(text)}>{written === undefined ? 'Make up data' : 'Fit it'}</Button>
+        <Button onClick={() => write(text)}>{written === undefined ? 'Simulate data' : 'Fit it'}</Button>
       )}
       {written !== undefined && (
         <Button look="ghost" onClick={() => write(null)}>

@@ -48,26 +48,7 @@ test('begins with the data that there is, and shows at once where the rule would
   expect(script()).toContain('var crit = 10.0');
   await lab.pass(1_000);
   // The sample data contains one period of high CPU usage on the host web-03.
-  expect(screen.getByRole('region', { name: 'When this rule would have fired' }).textContent).toContain(
-    'It would have fired once, for web-03 at 14:34.',
-  );
-});
-
-test('plays all 15 minutes of a lab that writes many other measurements', async () => {
-  const lab = await renderLab('topology');
-  const other = { db: 'telegraf', rp: 'autogen', lines: `log text="${'x'.repeat(50_000)}" 1\n`.repeat(100) };
-  const request = lab.host.bridge.request.bind(lab.host.bridge);
-  lab.host.bridge.request = async (name, input) => {
-    const answer = await request(name, input);
-    return name === 'data.recent' ? { ok: true, value: { writes: [other, ...answer.value.writes] } } : answer;
-  };
-  act(() => openNewTask({ from: 'rule' }));
-  await lab.pass(500);
-  type('spinbutton', 'Critical at', '10');
-  await lab.pass(1_000);
-  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toContain(
-    'It would have fired once, for web-03 at 14:34.',
-  );
+  expect(screen.getByLabelText('What it sees').textContent).toContain('last fired for web-03 at 14:34.');
 });
 
 test('proposes a field even if a threshold is typed before the data has been read', async () => {
@@ -165,8 +146,8 @@ test('says that nobody is notified if the rule has no topic', async () => {
   click('Message and more');
   type('combobox', 'Topic', '');
   await lab.pass(1_000);
-  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toBe(
-    'Nobody would be notified. alert5 fires 2 times, but has neither a topic nor a handler.',
+  expect(screen.getByLabelText('What the rule sees').textContent).toContain(
+    'Nobody would be notified: its alert has neither a topic nor a handler.',
   );
 });
 
@@ -308,7 +289,7 @@ test('a copy gets no offer to send for real, and Make it fire saves first', asyn
   const late = aHandledAlert(wallNow(), { task: 'idle', event: 'idle:made-up' });
   lab.host.cluster.set({ part: 'alerts', value: [{ ...late, at: late.at - 60_000 }] });
   await lab.pass(300);
-  expect(screen.getByLabelText('The made-up alert').textContent).toMatch(/idle:made-up was delivered/);
+  expect(screen.getByLabelText('The simulated alert').textContent).toMatch(/idle:made-up was delivered/);
 });
 
 test('a new address becomes another workspace, and replaces no saved one', async () => {

@@ -3,33 +3,12 @@ import type { ReactElement, ReactNode } from 'react';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 
-/** One of the three steps of a rule. Its fields fill four columns, or two in a narrow page. */
-export function RuleStep({
-  number,
-  title,
-  children,
-}: {
-  readonly number: number;
-  readonly title: string;
-  readonly children: ReactNode;
-}): ReactElement {
+/** One of the three parts of a rule. */
+export function RuleStep({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactElement {
   return (
-    <section
-      aria-label={title}
-      className="grid gap-y-2 border-line-1 pt-4 pr-4 pb-[19px] pl-5 not-last:border-b @min-[900px]:grid-cols-[155px_minmax(0,1fr)]"
-    >
-      <h2 className="flex h-[22px] items-center gap-2.5 text-md font-semibold">
-        <span
-          aria-hidden="true"
-          className="num grid size-[22px] place-items-center rounded-full bg-press text-xs text-ink-2"
-        >
-          {number}
-        </span>
-        {title}
-      </h2>
-      <div className="grid max-w-[1100px] grid-cols-2 content-start gap-x-4 gap-y-3.5 @min-[720px]:grid-cols-4">
-        {children}
-      </div>
+    <section aria-label={title} className="grid gap-y-2 border-line-1 pt-4 pr-4 pb-[19px] pl-5 not-last:border-b">
+      <h2 className="text-xs font-medium text-ink-3">{title}</h2>
+      <div className="grid grid-cols-2 content-start gap-x-4 gap-y-3.5">{children}</div>
     </section>
   );
 }

@@ -1,27 +1,24 @@
 /** A task that begins as one of the shipped rules. */
 import { useEffect, type ReactElement } from 'react';
 import { ruleFacts, ruleId, type RuleId } from '../../../../electron/contract/shipped-rules.ts';
-import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { changeNewTask } from '../../../shared/rules/new-task.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
-import type { TryDataState } from '../../../shared/try/try-data.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
-import { TickEditor } from '../editor/tick-editor.tsx';
 import type { TaskDraft } from '../page/use-task-draft.ts';
+import type { TryDataState } from '../view/try-data.ts';
 import type { KnownMeasurement } from './measurements.ts';
-import { Variables } from './template-form.tsx';
+import { presetsOf } from './template-vars.ts';
 import { useRuleData } from './use-rule-data.ts';
+import { VarForm } from './var-form.tsx';
 
 const rules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
 
 export function ShippedForm({ draft }: { readonly draft: TaskDraft }): ReactElement {
   const { form: task, variables: rows } = draft;
-  const { id: name, script } = draft.content;
-  const { isNarrow } = useFrame();
   const shipped = shippedScript(task.shipped);
   const { measurement } = ruleFacts(shipped);
   const { known, ...recent } = useRuleData(measurement, 300);
@@ -33,32 +30,19 @@ export function ShippedForm({ draft }: { readonly draft: TaskDraft }): ReactElem
 
   return (
     <>
-      <div data-region="canvas" className="flex min-h-0 flex-1">
-        <RuleList chosen={task.shipped} known={known} isNarrow={isNarrow} />
-        <div className="@container flex min-w-0 flex-1 flex-col">
-          <div className="flex min-h-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
-            <div
-              className={classes(
-                'grid shrink-0 grid-cols-[minmax(0,1fr)] content-start gap-3.5 border-line-1 py-3.5 pr-4 pl-5',
-                '@max-[760px]:border-b @min-[760px]:w-[380px] @min-[760px]:overflow-y-auto @min-[760px]:border-r',
-              )}
-            >
-              <p role="status" aria-label="Data for this rule" className="text-xs text-ink-2">
-                {dataSentence(measurement, place, recent)}
-              </p>
-              <Variables
-                rows={rows}
-                values={task.shippedValues}
-                onChange={(shippedValues) => changeNewTask({ shippedValues })}
-              />
-            </div>
-            <TickEditor
-              label={`TICKscript of ${name}`}
-              value={script}
-              isReadOnly
-              className="min-h-[240px] min-w-0 flex-1 bg-sunken"
-            />
-          </div>
+      <div className="flex min-h-0 flex-1">
+        <RuleList chosen={task.shipped} known={known} />
+        <div className="min-w-0 flex-1 overflow-y-auto">
+          <p role="status" aria-label="Data for this rule" className="px-5 pt-3.5 text-xs text-ink-2">
+            {dataSentence(measurement, place, recent)}
+          </p>
+          <VarForm
+            script={shipped}
+            rows={rows}
+            earlier={presetsOf(rows)}
+            earlierWord="default"
+            onChange={draft.setVariable}
+          />
         </div>
       </div>
       <OfferCommand line={`kapacitor-lab rules add ${task.shipped}`} />
@@ -76,12 +60,11 @@ function dataSentence(measurement: string, place: KnownMeasurement | undefined, 
 interface RuleListProps {
   readonly chosen: RuleId;
   readonly known: readonly KnownMeasurement[];
-  readonly isNarrow: boolean;
 }
 
-function RuleList({ chosen, known, isNarrow }: RuleListProps): ReactElement {
+function RuleList({ chosen, known }: RuleListProps): ReactElement {
   return (
-    <div className={classes('flex shrink-0 flex-col border-r border-line-1', isNarrow ? 'w-[240px]' : 'w-[320px]')}>
+    <div className="flex w-[42%] shrink-0 flex-col border-r border-line-1">
       <div role="radiogroup" aria-label="Ready-made rules" className="min-h-0 flex-1 overflow-y-auto p-2">
         {rules.map(({ id, summary, measurement }) => (
           <label

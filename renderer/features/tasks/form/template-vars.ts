@@ -154,3 +154,8 @@ export function exampleOf(type: string): string {
   };
   return examples[type] ?? 'a string';
 }
+
+/** The defaults of those that have one. */
+export function presetsOf(rows: readonly TemplateRow[]): ReadonlyMap<string, string> {
+  return new Map(rows.flatMap(({ name, preset }) => (preset === null ? [] : [[name, preset]])));
+}

@@ -2,10 +2,10 @@
 import { useMemo } from 'react';
 import { useArrivals } from '../../../shared/api/arrivals.ts';
 import { useIsLab } from '../../../shared/app/lab-context.tsx';
-import { useTryData, type TryDataState } from '../../../shared/try/try-data.ts';
-import { useStoredMeasurements } from '../try/use-stored-measurements.ts';
 import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
 import { useStable } from '../../../ui/use-stable.ts';
+import { useStoredMeasurements } from '../editor/use-stored-measurements.ts';
+import { type TryDataState, useTryData } from '../view/try-data.ts';
 
 const noData = { writes: [] };
 

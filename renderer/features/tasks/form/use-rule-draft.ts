@@ -1,7 +1,5 @@
 /** The rule in the form, with the data that it is written for. */
 import { useEffect, useRef } from 'react';
-import type { HostError } from '../../../../electron/contract/requests.ts';
-import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
 import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { changeNewTask, type NewTask } from '../../../shared/rules/new-task.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';
@@ -10,33 +8,26 @@ import type { TaskDraft } from '../page/use-task-draft.ts';
 import { measurementOf, withMeasurement, type KnownMeasurement } from './measurements.ts';
 import { useRuleData } from './use-rule-data.ts';
 
-/**
- * The last 15 minutes, which is all the data that the lab retains. The script always runs on all of it, because a rule
- * of the `relative` kind compares each value with an older one.
- */
+/** The form suggests the names that have arrived in this time. */
 const recentSeconds = 900;
 
 export interface RuleDraft {
   readonly rule: Rule;
   readonly setRule: (rule: Rule) => void;
-  readonly script: string;
   readonly known: readonly KnownMeasurement[];
-  /** The lab's data from the last 15 minutes. Null until it has been read. */
-  readonly writes: readonly PreviewWrite[] | null;
-  readonly dataError: HostError | null;
+  /** False until the recent data has been read. */
+  readonly isRead: boolean;
 }
 
 export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
-  const { data, error, known } = useRuleData(rule.measurement, recentSeconds);
+  const { data, known } = useRuleData(rule.measurement, recentSeconds);
   useProposal(draft.form, known, draft.start === 'rule');
 
   return {
     rule,
     setRule: draft.setRule,
-    script: draft.content.script,
     known,
-    writes: data?.writes ?? null,
-    dataError: error,
+    isRead: data !== null,
   };
 }
 

@@ -113,7 +113,7 @@ export function FiringNote({
   return (
     <p
       role="status"
-      aria-label="The made-up alert"
+      aria-label="The simulated alert"
       className={classes('flex gap-1.5 text-xs wrap-anywhere', className)}
     >
       <Icon of={icon} size={14} className={classes('mt-px shrink-0', tone)} />
@@ -130,7 +130,7 @@ function newsOf(host: HostState, { task, tried, end }: Firing): readonly [Lucide
   );
   if (account === undefined)
     return (
-      end && [Hourglass, 'text-ink-2', 'The lab writes made-up data. The rule fires as soon as its own times allow.']
+      end && [Hourglass, 'text-ink-2', 'The lab writes simulated data. The rule fires as soon as its own times allow.']
     );
   const { alert, fate, senders, sentAt } = account;
   const what = `${alert.level} ${alert.event}`;

@@ -3,6 +3,7 @@ import { ArrowLeft } from 'lucide-react';
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { ruleNameOf } from '../../../../member/base/rule-name.ts';
 import { keyText } from '../../../shared/app/keys.ts';
+import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { openTaskList, type NewTask } from '../../../shared/rules/new-task.ts';
 import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { everywhere, useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
@@ -98,6 +99,8 @@ interface SaveButtonsProps {
 
 export function SaveButtons({ draft, saving, isEdited, whyOff }: SaveButtonsProps): ReactElement {
   const { members, isShared } = saving;
+  // On a read-only connection, a draft only asks what would have happened.
+  const canChange = useCanChange();
   const where = isShared ? everywhere : `Save on ${listed(members)} (${keyText('Ctrl S')})`;
 
   const discard = (): void => {
@@ -108,15 +111,17 @@ export function SaveButtons({ draft, saving, isEdited, whyOff }: SaveButtonsProp
   return (
     <>
       {isEdited && <Button onClick={discard}>Discard</Button>}
-      <Button
-        needs="change"
-        look={isEdited ? 'primary' : 'plain'}
-        isOff={whyOff !== null}
-        title={whyOff ?? where}
-        onClick={() => saving.save()}
-      >
-        {isShared ? 'Save on all' : 'Save'}
-      </Button>
+      {canChange && (
+        <Button
+          needs="change"
+          look={isEdited ? 'primary' : 'plain'}
+          isOff={whyOff !== null}
+          title={whyOff ?? where}
+          onClick={() => saving.save()}
+        >
+          {isShared ? 'Save on all' : 'Save'}
+        </Button>
+      )}
     </>
   );
 }

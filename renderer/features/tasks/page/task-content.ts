@@ -1,20 +1,21 @@
 /** Works out what Save sends, from what is saved and what the user has entered. This module has no side effects. */
+import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
+import { withPlace } from '../../../../member/base/dbrp-statement.ts';
 import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import type { NewTask } from '../../../shared/rules/new-task.ts';
 import { ruleOf, scriptOf, textProblem } from '../../../shared/rules/rule-script.ts';
 import { askFor } from '../../../shared/rules/rule-words.ts';
 import { missingIn, type Rule } from '../../../shared/rules/rule.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
-import { templateRows, textOf, varsToSend, type TemplateRow } from '../form/template-vars.ts';
 import { followedDbrps } from '../../../shared/tasks/script-sources.ts';
-import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
-import { filledScript, shippedRows } from '../form/shipped-draft.ts';
+import { literalRows, withLiterals } from '../form/literal-vars.ts';
+import { templateRows, textOf, varsToSend, type TemplateRow } from '../form/template-vars.ts';
 
 export interface EnteredTask {
   readonly content: TaskContent;
   /** What the tab Form shows. Null if the task fits no form. */
-  readonly formKind: 'rule' | 'shipped' | 'template' | null;
+  readonly formKind: 'rule' | 'vars' | 'shipped' | 'template' | null;
   readonly rule: Rule | null;
   readonly template: ListedTemplate | undefined;
   readonly variables: readonly TemplateRow[];
@@ -53,8 +54,8 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
     }
     case 'shipped': {
       const shipped = shippedScript(form.shipped);
-      const variables = shippedRows(shipped, form.shippedValues);
-      const script = filledScript(shipped, variables, form.shippedPlace ?? undefined);
+      const variables = literalRows(shipped, form.shippedValues);
+      const script = withPlace(withLiterals(shipped, variables), form.shippedPlace ?? undefined);
       return {
         ...withoutForm,
         formKind: 'shipped',
@@ -87,7 +88,15 @@ function withScript(task: TaskContent, form: NewTask): EnteredTask {
 
   // The form may hold a text that no script can.
   const rule = scriptOf(form.rule) === task.script ? form.rule : ruleOf(task.script, form.rule);
-  return { ...withoutForm, content, rule, formKind: rule && 'rule' };
+  if (rule !== null) return { ...withoutForm, content, rule, formKind: 'rule' };
+
+  const variables = literalRows(task.script, typedIn(task.script, form.typed));
+  return { ...withoutForm, content, variables, formKind: variables.length > 0 ? 'vars' : null };
+}
+
+/** A field keeps what was typed, such as `9.`, until something else changes the script. */
+function typedIn(script: string, typed: NewTask['typed']): NewTask['values'] {
+  return typed?.script === script ? typed.texts : {};
 }
 
 function withTemplate(

@@ -12,16 +12,14 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { formatScript } from '../editor/tickscript.ts';
-import { RuleForm } from '../form/rule-form.tsx';
-import { ShippedForm } from '../form/shipped-form.tsx';
-import { TemplateForm } from '../form/template-form.tsx';
-import { useDestination, type RuleDestination } from '../form/use-destination.ts';
+import { useDestination } from '../form/use-destination.ts';
 import type { HealthRow } from '../health/use-health.ts';
+import { useMemberCounters } from '../use-pipeline.ts';
 import { Diagnoses } from './diagnoses.tsx';
 import { LoadNotice } from './load-notice.tsx';
 import { FireButton, FiringNote, useFiring } from './make-it-fire.tsx';
+import { PageBody } from './page-body.tsx';
 import { PageHeader, SaveButtons, StartLine } from './page-header.tsx';
-import { ScriptTab, useTaskPipeline } from './script-tab.tsx';
 import { StatusLine } from './status-line.tsx';
 import { contentProblem, nameProblem } from './task-content.ts';
 import { TaskMenu } from './task-menu.tsx';
@@ -42,15 +40,18 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   const canChange = useCanChange();
   const [wantedTab, setTab] = usePageTab();
 
-  const pipeline = useTaskPipeline(task);
-  const draft = useTaskDraft(props, pipeline.templateId ?? '', templates);
+  const counters = useMemberCounters(task);
+  const draft = useTaskDraft(props, counters.templateId ?? '', templates);
   const destination = useDestination(draft);
   const saving = useSaveTask(draft, destination, rows);
   const firing = useFiring(draft.content.id, draft.content.script);
   useHandOver(draft, props);
 
   const { content, start, setScript } = draft;
-  const tab = draft.formKind === null ? 'script' : (wantedTab ?? 'form');
+  const tab =
+    draft.formKind === null
+      ? 'script'
+      : (wantedTab ?? (start === 'script' && draft.formKind === 'vars' ? 'script' : 'form'));
   const isEdited = draft.isEdited || destination.changesHandler || destination.changesService;
   const isTemplate = content.isTemplate === true;
 
@@ -64,7 +65,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
     contentProblem(draft),
     destination.problem,
     unread !== undefined && !saving.isShared && `The tasks of ${unread} are still being read.`,
-    pipeline.templateId === undefined && 'The task is still being read.',
+    counters.templateId === undefined && 'The task is still being read.',
     saving.members.length === 0 && 'There is no member to save it on.',
   ];
   const whyOff = problems.find((problem) => typeof problem === 'string') ?? null;
@@ -89,7 +90,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
         {...{ task, template, content, saving, format, isEdited }}
         canSave={contentProblem(draft) === null && badName === null && destination.problem === null}
       />
-      {canChange && <SaveButtons {...{ draft, saving, isEdited, whyOff }} />}
+      <SaveButtons {...{ draft, saving, isEdited, whyOff }} />
     </>
   );
 
@@ -118,11 +119,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
           {saving.error} <Button onClick={() => saving.save()}>Try again</Button>
         </p>
       )}
-      {tab === 'form' ? (
-        <FormTab draft={draft} destination={destination} />
-      ) : (
-        <ScriptTab draft={draft} task={task} pipeline={pipeline} onEdit={() => setTab('script')} />
-      )}
+      <PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
       {task !== undefined && <OfferCommand line={commandLine('kapacitor', 'show', task.id)} />}
       {saving.dialogs}
     </div>
@@ -130,17 +127,6 @@ export function TaskPage(props: TaskPageProps): ReactElement {
 }
 
 const noticeLine = 'shrink-0 border-b border-line-1 py-1.5 pr-4 pl-5 text-xs';
-
-function FormTab({
-  draft,
-  destination,
-}: {
-  readonly draft: TaskDraft;
-  readonly destination: RuleDestination;
-}): ReactElement {
-  if (draft.rule !== null) return <RuleForm task={draft} rule={draft.rule} destination={destination} />;
-  return draft.formKind === 'shipped' ? <ShippedForm draft={draft} /> : <TemplateForm draft={draft} />;
-}
 
 /** Once the members list the new task, its page shows the saved one. A script that was edited meanwhile stays a draft. */
 function useHandOver(

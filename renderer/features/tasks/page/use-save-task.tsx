@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../../../member/base/result.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
-import { useDefine, type Order } from '../../../shared/tasks/use-define.tsx';
+import { useDefine, type Order } from './use-define.tsx';
 import { receiverOf } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';

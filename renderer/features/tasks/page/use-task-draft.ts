@@ -7,6 +7,7 @@ import { templateKey, useSession } from '../../../shared/app/session.ts';
 import { changeTaskForm, discardTaskForm, useTaskForm, type NewTask } from '../../../shared/rules/new-task.ts';
 import { ruleOf, scriptOf } from '../../../shared/rules/rule-script.ts';
 import type { Rule } from '../../../shared/rules/rule.ts';
+import { withTyped } from '../form/literal-vars.ts';
 import type { HealthRow } from '../health/use-health.ts';
 import type { TemplateRow } from '../task-rows.ts';
 import { enteredNewTask, enteredSavedTask, enteredTemplate, type EnteredTask } from './task-content.ts';
@@ -33,7 +34,8 @@ export interface TaskDraft extends EnteredTask {
   /** Null if the script can't be edited here. */
   readonly setScript: ((script: string) => void) | null;
   readonly setRule: (rule: Rule) => void;
-  readonly setValues: (values: NewTask['values']) => void;
+  /** Sets a var from the text of its field, whichever form that is in. */
+  readonly setVariable: (name: string, text: string) => void;
   readonly discardForm: () => void;
 }
 
@@ -78,7 +80,19 @@ export function useTaskDraft(
     if (row === undefined) write(next, ruleOf(next, form.rule) ?? form.rule);
     else text.edit(next);
   };
-  const hasOwnScript = templateId === '' && (entered.formKind === null || entered.formKind === 'rule');
+  const hasOwnScript = templateId === '' && entered.formKind !== 'shipped' && entered.formKind !== 'template';
+
+  const setVariable = (name: string, typed: string): void => {
+    if (entered.formKind === 'shipped') return change({ shippedValues: { ...form.shippedValues, [name]: typed } });
+    if (entered.formKind === 'template')
+      return change({ values: { ...entered.values, [name]: typed }, template: entered.content.templateId });
+
+    const before = entered.content.script;
+    const texts = { ...(form.typed?.script === before && form.typed.texts), [name]: typed };
+    const next = withTyped(before, row?.model.script ?? before, name, typed);
+    setScript(next);
+    change({ typed: { script: next, texts } });
+  };
 
   return {
     ...entered,
@@ -92,8 +106,8 @@ export function useTaskDraft(
     holders: row?.holders ?? [],
     isEdited: row === undefined || script !== row.model.script || form.template !== '',
     setScript: canChange && hasOwnScript ? setScript : null,
-    setRule: (rule) => (canChange ? write(scriptOf(rule), rule) : undefined),
-    setValues: (values) => change({ values, template: entered.content.templateId }),
+    setRule: (rule) => write(scriptOf(rule), rule),
+    setVariable,
     discardForm: () => discardTaskForm(place),
   };
 }

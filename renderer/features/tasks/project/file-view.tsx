@@ -1,6 +1,6 @@
-/** One file of a project: its editor, *Try*, and its tests or its pipeline. */
+/** One file of a project: its editor, what its rule sees, and its tests. */
 import { History, Undo2, WandSparkles } from 'lucide-react';
-import { useDeferredValue, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useDeferredValue, useMemo, type KeyboardEvent, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { useDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
@@ -8,23 +8,23 @@ import { hasMod, keyText } from '../../../shared/app/keys.ts';
 import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { fileDraftName, fileName, idOfFile, taskOfFile } from '../../../shared/project/use-project.ts';
+import { versionOf } from '../../../shared/sight/use-sight.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
-import { ScriptNodes } from '../editor/script-nodes.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
-import { TickEditor } from '../editor/tick-editor.tsx';
-import { formatScript } from '../editor/tickscript.ts';
-import { TryPanel } from '../try/try-panel.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Chip, Kbd } from '../../../ui/chip.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { CodeEditor } from '../../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../../ui/editor/yaml-language.ts';
-import { Segmented } from '../../../ui/segmented.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
-import { lineFigures } from '../line-figures.ts';
-import { PipelinePane } from '../pipeline-pane.tsx';
+import { ScriptNodes } from '../editor/script-nodes.ts';
+import { TickEditor } from '../editor/tick-editor.tsx';
+import { formatScript } from '../editor/tickscript.ts';
 import type { TaskRow } from '../task-rows.ts';
-import { usePipeline } from '../use-pipeline.ts';
+import { useMemberCounters } from '../use-pipeline.ts';
+import { RuleView } from '../view/rule-view.tsx';
+import { useLineMarks } from '../view/use-line-marks.ts';
+import { useRuleView } from '../view/use-rule-view.ts';
 import type { ShownFile } from './file-state.ts';
 import { TestsPane } from './tests-pane.tsx';
 import { useProjectActions } from './use-project-actions.ts';
@@ -47,23 +47,13 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const script = useDeferredValue(isScript ? text : (task?.script ?? ''));
   const vars = useStable(task?.vars ?? {});
   const dbrps = useStable(hasOwnDbrps(script) ? [] : (task?.dbrps ?? []));
-  const [shown, show] = useState<{ readonly tab: 'tests' | 'pipeline'; readonly member?: string | null }>({
-    tab: 'tests',
-  });
-  const [node, setNode] = useState<string | null>(null);
-  const holders = row?.holders ?? [];
-  const member = shown.member === undefined ? (holders[0] ?? null) : shown.member;
-  const live = usePipeline(id, member === null ? holders : [member]);
+  const isTask = kind === 'task' && script !== '';
+  const counters = useMemberCounters(row);
   const nodes = useMemo(() => new ScriptNodes(script, varsOf(vars)), [script, vars]);
-  const notes = useMemo(
-    () => (live?.isRunning === true ? lineFigures(live.pipeline, nodes, script) : new Map()),
-    [live, nodes, script],
-  );
-  const marked = useMemo(() => (node === null ? [] : nodes.linesOf(node)), [nodes, node]);
+  const view = useRuleView({ draft: versionOf({ id, script: isTask ? script : '', dbrps, vars }), row });
+  const { notes, marked } = useLineMarks(view, counters, nodes);
   const isInspectorOpen = useInspectorOpen();
-  const { isLow, isNarrow } = useFrame();
-  // A low window has no room for *Try* below the script. It takes turns with the inspector beside it.
-  const isBeside = isLow && !isNarrow;
+
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = hasMod(event) ? event.key.toLowerCase() : '';
     if (key !== 's' && !(key === 'f' && event.shiftKey && isScript)) return;
@@ -71,50 +61,28 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
     if (key === 's') void save();
     else edit(formatScript(text));
   };
-  const tabs = row !== undefined && (
-    <Segmented
-      label="Inspector"
-      value={shown.tab}
-      onChange={(tab) => show({ ...shown, tab })}
-      segments={[
-        { value: 'tests', label: 'Tests' },
-        { value: 'pipeline', label: 'Pipeline' },
-      ]}
-    />
-  );
   const editor = { label: `Text of ${path}`, value: text, onChange: edit, className: 'min-w-0 flex-1 bg-sunken' };
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 overflow-hidden" onKeyDown={onKeyDown}>
       <section aria-label={path} className="@container flex min-h-0 min-w-0 flex-1 flex-col">
         <FileHead file={file} onSave={save} onEdit={edit} text={text} />
         <FileTrouble project={project} file={file} />
-        <div className={classes('flex min-h-0 flex-1', !isBeside && 'flex-col')}>
+        <div className="flex min-h-0 flex-1 @max-[640px]:flex-col">
           {isScript ? (
             <TickEditor {...editor} vars={vars} isTemplate={kind === 'template'} notes={notes} marked={marked} />
           ) : (
             <CodeEditor {...editor} extensions={yamlLanguage} />
           )}
-          {kind === 'task' && script !== '' && !(isBeside && isInspectorOpen) && (
-            <TryPanel script={script} type={null} task={id} dbrps={dbrps} vars={vars} node={node} isBeside={isBeside} />
+          {isTask && (
+            <RuleView
+              {...{ view, counters }}
+              script={nodes}
+              className="flex-1 border-line-1 @max-[640px]:border-t @min-[640px]:border-l"
+            />
           )}
-        </div>{' '}
+        </div>
       </section>
-      {isInspectorOpen &&
-        (shown.tab === 'pipeline' && row !== undefined ? (
-          <PipelinePane
-            head={tabs}
-            row={row}
-            live={live}
-            script={nodes}
-            isEdited={script !== row.model.script}
-            member={member}
-            onMember={(name) => show({ ...shown, member: name })}
-            node={node}
-            onNode={setNode}
-          />
-        ) : (
-          <TestsPane head={tabs} project={project} files={files} file={file} />
-        ))}
+      {isInspectorOpen && <TestsPane project={project} files={files} file={file} />}
       {dialog}
     </div>
   );

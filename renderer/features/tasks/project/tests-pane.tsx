@@ -1,6 +1,6 @@
 /** The tests of the open file. They run with the drafts whenever the user pauses. */
 import { CircleCheck, CircleX, FilePen, FlaskConical, PanelRightClose } from 'lucide-react';
-import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import type { TestResult } from '../../../../electron/contract/requests.ts';
 import { commandLine } from '../../../../electron/contract/shell-word.ts';
@@ -11,9 +11,6 @@ import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { session } from '../../../shared/app/session.ts';
 import { setInspector } from '../../../shared/app/use-inspector.ts';
 import { fileDraftName, idOfFile } from '../../../shared/project/use-project.ts';
-import { runTests, TestOutcome, useTestResults } from './run-tests.tsx';
-import { testBases } from './test-basis.ts';
-import { useTryChoice } from '../../../shared/try/try-choice.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
@@ -21,10 +18,12 @@ import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { textDiff, TextDiffView } from '../../../ui/text-diff.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
+import { useDataChoice } from '../view/data-choice.ts';
 import { resultOf, type ShownFile } from './file-state.ts';
+import { runTests, TestOutcome, useTestResults } from './run-tests.tsx';
+import { testBases } from './test-basis.ts';
 
 interface TestsPaneProps {
-  readonly head: ReactNode;
   readonly project: ProjectState;
   readonly files: readonly ShownFile[];
   readonly file: ShownFile;
@@ -34,7 +33,7 @@ const pauseMs = 600;
 
 const isTestedBy = (file: ShownFile, test: ShownFile): boolean => test.testsProject === true && file.kind !== 'test';
 
-export function TestsPane({ head, project, files, file }: TestsPaneProps): ReactElement {
+export function TestsPane({ project, files, file }: TestsPaneProps): ReactElement {
   const { isNarrow } = useFrame();
   // A template is also tested by the tests of its tasks.
   const users = files.filter(
@@ -66,7 +65,7 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
       )}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 px-3.5">
-        {head || <h2 className="font-semibold">Tests</h2>}
+        <h2 className="font-semibold">Tests</h2>
         <span className="ml-auto text-xs text-ink-3">{isRunning && 'running'}</span>
         <Button
           look="ghost"
@@ -111,18 +110,18 @@ export function TestsPane({ head, project, files, file }: TestsPaneProps): React
   );
 }
 
-/** Opens the tested task, and runs it on the test's data. Only tasks have *Try*. */
+/** Opens the tested task, and runs it on the test's data. Only tasks have a view. */
 function ShowInTry({ test, files }: Pick<TestsPaneProps, 'files'> & { readonly test: ShownFile }): ReactElement | null {
   const { isNarrow, isLow } = useFrame();
   const tested = files.find(({ kind, path }) => kind === 'task' && path === test.uses[0]);
   if (tested === undefined) return null;
   const show = (): void => {
-    useTryChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
+    useDataChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
     session.setState({ task: tested.path });
-    // In a narrow or low window, this pane covers Try.
+    // In a narrow or low window, this pane covers the view.
     if (isNarrow || isLow) setInspector(false, isNarrow);
   };
-  return <Button onClick={show}>Show in Try</Button>;
+  return <Button onClick={show}>Show its data</Button>;
 }
 
 function useRun(

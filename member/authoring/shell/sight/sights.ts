@@ -1,0 +1,127 @@
+/** Answers the questions of the rules' views from InfluxDB. It only reads, and keeps the points of the latest views. */
+import type { SightJob } from '../../../api/sight.ts';
+import { errorText } from '../../../base/error-text.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import type { RuleVersion, SightAnswer } from '../../../base/sight.ts';
+import { localZone } from '../../../base/time-zone.ts';
+import { definePipeline } from '../../../pipeline/define.ts';
+import type { TaskType } from '../../../pipeline/definition.ts';
+import { backtestRefusal, prepareScript, ScriptRun, type PreparedScript } from '../../backtest/script-run.ts';
+import { seeRule, type ReplayData, type Replayed } from '../../sight/see-rule.ts';
+import { udfRefusal } from '../../sight/see-sample.ts';
+import { nsOf } from '../backtest/data-pieces.ts';
+import { LoginRefused, Unreachable, type InfluxReader } from '../backtest/influx-reader.ts';
+import { projectOf } from '../project/project-root.ts';
+import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
+import { BatchSight } from './batch-sight.ts';
+import type { Holder, Supplied } from './holder.ts';
+import { budget, StreamSight } from './stream-sight.ts';
+
+export type ProgramSightJob = SightJob & { readonly project?: string | undefined };
+
+interface View {
+  readonly holder: Holder;
+  /** How many statements it has sent. */
+  queries: number;
+}
+
+const mostViews = 4;
+/** The queries that a lab's own data may get. */
+const mostOwnQueries = 400;
+
+export class Sights {
+  /** The one that was used last comes last. */
+  readonly #views = new Map<string, View>();
+
+  async answer(job: ProgramSightJob, influx: InfluxReader): Promise<SightAnswer> {
+    const refusal = udfRefusal(job.draft.script) ?? replayRefusal(job.draft);
+    if (refusal !== undefined) return { kind: 'failed', cause: 'unreplayable', message: refusal };
+
+    const draft = prepare(job.draft, job);
+    if (!draft.ok) return { kind: 'failed', cause: 'script', message: draft.error };
+
+    const { type } = draft.value.definition;
+    const saved = job.saved && prepare(job.saved, job);
+    const scripts =
+      saved?.ok === true && saved.value.definition.type === type ? [draft.value, saved.value] : [draft.value];
+    const view = this.#viewFor(job, type);
+
+    const allowed = job.agreed === 'all' ? mostOwnQueries : budget.queries;
+    influx.limitQueries(job.reads === 'nothing' ? 0 : allowed);
+    const supplied = await view.holder.supply(job, scripts, influx).catch(failureOf);
+    if (job.reads !== 'nothing') view.queries += allowed - Math.max(0, influx.remainingQueries);
+    if (supplied.kind !== 'supplied') return supplied;
+
+    const replay: ReplayData['replay'] = (version, observe) => {
+      const script = scripts[version === job.draft ? 0 : 1];
+      return script === undefined
+        ? err('it is of another type')
+        : replayOn(supplied, script, observe, usesDefaults(script, version, job));
+    };
+    const seen = seeRule(job, { ...supplied, replay });
+    if (!seen.ok) return { kind: 'failed', cause: 'script', message: seen.error };
+
+    const late =
+      supplied.emptyReason === undefined ? [] : [`The running task may see less, because ${supplied.emptyReason}.`];
+    const sight = { ...seen.value, remarks: [...late, ...seen.value.remarks] };
+    return { kind: 'seen', sight, read: { ...supplied.read, queries: view.queries } };
+  }
+
+  #viewFor({ influx, draft, only, lengthMs, isLive, toMs }: SightJob, type: TaskType): View {
+    const key = JSON.stringify([influx, draft.task, type, only, lengthMs, isLive || toMs]);
+    const view = this.#views.get(key) ?? {
+      holder: type === 'batch' ? new BatchSight() : new StreamSight(),
+      queries: 0,
+    };
+    this.#views.delete(key);
+    this.#views.set(key, view);
+
+    for (const old of [...this.#views.keys()].slice(0, -mostViews)) this.#views.delete(old);
+    return view;
+  }
+}
+
+function replayRefusal({ script }: RuleVersion): string | undefined {
+  const defined = definePipeline(script, { isTemplate: true });
+  const refusal = defined.ok ? backtestRefusal(defined.value) : undefined;
+  return refusal?.replace('a backtest', 'a replay');
+}
+
+function sideloadOf({ script, vars }: RuleVersion, { project }: ProgramSightJob): ProjectSideload {
+  return projectSideload(project && projectOf(project).dir, script, vars);
+}
+
+function usesDefaults({ definition }: PreparedScript, version: RuleVersion, job: ProgramSightJob): boolean {
+  if (!definition.nodes.some(({ kind }) => kind === 'sideload')) return false;
+  return job.project === undefined || sideloadOf(version, job).warnings.length > 0;
+}
+
+function prepare(version: RuleVersion, job: ProgramSightJob): Result<PreparedScript, string> {
+  try {
+    return prepareScript({ ...version, sideload: sideloadOf(version, job).folders }, nsOf(job.toMs), localZone());
+  } catch (error) {
+    return err(errorText(error));
+  }
+}
+
+function replayOn(
+  { startMs, feed }: Extract<Supplied, { kind: 'supplied' }>,
+  script: PreparedScript,
+  observe: Parameters<ReplayData['replay']>[1],
+  hasDefaults: boolean,
+): Result<Replayed, string> {
+  const { definition, dbrps } = script;
+  const run = ScriptRun.startPrepared(script, nsOf(startMs), { observers: observe(definition) });
+  if (!run.ok) return run;
+
+  feed(run.value, script);
+  const events = run.value.takeChanges();
+  const { nodes, taskError } = run.value.shown();
+  const failure = taskError === null ? null : `The task would stop: ${taskError}`;
+  return ok({ definition, dbrps, nodes, events: events.ok ? events.value : [], failure, usesDefaults: hasDefaults });
+}
+
+function failureOf(error: unknown): Supplied {
+  if (error instanceof LoginRefused) return { kind: 'failed', cause: 'login', message: error.refusal };
+  return { kind: 'failed', cause: error instanceof Unreachable ? 'unreachable' : 'refused', message: errorText(error) };
+}

@@ -1,0 +1,211 @@
+/** What a rule sees: its values and levels, replayed on stored points. Times are milliseconds since 1970. */
+
+/** One version of a rule. `vars` are in the JSON format of the members' API. */
+export interface RuleVersion {
+  readonly task: string;
+  readonly script: string;
+  readonly dbrps: readonly { readonly db: string; readonly rp: string }[];
+  readonly vars: Readonly<Record<string, unknown>>;
+}
+
+/** What to show, whatever the data is. */
+export interface SightQuestion<Version = RuleVersion> {
+  readonly draft: Version;
+  /** The version to compare it with. */
+  readonly saved: Version | null;
+  /** An index into `Sight.captions`. */
+  readonly chart?: number | undefined;
+  /** The alerts whose groups get a curve, whatever their rank. Each is known by its ID or by its tags. */
+  readonly wanted?: { readonly id: string; readonly tags?: Readonly<Record<string, string>> | undefined }[] | undefined;
+  /** The node whose latest points are wanted. */
+  readonly step?: string | undefined;
+}
+
+export type RaisedLevel = 'INFO' | 'WARNING' | 'CRITICAL';
+export type Curve = readonly (readonly [atMs: number, value: number])[];
+
+export interface Threshold {
+  readonly level: RaisedLevel;
+  readonly value: number;
+  /** Whether it is high values that fire. */
+  readonly isAbove: boolean;
+}
+
+export interface Spell {
+  readonly level: RaisedLevel;
+  readonly fromMs: number;
+  /** Null while it lasts. */
+  readonly toMs: number | null;
+}
+
+interface Beside extends Threshold {
+  readonly distance: number;
+}
+
+/** Where a group's latest value stands. */
+export type Standing =
+  /** `heldBy` is the term that keeps it from firing. */
+  | (Beside & { readonly kind: 'beyond'; readonly heldBy: string | null })
+  /** It waits out a hold, which is in milliseconds, or else in points. */
+  | (Beside & { readonly kind: 'holding'; readonly lasted: number; readonly needed: number; readonly isTime: boolean })
+  /** It was beyond this threshold earlier, but not for long enough. */
+  | (Beside & { readonly kind: 'brief'; readonly atMs: number; readonly lastedMs: number })
+  | (Beside & { readonly kind: 'near' })
+  | { readonly kind: 'state'; readonly isMet: boolean; readonly sinceMs: number }
+  | { readonly kind: 'unknown' };
+
+export interface SightGroup {
+  /** The ID of its alert. */
+  readonly id: string;
+  readonly key: string;
+  /** The values of the tags that tell it from the others. */
+  readonly name: string;
+  readonly tags: Readonly<Record<string, string>>;
+  readonly value: number | string | null;
+  readonly atMs: number;
+  /** True if its values have stopped coming. */
+  readonly isOld: boolean;
+  /** Its highest value, or its lowest if low values fire. */
+  readonly extreme: number | null;
+  readonly standing: Standing;
+  /** Its replayed levels. */
+  readonly spells: readonly Spell[];
+  readonly savedSpells: readonly Spell[];
+  /** Whether any of the script's alert nodes has it above OK at the end. */
+  readonly isRaised: boolean;
+  readonly change: SightChange | null;
+  /** Only the first groups and the wanted ones have one. For a state, 1 means that it is met. */
+  readonly curve?: Curve;
+  /** The threshold, if it is read from the data. */
+  readonly bound?: Curve;
+}
+
+/** How the draft's levels for one alert differ from the saved version's. */
+export interface SightChange {
+  readonly kind: 'lost' | 'gained' | 'moved';
+  readonly name: string;
+  readonly spell: Spell;
+}
+
+export interface SightEvent {
+  readonly atMs: number;
+  readonly level: RaisedLevel | 'OK';
+  readonly id: string;
+  readonly name: string;
+  readonly message: string;
+  readonly goesTo: string;
+}
+
+export interface SightPoint {
+  readonly atMs: number;
+  readonly values: Readonly<Record<string, string>>;
+}
+
+export interface SightStep {
+  /** Such as `join4`. */
+  readonly node: string;
+  /** As in the script, such as `stateDuration`. */
+  readonly title: string;
+  readonly measurement: string;
+  readonly line: number;
+  readonly groups: number;
+  readonly received: number;
+  readonly passed: number;
+  readonly errors: number;
+  readonly lastError: string | null;
+  /** What it would send or write. */
+  readonly effects: readonly string[];
+  readonly cutEffects: number;
+  /** Only for the step that was asked for. Newest first. */
+  readonly points?: readonly SightPoint[];
+}
+
+/** Some of what reaches a step. `odd` has the words in `lines` that explain why it passes nothing on. */
+export interface StepInput {
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly odd: readonly string[];
+  readonly total: number;
+}
+
+/** Where the points stop. Without a proven reason, that is empty. */
+export interface SightStop {
+  readonly node: string;
+  readonly reason: string;
+  readonly remedy: string;
+  readonly inputs: readonly StepInput[];
+  /** For a window, when it closes. */
+  readonly untilMs?: number;
+}
+
+export interface Sight {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly hasPoints: boolean;
+  readonly measurements: readonly string[];
+  /** One for each value that an alert node tests. */
+  readonly captions: readonly string[];
+  readonly chart: number;
+  readonly kind: 'value' | 'state' | 'none';
+  readonly thresholds: readonly Threshold[];
+  readonly savedThresholds: readonly Threshold[];
+  /** The changed ones first, and then those nearest to firing. A huge fleet is cut short. */
+  readonly groups: readonly SightGroup[];
+  readonly groupCount: number;
+  /** The tags that name the groups. */
+  readonly groupTags: readonly string[];
+  /** The topics to which it publishes. */
+  readonly topics: readonly string[];
+  /** Newest first. */
+  readonly events: readonly SightEvent[];
+  readonly eventCount: number;
+  /** Null without a saved version, or if the replay can't tell. Lost alerts come first. */
+  readonly changes: readonly SightChange[] | null;
+  /** Whether either version fires at all. */
+  readonly fires: boolean;
+  readonly steps: readonly SightStep[];
+  readonly stop: SightStop | null;
+  /** A node that fails for every point, or why the run has ended. */
+  readonly error: string | null;
+  /** Sentences about what the replay can't know. */
+  readonly remarks: readonly string[];
+  /** True if it begins too late for the rule's windows and holds. */
+  readonly lacksLeadIn: boolean;
+  /** Whether a group can be replayed without the others. */
+  readonly canIsolate: boolean;
+}
+
+export interface SightRead {
+  readonly statements: readonly string[];
+  readonly points: number;
+  readonly queries: number;
+  /** True if the range was shortened to fit the budget. */
+  readonly isShortened: boolean;
+  /** Offered if the lead-in exceeds the budget. */
+  readonly more?: { readonly points: number; readonly consent: string };
+}
+
+export type SightAnswer =
+  | { readonly kind: 'seen'; readonly sight: Sight; readonly read: SightRead }
+  /** Nothing was sent, because these statements need the user's consent. */
+  | {
+      readonly kind: 'asking';
+      readonly why: 'batch' | 'other-data' | 'size';
+      readonly statements: readonly string[];
+      readonly consent: string;
+    }
+  | {
+      readonly kind: 'failed';
+      readonly cause: 'script' | 'data' | 'unreplayable' | 'login' | 'unreachable' | 'unread' | 'refused';
+      readonly message: string;
+    };
+
+/** Whether an alert belongs to a group. An alert for a single point also has the tags that its group lacks. */
+export function isAlertOf(
+  group: Pick<SightGroup, 'id' | 'tags'>,
+  alert: { readonly id: string; readonly tags?: Readonly<Record<string, string>> | undefined },
+): boolean {
+  const { tags: own } = alert;
+  if (own === undefined || Object.keys(own).length === 0) return alert.id === group.id;
+  return Object.entries(group.tags).every(([name, value]) => (own[name] ?? '') === value);
+}

@@ -1,0 +1,200 @@
+/** One alert's moment: the members' record of its values, on the replayed line of its group. */
+import { ChevronDown } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import type { HistoryEntry } from '../../../member/api/history.ts';
+import { getTask } from '../../../member/api/routes/tasks.ts';
+import { isAlertOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
+import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { useCatalog } from '../../shared/api/catalog.ts';
+import type { ListedTask } from '../../shared/api/tasks.ts';
+import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
+import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/sight/chart-parts.ts';
+import { SightChart } from '../../shared/sight/sight-chart.tsx';
+import { SightHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/sight/sight-parts.tsx';
+import { levelWords, spanWords, valueWords, type Headline } from '../../shared/sight/sight-words.ts';
+import { useSight, versionOf } from '../../shared/sight/use-sight.ts';
+import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
+import { clock, listed } from '../../state/selectors/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { wallNow } from '../../ui/clock.ts';
+import { Icon } from '../../ui/icon.tsx';
+import { ButtonMenu } from '../../ui/menu.tsx';
+import { useHistory } from './history/use-history.ts';
+
+interface AlertMomentProps {
+  readonly alert: {
+    readonly id: string;
+    readonly topic: string;
+    /** A member that lists it. */
+    readonly member?: string | undefined;
+    readonly task?: string | undefined;
+    readonly tags?: Readonly<Record<string, string>> | undefined;
+  };
+  /** The change that is shown. */
+  readonly change: RecordedChange;
+  /** True for an alert that is firing. The chart then ends now. */
+  readonly isOpen?: boolean;
+  /** For originals, the entries that Chronograf's rules have written. */
+  readonly entries?: readonly HistoryEntry[];
+}
+
+const ranges = [5, 30, 180] as const;
+const minuteMs = 60_000;
+const ruleFields = ['id', 'type', 'script', 'dbrps', 'vars', 'modified'] as const;
+
+type Rule = Pick<ListedTask, (typeof ruleFields)[number]>;
+
+/** The task that has raised an alert. An original names only the topic, or the rule. */
+export function useRuleOf({ task, topic, member }: AlertMomentProps['alert']): Rule | undefined {
+  const answering = useAnswering();
+  const areOriginals = useLacks('alerts');
+  const asked = answering.find((name) => name === member) ?? answering[0] ?? null;
+  const id = task || taskOfTopic(topic);
+
+  // Only an original's tasks must all be read.
+  const own = useLive(areOriginals || !id ? null : asked, getTask(id ?? '', ruleFields), { everyMs: 60_000 }).value;
+  const tasks = useCatalog(areOriginals ? asked : null)?.tasks ?? [];
+  if (!areOriginals) return own ?? undefined;
+  if (id) return tasks.find((one) => one.id === id) ?? tasks.find((one) => ruleNameOf(one.id, one.script) === id);
+  if (topic === '') return undefined;
+
+  const senders = tasks.filter((one) => one.script.includes(topic) && factsOf(one).topics.includes(topic));
+  return senders.every((one) => one.id === senders[0]?.id) ? senders[0] : undefined;
+}
+
+export function AlertMoment({ alert, change, isOpen = false, entries = [] }: AlertMomentProps): ReactElement | null {
+  const [minutes, setMinutes] = useState<number>(30);
+  const [openedAt] = useState(wallNow);
+  const rule = useRuleOf(alert);
+  const areOriginals = useLacks('alerts');
+  const isLab = useIsLab();
+  const members = useAnswering();
+
+  const { id, topic, tags } = alert;
+  const toMs = isOpen ? openedAt : Math.min(Math.max(openedAt, change.atMs), change.atMs + minutes * minuteMs);
+  const fromMs = isOpen ? toMs - 2 * minutes * minuteMs : change.atMs - minutes * minuteMs;
+  const isHidden = rule !== undefined && hasHiddenScript(rule);
+  const question =
+    rule === undefined || isHidden ? null : { draft: versionOf(rule), saved: null, wanted: [{ id, tags }] };
+  const range = isOpen
+    ? { lengthMs: toMs - fromMs, everyMs: 30_000 }
+    : { lengthMs: Math.max(1_000, toMs - fromMs), toMs };
+  const { seen, trouble, allow } = useSight(question, { ...range, ...(tags && { only: tags }) });
+
+  const query = { topic, id, since: new Date(Math.min(fromMs, change.atMs) - minuteMs).toISOString() };
+  const until = isOpen ? {} : { until: new Date(change.atMs + 24 * 60 * minuteMs).toISOString() };
+  const read = useHistory(areOriginals ? [] : members, { ...query, ...until }, 15_000, change.level).answer?.page
+    .entries;
+  const known = recordedChanges(read ?? entries, id, rule?.type === 'batch');
+  const changes = known.length > 0 ? known : [change];
+  const shown = isOpen ? (changes.findLast(({ level }) => level === change.level) ?? change) : change;
+
+  const sight = seen?.sight;
+  const group = sight?.groups.find((one) => isAlertOf(one, alert));
+  if (rule === undefined && testedValue(shown) === undefined) return null;
+
+  const chartTo = isOpen ? (sight?.toMs ?? toMs) : toMs;
+  const dots = changes.flatMap((one) => {
+    const value = testedValue(one);
+    const isDrawn = typeof value === 'number' && one.atMs >= fromMs && one.atMs <= chartTo && chartsField(sight);
+    return isDrawn ? [{ atMs: one.atMs, value, level: one.level }] : [];
+  });
+  const isChanged = Date.parse(rule?.modified ?? '') > shown.atMs;
+  const spells = recordedSpells(changes).filter(
+    (spell) => spell.fromMs <= chartTo && (spell.toMs ?? Infinity) >= fromMs,
+  );
+  const source = `The ${dots.length > 0 ? 'dots and the bar are' : 'bar is'} the ${areOriginals ? 'servers’' : 'members’'} record.`;
+  const problem = isHidden ? ({ kind: 'hidden' } as const) : trouble;
+
+  return (
+    <section aria-label="Its values" className="grid shrink-0 grid-cols-1 gap-2 border-b border-line-1 px-4 pt-3.5">
+      <SightHeadline of={momentHeadline(shown, changes, group)}>
+        <ButtonMenu
+          label="Range"
+          width={150}
+          groups={[
+            ranges.map((one) => ({
+              name: rangeName(one, isOpen),
+              isChecked: one === minutes,
+              run: () => setMinutes(one),
+            })),
+          ]}
+          trigger={
+            <Button aria-label={`Range: ${rangeName(minutes, isOpen)}`}>
+              {rangeName(minutes, isOpen)}
+              <Icon of={ChevronDown} size={13} />
+            </Button>
+          }
+        />
+      </SightHeadline>
+      <div>
+        <p className="truncate pl-12 text-2xs text-ink-3">{sight?.captions[sight.chart]}</p>
+        <SightChart
+          label={`The values of ${id}`}
+          fromMs={fromMs}
+          toMs={chartTo}
+          endsNow={isOpen}
+          height={isOpen ? 160 : 230}
+          lines={group !== undefined && sight?.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '' }] : []}
+          thresholds={(sight?.thresholds ?? []).map((threshold) => ({
+            ...threshold,
+            look: isChanged ? 'today' : undefined,
+          }))}
+          lanes={[{ label: 'Raised', spells, isRecord: true }]}
+          dots={dots}
+        />
+      </div>
+      {problem !== null && (
+        <>
+          <p className="text-ink-2">{Object.values(troubleHeadline(problem)).join(' ')}</p>
+          <TroubleRemedy trouble={problem} allow={allow} />
+        </>
+      )}
+      <SourceLine read={seen?.read}>
+        {group === undefined ? source : `${source} The line is replayed from ${isLab ? 'the lab’s data' : 'InfluxDB'}.`}
+      </SourceLine>
+    </section>
+  );
+}
+
+function rangeName(minutes: number, isOpen: boolean): string {
+  const words = (length: number): string => (length < 60 ? `${length} min` : `${length / 60} h`);
+  return isOpen ? words(2 * minutes) : `± ${words(minutes)}`;
+}
+
+const testedValue = ({ tested }: RecordedChange): number | boolean | undefined => tested?.[0]?.value;
+
+/** A field of a sum, for example, is not on the sum's line. Only a plain field has a caption without quotes. */
+function chartsField(sight: Sight | undefined): boolean {
+  return sight === undefined || (sight.kind === 'value' && sight.captions[sight.chart]?.includes('"') !== true);
+}
+
+function momentHeadline(
+  shown: RecordedChange,
+  changes: readonly RecordedChange[],
+  group: SightGroup | undefined,
+): Headline {
+  const { atMs, level, tested = [] } = shown;
+  const did = level === 'OK' ? 'recovered' : `became ${levelWords[level]}`;
+  const start = `It ${level !== 'OK' && (shown.previous ?? 'OK') === 'OK' ? 'fired' : did} at ${clock(atMs)}`;
+
+  const [first, ...others] = tested;
+  const near = group?.curve?.findLast(([ms]) => ms <= atMs + 1_000 && ms >= atMs - 2 * minuteMs);
+  const replayed =
+    near === undefined || typeof group?.value !== 'number' ? '.' : ` with about ${valueWords(near[1])}, replayed.`;
+  const title =
+    first === undefined
+      ? start + replayed
+      : `${start} with ${first.name === 'value' ? 'the value' : first.name} ${valueWords(first.value)}.`;
+
+  const more = others.map(({ name, value }) => `${name} was ${valueWords(value)}`);
+  const end = level === 'OK' ? undefined : changes.find((one) => one.level === 'OK' && one.atMs > atMs);
+  const endValue = end && testedValue(end);
+  const ending =
+    end === undefined
+      ? ''
+      : `It recovered ${spanWords(end.atMs - atMs)} later${endValue === undefined ? '' : `, with ${valueWords(endValue)}`}.`;
+  return { title, text: `${more.length === 0 ? '' : `${listed(more)}.`} ${ending}` };
+}

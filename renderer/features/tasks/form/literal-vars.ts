@@ -1,0 +1,194 @@
+/** Reads the vars of a script that have a literal value, and replaces one such literal. This module has no side effects. */
+import type { Threshold } from '../../../../member/base/sight.ts';
+import { ScriptText } from '../../../../member/pipeline/check/script-text.ts';
+import { partsOf } from '../../../../member/pipeline/graph/node-lambdas.ts';
+import { parseScript } from '../../../../member/tick/syntax/parser.ts';
+import type { ScriptVar } from '../../../shared/api/tasks.ts';
+import { stringLiteral } from '../../../shared/rules/tick-literals.ts';
+import { thresholdWords } from '../../../shared/sight/sight-words.ts';
+import { templateRows, textOf, type TemplateRow } from './template-vars.ts';
+import type { Node } from '../../../../member/tick/syntax/node.ts';
+
+export interface LiteralVar extends ScriptVar {
+  readonly name: string;
+  /** Where its value is written. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export type VarSection = 'Thresholds and times' | 'Data' | 'Alert';
+
+export function literalVars(script: string): readonly LiteralVar[] {
+  const program = parseScript(script);
+  if (!program.ok) return [];
+
+  const text = new ScriptText(script);
+  return program.value.statements.flatMap((statement) => {
+    if (statement.kind !== 'declaration') return [];
+
+    const { name, value } = statement;
+    const parts = value.kind === 'list' ? [value, ...value.items] : partsOf(value);
+    const tokens = parts.flatMap(({ position }) => text.tokenAt(position) ?? []).sort((a, b) => a.from - b.from);
+    const [first, last] = [tokens[0], tokens.at(-1)];
+    if (first === undefined || last === undefined) return [];
+
+    const span = { from: first.from, to: text.endOfValue(last) };
+    const read = readLiteral(value, script.slice(span.from, span.to));
+    const description = commentAbove(script, text.tokenAt(name.position)?.from ?? 0);
+    return read === undefined ? [] : [{ ...read, ...span, name: name.name, description }];
+  });
+}
+
+function readLiteral(node: Node, source: string): Pick<ScriptVar, 'type' | 'value'> | undefined {
+  switch (node.kind) {
+    case 'int':
+      return Number.isSafeInteger(Number(node.value)) ? { type: 'int', value: Number(node.value) } : undefined;
+    case 'float':
+    case 'bool':
+    case 'string':
+      return { type: node.kind, value: node.value };
+    case 'duration':
+      return { type: 'duration', value: source };
+    case 'regex':
+      return { type: 'regex', value: node.pattern };
+    case 'lambda':
+      // A field has one line, in which a comment would swallow the rest.
+      return source.includes('\n') ? undefined : { type: 'lambda', value: source.replace(/^lambda:\s*/, '') };
+    case 'unary': {
+      const operand = node.operator === '-' ? readLiteral(node.operand, '') : undefined;
+      return typeof operand?.value === 'number' ? { type: operand.type, value: -operand.value } : undefined;
+    }
+    case 'list': {
+      const items = node.items.flatMap((item) => {
+        if (item.kind === 'star') return { type: 'star', value: '' };
+        return item.kind === 'string' && /^[^,*\s]+$/.test(item.value) ? { type: 'string', value: item.value } : [];
+      });
+      return items.length === node.items.length ? { type: 'list', value: items } : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** The comment lines directly above a declaration. */
+function commentAbove(script: string, offset: number): string {
+  const above = script.slice(0, offset).split('\n').slice(0, -1);
+  const start = above.findLastIndex((line) => !line.trimStart().startsWith('//')) + 1;
+  return above
+    .slice(start)
+    .map((line) => line.trim().replace(/^\/+\s*/, ''))
+    .join(' ');
+}
+
+/** Replaces only that literal, and keeps its type. Null if no literal of that type can hold the value. */
+export function withLiteral(script: string, name: string, value: ScriptVar['value']): string | null {
+  const before = literalVars(script);
+  const old = before.find((one) => one.name === name);
+  const literal = old && literalOf({ type: old.type, value });
+  if (old === undefined || !literal) return null;
+
+  // A typed lambda may end its own statement, and begin another.
+  const changed = script.slice(0, old.from) + literal + script.slice(old.to);
+  const now = literalVars(changed).find((one) => one.name === name);
+  return now?.type === old.type && now.to === old.from + literal.length ? changed : null;
+}
+
+function literalOf({ type, value }: Pick<ScriptVar, 'type' | 'value'>): string | null {
+  if (type === 'string') return stringLiteral(String(value));
+  if (type === 'regex') return `/${String(value).replace(/\\.|\//g, (found) => (found === '/' ? '\\/' : found))}/`;
+  if (type === 'lambda') return `lambda: ${String(value).trim()}`;
+  if (type === 'star') return '*';
+  if (type !== 'list') return textOf({ type, value });
+
+  const items = (value as readonly ScriptVar[]).map(literalOf);
+  return items.includes(null) ? null : `[${items.join(', ')}]`;
+}
+
+/** The script with these values in place of its own. Those that are not valid are left out. */
+export function withLiterals(script: string, rows: readonly TemplateRow[]): string {
+  return rows.reduce(
+    (text, { name, value }) => (value === null ? text : (withLiteral(text, name, value.value) ?? text)),
+    script,
+  );
+}
+
+/** One row for each literal var. `typed` has the texts that differ from the script's. */
+export function literalRows(script: string, typed: Readonly<Record<string, string>>): readonly TemplateRow[] {
+  const vars = Object.fromEntries(
+    literalVars(script).map(({ name, type, value, description }) => [name, { type, value, description }]),
+  );
+
+  return templateRows({ script, vars }, typed).map((row) => {
+    const isTopic = row.name === 'topic' && row.isChanged && !/^[\w.-]+$/.test(row.text);
+    if (isTopic) return { ...row, value: null, error: 'Use only letters, digits, hyphens, dots and underscores.' };
+
+    const isUnwritable = row.value !== null && withLiteral(script, row.name, row.value.value) === null;
+    return isUnwritable ? { ...row, value: null, error: 'A script can’t hold this value.' } : row;
+  });
+}
+
+const conditionCalls =
+  /^((crit|warn|info)(Reset)?|state(Duration|Count)|deadman|period(Count)?|every(Count)?|offset|shift)$/;
+
+/** Where each var is used, also through other vars. Those that only other calls use have no section. */
+export function varSections(script: string): ReadonlyMap<string, VarSection> {
+  const program = parseScript(script);
+  const statements = program.ok ? program.value.statements : [];
+  const values = new Map(
+    statements.flatMap((one) => (one.kind === 'declaration' ? [[one.name.name, one.value] as const] : [])),
+  );
+  const sections = new Map<string, VarSection>();
+
+  const mark = (node: Node, section: VarSection): void => {
+    for (const part of node.kind === 'list' ? node.items : partsOf(node)) {
+      if (part.kind !== 'identifier' || sections.has(part.name)) continue;
+
+      sections.set(part.name, section);
+      const value = values.get(part.name);
+      if (value !== undefined && value.kind !== 'chain') mark(value, section);
+    }
+  };
+
+  let node = '';
+  const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
+  for (const { callKind, name, args } of calls) {
+    if (callKind === 'chain') node = name;
+
+    const section = callKind === 'global' ? undefined : sectionOf(node, name);
+    if (section !== undefined) for (const arg of args) mark(arg, section);
+  }
+
+  return sections;
+}
+
+function sectionOf(node: string, call: string): VarSection | undefined {
+  if (conditionCalls.test(call)) return 'Thresholds and times';
+  if (call === 'message' || call === 'topic') return 'Alert';
+
+  const isSource = ['from', 'query'].includes(node) && call === 'measurement';
+  return isSource || ['where', 'groupBy', 'query'].includes(call) ? 'Data' : undefined;
+}
+
+/** The var that a threshold comes from. Undefined if several could be it. */
+export function thresholdVar(
+  rows: readonly TemplateRow[],
+  script: string,
+  { level, value }: Threshold,
+): TemplateRow | undefined {
+  const sections = varSections(script);
+  const candidates = rows.filter(
+    ({ name, type, text }) => ['int', 'float'].includes(type) && Number(text) === value && sections.has(name),
+  );
+  const named = candidates.filter(({ name }) => name.toLowerCase().includes(thresholdWords[level]));
+  const [only, ...others] = named.length > 0 ? named : candidates;
+  return others.length === 0 ? only : undefined;
+}
+
+/** The script after a text was typed into a var's field. The saved value comes back exactly as it was written. */
+export function withTyped(script: string, saved: string, name: string, text: string): string {
+  const changed = withLiterals(script, literalRows(script, { [name]: text }));
+  const [now, old] = [changed, saved].map((own) => literalVars(own).find((one) => one.name === name));
+  if (now === undefined || old === undefined || textOf(now) !== textOf(old)) return changed;
+
+  return changed.slice(0, now.from) + saved.slice(old.from, old.to) + changed.slice(now.to);
+}

@@ -1,0 +1,76 @@
+/** Shows what somebody else has changed while a script was being edited, before that is overwritten. */
+import type { ReactElement } from 'react';
+import { getTask, getTemplate } from '../../../../member/api/routes/tasks.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { TextDiffView } from '../../../ui/text-diff.tsx';
+import type { MemberApi } from '../../../shared/api/member-api.ts';
+import type { TaskContent } from '../../../shared/api/tasks.ts';
+
+/** The members that have each unexpected script. */
+export type OtherScripts = ReadonlyMap<string, readonly string[]>;
+
+/** Reads the script anew, because the list on screen may be seconds old. `known` are the versions that the user has seen. */
+export async function otherScripts(
+  api: MemberApi,
+  { id, isTemplate }: TaskContent,
+  members: readonly string[],
+  known: readonly string[],
+): Promise<OtherScripts> {
+  const request = isTemplate === true ? getTemplate(id, ['script']) : getTask(id, ['script']);
+  const read = await Promise.all(members.map(async (member) => ({ member, answer: await api.read(member, request) })));
+  // A member that can't be read can't be changed either, and defining reports that.
+  const others = read.flatMap(({ member, answer }) =>
+    answer.ok && !known.includes(answer.value.script) ? [{ member, ...answer.value }] : [],
+  );
+  return new Map(
+    Array.from(
+      grouped(others, ({ script }) => script),
+      ([script, own]) => [script, own.map(({ member }) => member)],
+    ),
+  );
+}
+
+interface OverwriteDialogProps {
+  readonly id: string;
+  /** The script that the edit began with. */
+  readonly base: string;
+  readonly others: OtherScripts;
+  readonly onOverwrite: () => Promise<void>;
+  readonly onClose: () => void;
+}
+
+export function OverwriteDialog({ id, base, others, onOverwrite, onClose }: OverwriteDialogProps): ReactElement {
+  return (
+    <Dialog
+      label={`${id} has other changes`}
+      role="alertdialog"
+      isOpen
+      onClose={onClose}
+      width={720}
+      foot={
+        <span className="ml-auto flex gap-2">
+          <Button look="ghost" onClick={onClose}>
+            Keep editing
+          </Button>
+          <Button look="danger" onClick={onOverwrite}>
+            Overwrite them
+          </Button>
+        </span>
+      }
+    >
+      <div tabIndex={0} role="group" aria-label="The other changes" className="min-h-0 overflow-y-auto pb-4">
+        {Array.from(others, ([script, members]) => (
+          <div key={members[0]}>
+            <p className="px-[22px] py-2 text-ink-2">
+              On {listed(members)}, the script differs from the one that you began with:
+            </p>
+            <TextDiffView before={base} after={script} className="bg-sunken py-2" />
+          </div>
+        ))}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,182 @@
+/** A task's form or script, with the view of what it sees beside it. */
+import { useDeferredValue, useMemo, type ReactElement } from 'react';
+import type { Sight, Threshold } from '../../../../member/base/sight.ts';
+import { scriptOf } from '../../../shared/rules/rule-script.ts';
+import { askFor } from '../../../shared/rules/rule-words.ts';
+import { amountOf, missingIn, withAmount } from '../../../shared/rules/rule.ts';
+import { thresholdWords } from '../../../shared/sight/sight-words.ts';
+import { versionOf } from '../../../shared/sight/use-sight.ts';
+import { varsOf } from '../../../shared/tickscript/script-vars.ts';
+import { classes } from '../../../ui/class-names.ts';
+import { textDiff } from '../../../ui/text-diff.tsx';
+import { useStable } from '../../../ui/use-stable.ts';
+import { ScriptNodes } from '../editor/script-nodes.ts';
+import { TickEditor } from '../editor/tick-editor.tsx';
+import { thresholdVar } from '../form/literal-vars.ts';
+import { RuleForm } from '../form/rule-form.tsx';
+import { ShippedForm } from '../form/shipped-form.tsx';
+import { TemplateForm } from '../form/template-form.tsx';
+import type { RuleDestination } from '../form/use-destination.ts';
+import { ScriptVarForm } from '../form/var-form.tsx';
+import type { HealthRow } from '../health/use-health.ts';
+import type { MemberCounters } from '../use-pipeline.ts';
+import { RuleView } from '../view/rule-view.tsx';
+import { useLineMarks } from '../view/use-line-marks.ts';
+import { useRuleView, type RuleViewState, type ViewSubject } from '../view/use-rule-view.ts';
+import { InfluxOutNotice } from './influx-out-notice.tsx';
+import type { PageTab } from './page-header.tsx';
+import type { TaskDraft } from './use-task-draft.ts';
+
+interface PageBodyProps {
+  readonly draft: TaskDraft;
+  readonly task: HealthRow | undefined;
+  readonly destination: RuleDestination;
+  readonly counters: MemberCounters;
+  readonly tab: PageTab;
+  readonly onEditScript: () => void;
+}
+
+export function PageBody({ draft, task, destination, counters, tab, onEditScript }: PageBodyProps): ReactElement {
+  const { content, rule } = draft;
+  const { isTemplate = false } = content;
+  const vars = useStable(content.vars ?? {});
+  const settled = useDeferredValue(content.script);
+  const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
+  const view = useRuleView({ ...subjectOf(draft), row: task, isRedirected: destination.changesHandler });
+
+  const width = {
+    rule: '@min-[760px]:w-[400px]',
+    shipped: '@min-[760px]:w-[clamp(400px,52%,560px)]',
+    template: '@min-[760px]:w-[328px]',
+    vars: '@min-[760px]:w-[328px]',
+  };
+  return (
+    <div className="@container flex min-h-0 flex-1">
+      <div className="flex min-w-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
+        {tab === 'script' ? (
+          <ScriptPane
+            {...{ draft, view, counters, script }}
+            name={task?.facts.name ?? content.id}
+            onEdit={onEditScript}
+          />
+        ) : (
+          <div
+            data-region="canvas"
+            className={classes(
+              '@container flex shrink-0 flex-col @min-[760px]:overflow-y-auto',
+              width[draft.formKind ?? 'vars'],
+            )}
+          >
+            {rule !== null && (
+              <RuleForm
+                task={draft}
+                rule={rule}
+                destination={destination}
+                step={stepOf(view.seen?.sight)}
+                example={view.seen?.sight.events.find(({ level }) => level !== 'OK')?.message ?? null}
+              />
+            )}
+            {draft.formKind === 'shipped' && <ShippedForm draft={draft} />}
+            {draft.formKind === 'template' && <TemplateForm draft={draft} />}
+            {draft.formKind === 'vars' && <ScriptVarForm draft={draft} />}
+          </div>
+        )}
+        {!isTemplate && (
+          <RuleView
+            {...{ view, counters, script }}
+            editorOf={(threshold) => thresholdEditor(draft, threshold)}
+            className="border-line-1 @max-[760px]:h-[520px] @max-[760px]:shrink-0 @max-[760px]:border-t @min-[760px]:flex-[3] @min-[760px]:border-l"
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Until a new rule has a threshold, it runs with a stand-in, so that the chart can show the data. */
+function subjectOf({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
+  const draft = versionOf(content);
+  if (content.isTemplate === true) return { draft: { ...draft, script: '' } };
+
+  const missing = variables.find(({ isMissing, preset }) => isMissing && preset === null);
+  if (missing !== undefined) return { draft: { ...draft, script: '' }, unfinished: `Give ${missing.name} a value.` };
+  if (rule === null || missingIn(rule).length === 0) return { draft };
+
+  const standIn = withAmount(rule, 'crit', 0);
+  return {
+    draft: { ...draft, script: missingIn(standIn).length === 0 ? scriptOf(standIn) : '' },
+    unfinished: askFor(rule),
+  };
+}
+
+/** What one key press changes a threshold by. */
+function stepOf(sight: Sight | undefined): number {
+  const highest = Math.max(0, ...(sight?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
+  return highest > 0 ? 10 ** Math.floor(Math.log10(highest / 20)) : 1;
+}
+
+function thresholdEditor(draft: TaskDraft, threshold: Threshold): ((value: number) => void) | undefined {
+  const { rule, variables, content } = draft;
+
+  if (rule !== null) {
+    const level = thresholdWords[threshold.level];
+    const isOwn = level !== 'info' && amountOf(rule, level) !== null;
+    return isOwn ? (value) => draft.setRule(withAmount(rule, level, value)) : undefined;
+  }
+
+  const row = thresholdVar(variables, content.script, threshold);
+  return row && ((value) => draft.setVariable(row.name, String(row.type === 'int' ? Math.round(value) : value)));
+}
+
+interface ScriptPaneProps {
+  readonly draft: TaskDraft;
+  readonly name: string;
+  readonly view: RuleViewState;
+  readonly counters: MemberCounters;
+  readonly script: ScriptNodes;
+  readonly onEdit: () => void;
+}
+
+function ScriptPane({ draft, name, view, counters, script: nodes, onEdit }: ScriptPaneProps): ReactElement {
+  const { script, isTemplate = false } = draft.content;
+  const vars = useStable(draft.content.vars ?? {});
+  const settled = useDeferredValue(script);
+  const saved = draft.start === null ? draft.text.base : settled;
+  const edited = useMemo(() => editedLines(saved, settled), [saved, settled]);
+  const { notes, marked } = useLineMarks(view, counters, nodes, edited);
+
+  const edit = (next: string): void => {
+    onEdit();
+    draft.setScript?.(next);
+  };
+
+  return (
+    <section
+      aria-label={`Script of ${name}`}
+      data-region="canvas"
+      className="flex min-w-0 flex-[2] flex-col @max-[760px]:min-h-[260px] @min-[1300px]:flex-[3]"
+    >
+      {draft.setScript !== null && <InfluxOutNotice script={script} vars={vars} onChange={edit} />}
+      <TickEditor
+        {...{ vars, isTemplate, notes, marked }}
+        label={`TICKscript of ${name}`}
+        value={script}
+        onChange={edit}
+        isReadOnly={draft.setScript === null}
+        placeholder={
+          draft.saved?.script === ''
+            ? 'Your login may not read scripts.'
+            : 'Start with “stream” or “batch”. Press Ctrl Space for suggestions.'
+        }
+        className="flex-1 bg-sunken"
+      />
+    </section>
+  );
+}
+
+function editedLines(saved: string, script: string): readonly number[] {
+  if (saved === script) return [];
+
+  const lines = textDiff(saved, script, 0).parts.flatMap((part) => part.lines);
+  return lines.filter(({ kind }) => kind === 'added').map(({ number }) => number);
+}

@@ -1,0 +1,198 @@
+import { useState, type ReactElement } from 'react';
+import { createRecording } from '../../../../member/api/routes/recordings.ts';
+import { useCatalog } from '../../../shared/api/catalog.ts';
+import { useMemberApi } from '../../../shared/api/member-api.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { kapacitorCommand } from '../../../state/selectors/commands.ts';
+import { listed } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { wallNow } from '../../../ui/clock.ts';
+import { CopyCommand } from '../../../ui/copy-button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { SelectField, TextField } from '../../../ui/fields.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { QueryField } from './query-field.tsx';
+import { idFor } from './recorded.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+
+export type RecordKind = 'stream' | 'query';
+
+interface RecordDialogProps {
+  readonly kind: RecordKind;
+  readonly onKind: (kind: RecordKind) => void;
+  readonly onClose: () => void;
+  /** Called once recording has started. */
+  readonly onRecord: (member: string, id: string) => void;
+}
+
+const lengths = { '1m': 60, '5m': 300, '15m': 900, '1h': 3_600 } as const;
+type Length = keyof typeof lengths;
+const lengthNames: Readonly<Record<Length, string>> = { '1m': '1 min', '5m': '5 min', '15m': '15 min', '1h': '1 h' };
+
+const whatHappens: Readonly<Record<RecordKind, string>> = {
+  stream: 'The member stores the points that reach a task, so every replay sees the same points.',
+  query: 'The member queries InfluxDB once and stores the result, so every replay sees the same points.',
+};
+
+interface RecordForm {
+  readonly members: readonly string[];
+  readonly member: string;
+  readonly streams: readonly { readonly value: string; readonly name: string }[];
+  readonly task: string;
+  readonly command: string;
+  /** What the user must do before recording can start. Null if nothing is missing. */
+  readonly missing: string | null;
+  readonly error: string | null;
+  readonly record: () => Promise<void>;
+}
+
+interface Filled {
+  readonly member: string;
+  readonly name: string;
+  readonly task: string;
+  readonly length: Length;
+  readonly query: string;
+  readonly type: 'stream' | 'batch';
+}
+
+const blank: Filled = { member: '', name: '', task: '', length: '1m', query: '', type: 'stream' };
+
+function missingIn(kind: RecordKind, { member, name, task, query }: Filled): string | null {
+  if (member === '') return 'To record, start a member.';
+  if (kind === 'stream' && task === '') return 'To record, choose a member with a stream task.';
+  const empty = [
+    ...(name.trim() === '' ? ['a name'] : []),
+    ...(kind === 'query' && query.trim() === '' ? ['a query'] : []),
+  ];
+  return empty.length === 0 ? null : `To record, enter ${listed(empty)}.`;
+}
+
+function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: Filled): RecordForm {
+  const api = useMemberApi();
+  const members = useAnswering();
+  const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
+  const target = useHost((host) => host.members.find(({ name }) => name === member));
+  const value = useCatalog(member === '' ? null : member);
+  const tasks = (value?.tasks ?? []).filter(({ type }) => type === 'stream');
+  const streams = tasks.map((one) => ({ value: one.id, name: factsOf(one).name }));
+  const task = (tasks.find(({ id }) => id === filled.task) ?? tasks[0])?.id ?? '';
+  const [error, setError] = useState<string | null>(null);
+  const { name, length, query, type } = filled;
+  const id = idFor(name);
+  const words =
+    kind === 'stream'
+      ? ['stream', '-task', task, '-duration', length]
+      : ['query', '-type', type, '-query', query.replaceAll(/\s+/g, ' ').trim()];
+  const command = kapacitorCommand(target, 'record', ...words, ...(id === '' ? [] : ['-recording-id', id]));
+  return {
+    members,
+    member,
+    streams,
+    task,
+    command,
+    error,
+    missing: missingIn(kind, { ...filled, member, task }),
+    record: async () => {
+      const stop = new Date(wallNow() + lengths[length] * 1_000).toISOString();
+      const json = kind === 'stream' ? { id, task, stop } : { id, query, type };
+      const answer = await api.change(member, { ...createRecording(kind, json), command });
+      if (!answer.ok) return setError(answer.error.message);
+      onRecord(member, id);
+      onClose();
+    },
+  };
+}
+
+export function RecordDialog(props: RecordDialogProps): ReactElement {
+  const { kind, onKind, onClose } = props;
+  const [filled, setFilled] = useState(blank);
+  const { members, member, streams, task, command, missing, error, record } = useRecordForm(props, filled);
+  const set = (part: Partial<Filled>): void => setFilled({ ...filled, ...part });
+  return (
+    <Dialog
+      label="Record data"
+      isOpen
+      onClose={onClose}
+      width={560}
+      foot={
+        <>
+          <span id="record-note" className="text-xs text-ink-2">
+            {missing ?? 'Recordings are stored on the member that made them.'}
+          </span>
+          <Button look="ghost" className="ml-auto" onClick={onClose}>
+            Cancel
+          </Button>
+          <Button look="primary" isOff={missing !== null} aria-describedby="record-note" onClick={record}>
+            Record
+          </Button>
+        </>
+      }
+    >
+      <div className="grid gap-3.5 overflow-y-auto px-[22px] pb-4">
+        <div className="flex items-start gap-3">
+          <p className="min-w-0 flex-1 text-ink-2">{whatHappens[kind]}</p>
+          <Segmented
+            label="What to record"
+            value={kind}
+            segments={[
+              { value: 'stream', label: 'Stream' },
+              { value: 'query', label: 'Query' },
+            ]}
+            onChange={onKind}
+          />
+        </div>
+        <TextField
+          label="Name"
+          value={filled.name}
+          hint="For example: alert for web-03"
+          onChange={(name) => set({ name })}
+        />
+        {kind === 'stream' ? (
+          <div className="grid grid-cols-2 gap-3">
+            <SelectField
+              label="Task to record"
+              value={task}
+              options={streams}
+              hint={streams.length === 0 ? 'This member has no stream tasks.' : undefined}
+              onChange={(wanted) => set({ task: wanted })}
+            />
+            <SelectField
+              label="For"
+              value={filled.length}
+              options={(Object.keys(lengths) as Length[]).map((value) => ({ value, name: lengthNames[value] }))}
+              onChange={(length) => set({ length })}
+            />
+          </div>
+        ) : (
+          <QueryField value={filled.query} onChange={(query) => set({ query })} />
+        )}
+        <div className="grid grid-cols-2 gap-3">
+          <SelectField
+            label="Stored on"
+            value={member}
+            options={members.map((value) => ({ value, name: value }))}
+            onChange={(name) => set({ member: name })}
+          />
+          {kind === 'query' && (
+            <SelectField
+              label="Task type"
+              value={filled.type}
+              options={[
+                { value: 'stream', name: 'stream' },
+                { value: 'batch', name: 'batch' },
+              ]}
+              onChange={(type) => set({ type })}
+            />
+          )}
+        </div>
+        {error !== null && (
+          <span role="alert" className="mono text-xs break-words text-dead">
+            {error}
+          </span>
+        )}
+        <CopyCommand line={command} />
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,243 @@
+/** All members' recordings: to make one, to replay one in a rule's view or on its member, and to delete them. */
+import { CircleDot, Database, Film, Send } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { kapacitorCommand } from '../../../../electron/contract/kapacitor-command.ts';
+import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
+import { createRecording, createReplay } from '../../../../member/api/routes/recordings.ts';
+import { isCancelled, useMemberApi } from '../../../shared/api/member-api.ts';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { useCanChange, useHost, useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
+import { apiUrl } from '../../../state/selectors/commands.ts';
+import { hourMinute } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { showNote } from '../../../ui/toasts.tsx';
+import { useDataChoice } from '../view/data-choice.ts';
+import { cutNotice, mostPoints } from '../view/try-data.ts';
+import { DeleteRecording } from './delete-recording.tsx';
+import { RecordDialog, type RecordKind } from './record-dialog.tsx';
+import { titleOf, useRecorded, useRecordedFacts, type Recorded } from './recorded.ts';
+import { RecordingList, StopButton } from './recording-list.tsx';
+
+const keyOf = ({ member, id }: Pick<Recorded, 'member' | 'id'>): string => `${member} ${id}`;
+
+interface RecordingsDialogProps {
+  /** The saved task, which a member can replay. */
+  readonly task: ListedTask | undefined;
+  readonly onClose: () => void;
+}
+
+export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): ReactElement {
+  const { recordings, error } = useRecorded();
+  const [isLab, canChange] = [useIsLab(), useCanChange()];
+  const used = useDataChoice(({ recording }) => recording);
+  const [chosen, setChosen] = useState<string | null>(used && keyOf(used));
+  const [kind, setKind] = useState<RecordKind | null>(null);
+  const shown = recordings?.find((one) => keyOf(one) === chosen) ?? recordings?.[0];
+  const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
+
+  const use = (): void => {
+    if (shown !== undefined)
+      useDataChoice.setState({ kind: 'recording', recording: { member: shown.member, id: shown.id } });
+    onClose();
+  };
+
+  const recordButtons = canChange && (
+    <span className="flex flex-wrap gap-2">
+      <Button needs="change" icon={CircleDot} onClick={() => setKind('stream')}>
+        Record the stream
+      </Button>
+      <Button needs="change" icon={Database} onClick={() => setKind('query')}>
+        Record a query
+      </Button>
+    </span>
+  );
+
+  return (
+    <Dialog
+      label="Recordings"
+      isOpen
+      onClose={onClose}
+      width={680}
+      lead={recordButtons}
+      cancelName="Close"
+      confirm={{ children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: use }}
+    >
+      <div className="flex h-[320px] min-h-0 border-t border-line-1">
+        {shown !== undefined && recordings !== null ? (
+          <>
+            <RecordingList recordings={recordings} chosen={shown} onChoose={(one) => setChosen(keyOf(one))} />
+            <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} />
+          </>
+        ) : recordings !== null ? (
+          <EmptyPanel
+            icon={Film}
+            title="No recordings yet"
+            action={isLab && canChange && <Button onClick={recordLastMinutes}>Use the last 5 minutes</Button>}
+          >
+            Record a minute of data, then test your script against it as often as you like.
+          </EmptyPanel>
+        ) : error === null ? (
+          <LoadingPanel what="Reading recordings from each member" />
+        ) : (
+          <ErrorPanel
+            title="The recordings could not be read."
+            original={error}
+            next="Start a member, or check its log."
+            onRetry={readAgain}
+          />
+        )}
+      </div>
+      {kind !== null && (
+        <RecordDialog
+          kind={kind}
+          onKind={setKind}
+          onClose={() => setKind(null)}
+          onRecord={(member, id) => setChosen(keyOf({ member, id }))}
+        />
+      )}
+    </Dialog>
+  );
+}
+
+function RecordingDetails({
+  recorded,
+  task,
+}: {
+  readonly recorded: Recorded;
+  readonly task: ListedTask | undefined;
+}): ReactElement {
+  const { member, id, type, status, error } = recorded;
+  const facts = useRecordedFacts(recorded);
+  const [isLab, canChange] = [useIsLab(), useCanChange()];
+  const fits = task?.type === type && status === 'finished';
+
+  return (
+    <section
+      aria-label={titleOf(id)}
+      className="flex min-w-0 flex-1 flex-col items-start gap-2.5 overflow-y-auto px-5 py-3"
+    >
+      <div className="flex w-full items-center gap-2">
+        <h3 className="truncate text-md font-semibold">{titleOf(id)}</h3>
+        {canChange && <DeleteRecording recorded={recorded} />}
+      </div>
+      <p className="wrap-anywhere text-ink-2">
+        {status === 'running'
+          ? `Recording on ${member}. You can use it once it has finished.`
+          : `Recorded on ${member} at ${hourMinute(recorded.at)}.`}
+        {facts !== null && facts.places.length > 0 && ` Its points are in ${facts.places.join(', ')}.`}
+      </p>
+      {status === 'running' && type === 'stream' && canChange && <StopButton recorded={recorded} />}
+      {status === 'failed' && (
+        <ErrorPanel
+          title="Nothing was recorded."
+          original={error}
+          next="Delete this recording, fix the problem and try again."
+        />
+      )}
+      {facts !== null && facts.points > mostPoints && <p className="text-suspect">{cutNotice}</p>}
+      {task !== undefined && task.type !== type && (
+        <p className="text-ink-2">
+          It was made for a {type} task, and this is a {task.type} task.
+        </p>
+      )}
+      {fits && canChange && <ReplayOnMember recorded={recorded} task={task.id} />}
+      {fits && isLab && <OfferCommand line={commandLine('kapacitor-lab', 'replay', id, '--task', task.id)} />}
+    </section>
+  );
+}
+
+/** Unlike the view's replay, one on a member appears in `kapacitor list replays` and sends real alerts. */
+function ReplayOnMember({
+  recorded: { member, id },
+  task,
+}: {
+  readonly recorded: Recorded;
+  readonly task: string;
+}): ReactElement {
+  const api = useMemberApi();
+  const target = useHost((host) => host.members.find(({ name }) => name === member));
+
+  const [clock, setClock] = useState<'fast' | 'real'>('fast');
+
+  const replay = async (): Promise<void> => {
+    const flags = clock === 'real' ? ['-real-clock'] : [];
+    const command = kapacitorCommand(target, 'replay', '-recording', id, '-task', task, '-rec-time', ...flags);
+    const begun = await api.change(member, {
+      ...createReplay({ recording: id, task, 'recording-time': true, clock }),
+      command,
+    });
+
+    if (begun.ok)
+      showNote({ title: `${member} is replaying ${titleOf(id)} and sending any alerts it raises.`, icon: Send });
+    else if (!isCancelled(begun))
+      showNote({ title: 'Could not start the replay.', original: begun.error.message, tone: 'bad' });
+  };
+
+  return (
+    <div className="flex flex-wrap gap-2">
+      <Button needs="change" icon={Send} onClick={replay}>
+        Replay and send alerts
+      </Button>
+      <Segmented
+        label="Speed"
+        value={clock}
+        onChange={setClock}
+        segments={[
+          { value: 'fast', label: 'At once' },
+          { value: 'real', label: 'Real time' },
+        ]}
+      />
+    </div>
+  );
+}
+
+/** Returns a function that creates a recording from the data that the lab wrote in the last 5 minutes. */
+function useLastMinutesAsRecording(onRecord: (member: string, id: string) => void): () => Promise<void> {
+  const { bridge, feed } = useLab();
+  const api = useMemberApi();
+  return async () => {
+    const member = feed.store.getState().host?.members.find(({ process }) => process === 'running');
+    const recent = await bridge.request('data.recent', { seconds: 300 });
+    const problem = !recent.ok
+      ? recent.error.message
+      : recent.value.writes.length === 0
+        ? 'The lab has no data from the last 5 minutes.'
+        : member === undefined
+          ? 'No member is running.'
+          : null;
+    if (problem !== null || !recent.ok || member === undefined)
+      return showNote({ title: 'Could not create the recording.', original: problem ?? undefined, tone: 'bad' });
+    const id = 'last_5_minutes';
+    const request = createRecording('points', { id, writes: joined(recent.value.writes) });
+    const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(member, request));
+    const made = await api.change(member.name, { ...request, command });
+    if (made.ok) onRecord(member.name, id);
+    else showNote({ title: 'Could not create the recording.', original: made.error.message, tone: 'bad' });
+  };
+}
+
+interface Write {
+  readonly db: string;
+  readonly rp: string;
+  readonly lines: string;
+}
+
+/**
+ * Merges consecutive writes to the same database and retention policy. The lab writes every second, so there are many
+ * small writes.
+ */
+function joined(writes: readonly Write[]): readonly Write[] {
+  const all: Write[] = [];
+  for (const write of writes) {
+    const last = all.at(-1);
+    if (last?.db === write.db && last.rp === write.rp)
+      all[all.length - 1] = { ...last, lines: last.lines + write.lines };
+    else all.push(write);
+  }
+  return all;
+}

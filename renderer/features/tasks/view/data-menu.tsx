@@ -1,0 +1,66 @@
+/** Chooses the data that a rule's view replays. */
+import { ChevronDown } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
+import { fileName, idOfFile, useProject } from '../../../shared/project/use-project.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
+import { ranges, useDataChoice } from './data-choice.ts';
+import type { RuleViewState } from './use-rule-view.ts';
+import { titleOf } from '../recordings/recorded.ts';
+
+export function DataMenu({
+  view: { choice, subject },
+  onRecordings,
+}: {
+  readonly view: RuleViewState;
+  readonly onRecordings: () => void;
+}): ReactElement {
+  const { draft } = subject;
+  const { kind, lengthMs, recording, test } = choice;
+  const files = useProject()?.files ?? [];
+  const script = files.find((file) => file.kind === 'task' && idOfFile(file.path) === draft.task);
+  const tests = files.filter((file) => file.kind === 'test' && script !== undefined && file.uses[0] === script.path);
+
+  const recent = ranges.map((range) => ({
+    name: range.name,
+    isChecked: kind === 'recent' && range.lengthMs === lengthMs,
+    run: () => useDataChoice.setState({ kind: 'recent', lengthMs: range.lengthMs }),
+  }));
+  const given = [
+    { name: 'Pasted lines', isChecked: kind === 'lines', run: () => useDataChoice.setState({ kind: 'lines' }) },
+    ...tests.map(({ path }) => ({
+      id: path,
+      name: fileName(path),
+      isChecked: kind === 'test' && test?.path === path,
+      run: () => useDataChoice.setState({ kind: 'test', test: { task: draft.task, path } }),
+    })),
+    { name: 'Recordings', isChecked: kind === 'recording', run: onRecordings },
+  ];
+  const backtest = {
+    name: 'Backtest',
+    detail: 'days of history',
+    run: () => openBacktest({ subject: draft.task, unsaved: draft }),
+  };
+
+  const names = {
+    recent: recent.find(({ isChecked }) => isChecked)?.name,
+    lines: 'Pasted lines',
+    test: fileName(test?.path ?? ''),
+    recording: titleOf(recording?.id ?? ''),
+  };
+  return (
+    <ButtonMenu
+      label="Data"
+      width={240}
+      groups={[recent, given, [backtest]]}
+      trigger={
+        <Button aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
+          <span className="truncate">{names[kind]}</span>
+          <Icon of={ChevronDown} size={13} className="shrink-0" />
+        </Button>
+      }
+    />
+  );
+}

@@ -1,0 +1,198 @@
+/** What a rule sees. Values are replayed, and levels come from the members. */
+import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import type { Sight } from '../../../../member/base/sight.ts';
+import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { useCanChange, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
+import { SightHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../../shared/sight/sight-parts.tsx';
+import { effectHeadline, failureHeadline, type Headline } from '../../../shared/sight/sight-words.ts';
+import { versionOf } from '../../../shared/sight/use-sight.ts';
+import { wantedGroup } from '../../../shared/sight/wanted-group.ts';
+import { changesReceivers } from '../../../shared/tasks/task-facts.ts';
+import { clock, counted, figure } from '../../../state/selectors/words.ts';
+import { Button } from '../../../ui/button.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { useSize } from '../../../ui/use-size.ts';
+import type { ScriptNodes } from '../editor/script-nodes.ts';
+import { RecordingsDialog } from '../recordings/recordings-dialog.tsx';
+import type { MemberCounters } from '../use-pipeline.ts';
+import { useDataChoice } from './data-choice.ts';
+import { DataMenu } from './data-menu.tsx';
+import { groupRows, levelsHeadline, type GroupRow } from './group-rows.ts';
+import { PastedLines } from './pasted-lines.tsx';
+import { StopInputs } from './steps-table.tsx';
+import { cutNotice } from './try-data.ts';
+import { useUnseenData } from './unseen-data.ts';
+import type { RuleViewState } from './use-rule-view.ts';
+import { ViewChart, type ThresholdEditor } from './view-chart.tsx';
+import { matchesSearch, ViewTables } from './view-tables.tsx';
+
+interface RuleViewProps {
+  readonly view: RuleViewState;
+  readonly counters: MemberCounters;
+  readonly script: ScriptNodes;
+  readonly editorOf?: ThresholdEditor | undefined;
+  readonly className?: string;
+}
+
+export function RuleView({ view, counters, script, editorOf, className }: RuleViewProps): ReactElement {
+  const { seen, trouble, choice, open, subject } = view;
+  const sight = seen?.sight;
+  const box = useRef<HTMLElement>(null);
+  const height = useSize(box)?.height ?? 0;
+  const source = useIsLab() ? 'the lab' : 'InfluxDB';
+  const [areRecordingsOpen, setRecordingsOpen] = useState(false);
+  const [search, setSearch] = useState(() => wantedGroup.getState().text);
+  useEffect(() => wantedGroup.setState({ text: '' }), []);
+
+  const rows = useMemo(() => groupRows(sight, open), [sight, open]);
+  const found = rows.filter((row) => matchesSearch(row, search));
+  const usual = view.isEdited || search !== '' ? found[0] : (rows.find(({ level }) => level === undefined) ?? rows[0]);
+  const chosen = rows.find(({ key }) => key === view.chosen?.key) ?? usual;
+
+  const arrived = useArrivalNote(view, counters);
+  const headline = headlineOf(view, rows, choice.kind === 'recent' ? source : 'this data');
+  const notes = [
+    arrived,
+    view.sample?.isCut === true && cutNotice,
+    useUnheardTopic(sight),
+    ...(sight?.remarks ?? []),
+  ].filter(Boolean);
+  const more = seen?.read.more;
+  // The lists give way first, and then the chart.
+  const chartHeight = Math.max(116, Math.min(340, height - (choice.kind === 'lines' ? 390 : 290)));
+
+  return (
+    <section
+      ref={box}
+      aria-label="What the rule sees"
+      data-region="inspector"
+      className={classes(
+        '@container flex min-h-0 min-w-0 flex-col overflow-x-hidden overflow-y-auto bg-raised',
+        className,
+      )}
+    >
+      <div className="flex shrink-0 flex-col gap-2 px-6 pt-3.5 @max-[620px]:px-4">
+        <SightHeadline of={headline} isBusy={view.isBusy}>
+          <DataMenu view={view} onRecordings={() => setRecordingsOpen(true)} />
+        </SightHeadline>
+        {choice.kind === 'lines' && (
+          <PastedLines text={choice.text} onChange={(text) => useDataChoice.setState({ text })} />
+        )}
+        {trouble !== null && (
+          <TroubleRemedy trouble={trouble} allow={view.allow}>
+            <RecordButton onClick={() => setRecordingsOpen(true)} />
+          </TroubleRemedy>
+        )}
+        {sight?.stop && trouble === null && <StopInputs stop={sight.stop} />}
+        {sight !== undefined && sight.groupCount > 0 && (
+          <div className="-mr-5 -ml-1">
+            <ViewChart {...{ view, sight, rows, chosen, editorOf }} height={chartHeight} />
+          </div>
+        )}
+        {more !== undefined && (
+          <p role="note" className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
+            This rule’s windows and holds need about {figure(more.points)} points, which is too much to read unasked.
+            <Button onClick={() => view.allow(more.consent)}>Read it</Button>
+          </p>
+        )}
+        {notes.length > 0 && subject.unfinished === undefined && (
+          <p role="note" className="line-clamp-3 text-xs wrap-anywhere text-ink-2 select-text">
+            {notes.join(' ')}
+          </p>
+        )}
+      </div>
+      <ViewTables {...{ view, rows, chosen, search, counters, script }} onSearch={setSearch} />
+      <SourceLine read={seen?.read} className="border-t border-line-1 px-6 @max-[620px]:px-4">
+        {sourceWords(view, source)}
+      </SourceLine>
+      {areRecordingsOpen && <RecordingsDialog task={subject.row?.model} onClose={() => setRecordingsOpen(false)} />}
+    </section>
+  );
+}
+
+function RecordButton({ onClick }: { readonly onClick: () => void }): ReactElement | null {
+  return useCanChange() ? (
+    <Button needs="change" onClick={onClick}>
+      Record a minute
+    </Button>
+  ) : null;
+}
+
+/** The first that applies: an error, where the points stop, the draft's effect, what fires, and what is nearest. */
+function headlineOf(view: RuleViewState, rows: readonly GroupRow[], source: string): Headline {
+  const { seen, trouble, choice, subject, open } = view;
+  const isLive = choice.kind === 'recent';
+  if (subject.unfinished !== undefined) return { title: subject.unfinished, text: '' };
+  if (trouble !== null) return troubleHeadline(trouble);
+  if (subject.draft.script.trim() === '')
+    return { title: 'Write a script to see what it does with the data.', text: '' };
+  if (choice.kind === 'lines' && choice.text.trim() === '')
+    return { title: 'Paste line protocol or CSV, or describe a series.', text: '' };
+  if (seen === null) return { title: 'Reading the data', text: '' };
+
+  const { sight } = seen;
+  const failure = failureHeadline(sight, source, isLive);
+  if (failure !== null) return failure;
+  if (view.isEdited)
+    return effectHeadline(
+      sight,
+      isLive,
+      subject.isRedirected === true ||
+        changesReceivers(subject.row ? versionOf(subject.row.model) : null, subject.draft),
+    );
+
+  const headline = levelsHeadline({ sight, rows, hasRecord: open !== null, isLive });
+  const isDisabled = isLive && subject.row?.enabledOn.length === 0;
+  return isDisabled ? { ...headline, text: `The task is disabled. ${headline.text}` } : headline;
+}
+
+function sourceWords({ seen, choice, open, isEdited }: RuleViewState, source: string): string {
+  if (seen === null) return open === null ? 'Nothing is sent.' : 'Levels come from the members.';
+
+  const given = { lines: 'the pasted lines', test: 'the test’s data', recording: 'the recording' };
+  const data = source === 'the lab' ? 'the lab’s data' : source;
+  const from = choice.kind === 'recent' ? `${data}, up to ${clock(seen.sight.toMs)}` : given[choice.kind];
+  if (isEdited) return `Both versions are replayed from ${from}. Nothing is sent.`;
+  return open === null
+    ? `Replayed from ${from}. Nothing is sent.`
+    : `Values are replayed from ${from}. Levels come from the members.`;
+}
+
+/** Says if the members get points that the replay lacks. */
+function useArrivalNote(
+  { seen, choice, subject: { draft, row } }: RuleViewState,
+  { live, member }: MemberCounters,
+): string | null {
+  const isEmpty = choice.kind === 'recent' && seen?.sight.hasPoints === false;
+  const unseen = useUnseenData(
+    { script: draft.script, dbrps: draft.dbrps, vars: row?.model.vars ?? null },
+    isEmpty ? noWrites : null,
+  );
+  const received = live?.pipeline.nodes.find(({ title }) => title === 'from')?.passed ?? 0;
+  if (!isEmpty) return null;
+
+  return (
+    unseen ??
+    (received > 0
+      ? `${member ?? 'The cluster'} has received ${counted(received, 'point')} for it since the task started.`
+      : null)
+  );
+}
+
+const noWrites: readonly PreviewWrite[] = [];
+
+/** Kapacitor 1.5.4 doesn't report its topics. */
+function useUnheardTopic(sight: Sight | undefined): string | null {
+  const topics = useHost((host) => host.topics);
+  if (
+    useLacks('alerts') ||
+    sight === undefined ||
+    sight.eventCount === 0 ||
+    sight.topics.some((topic) => taskOfTopic(topic) !== undefined)
+  )
+    return null;
+
+  const unheard = sight.topics.find((name) => !topics.some(({ topic, handlers }) => topic === name && handlers > 0));
+  return unheard === undefined ? null : `The topic ${unheard} has no handlers yet.`;
+}

@@ -1,0 +1,142 @@
+/** The data for a trial run: the lab's data from the last few minutes, pasted lines, or a member's recording. */
+import { useEffect, useState } from 'react';
+import type { LabBridge } from '../../../../electron/contract/bridge.ts';
+import type { HostError } from '../../../../electron/contract/requests.ts';
+import { getRecordedData } from '../../../../member/api/routes/recordings.ts';
+import type { ResponseTo } from '../../../../member/api/routes/route.ts';
+import { defaultLimits, type PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import { csvToLines, isCsv } from '../../../../member/authoring/script-tests/csv-data.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { isSeries } from '../../../../member/base/series/read-series.ts';
+import { seriesToLines } from '../../../../member/base/series/series-points.ts';
+import { memberApi } from '../../../shared/api/member-api.ts';
+import { onChange } from '../../../shared/api/read-again.ts';
+import type { Dbrp } from '../../../shared/api/tasks.ts';
+import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
+import type { TryInput } from '../../../shared/try/run-try.ts';
+import { figure } from '../../../state/selectors/words.ts';
+
+export type TrySource =
+  | { readonly kind: 'recent'; readonly seconds: number; readonly measurements?: readonly string[] }
+  /** Line protocol, CSV or a description of series. The task gets the points, whichever database it reads. */
+  | { readonly kind: 'lines'; readonly text: string; readonly measurement?: string }
+  | { readonly kind: 'recording'; readonly member: string; readonly id: string }
+  /** The data of a script test of the project. */
+  | { readonly kind: 'test'; readonly path: string };
+
+export interface TryData {
+  readonly writes: readonly PreviewWrite[];
+  /** For a batch script: the query results, one string per query. */
+  readonly recorded?: readonly string[];
+  /** True if this is only the beginning of a longer recording. */
+  readonly isCut?: boolean;
+  /** For a test: how it runs the script, so that the same alerts are raised. */
+  readonly settings?: Pick<TryInput, 'vars' | 'restNs' | 'ending'>;
+}
+
+/** The app runs scripts on at most this many points from a recording. */
+export const mostPoints = 100_000;
+export const cutNotice = `Only the first ${figure(mostPoints)} points of this recording are used.`;
+
+/** How often the last few minutes of data are refetched. */
+const refreshMs = 10_000;
+
+export async function readTryData(
+  bridge: Pick<LabBridge, 'request'>,
+  source: TrySource,
+): Promise<Result<TryData, HostError>> {
+  if (source.kind === 'lines') {
+    const lines = pastedLines(source.text, source.measurement ?? '');
+    return lines.ok
+      ? ok({ writes: [{ points: lines.value }] })
+      : err({ code: 'invalid-input', message: lines.error, details: null });
+  }
+  if (source.kind === 'test') {
+    const answer = await bridge.request('tests.data', { path: source.path });
+    if (!answer.ok) return answer;
+    const { writes, queries, vars, restMs } = answer.value;
+    return ok({
+      writes: writes.map(({ place, lines }) => ({ ...(place === null ? {} : { place }), points: lines })),
+      ...(queries.length === 0 ? {} : { recorded: queries }),
+      settings: { vars, restNs: BigInt(restMs) * 1_000_000n, ending: 'closed' },
+    });
+  }
+  if (source.kind === 'recent') {
+    const answer = await bridge.request('data.recent', { seconds: source.seconds, measurements: source.measurements });
+    return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
+  }
+  const answer = await memberApi(bridge).read(source.member, getRecordedData(source.id, mostPoints));
+  if (!answer.ok) return answer;
+  const { points, writes, queries } = answer.value;
+  return ok({
+    writes: placed(writes),
+    isCut: points > mostPoints,
+    ...(queries.length === 0 ? {} : { recorded: queries }),
+  });
+}
+
+function pastedLines(text: string, measurement: string): Result<string, string> {
+  if (isCsv(text)) return csvToLines(text, measurement);
+  return isSeries(text) ? seriesToLines(text, { mostPoints: defaultLimits.inputRows }) : ok(text);
+}
+
+/** Merges writes to the same database and retention policy. A few long strings parse faster than many short ones. */
+function placed(writes: ResponseTo<typeof getRecordedData>['writes']): readonly PreviewWrite[] {
+  const joined: { readonly place: Dbrp; readonly lines: string[] }[] = [];
+  for (const { db, rp, lines } of writes) {
+    const last = joined.at(-1);
+    const text = lines.endsWith('\n') ? lines : `${lines}\n`;
+    if (last?.place.db === db && last.place.rp === rp) last.lines.push(text);
+    else joined.push({ place: { db, rp }, lines: [text] });
+  }
+  return joined.map(({ place, lines }) => ({ place, points: lines.join('') }));
+}
+
+export interface TryDataState {
+  /** Null until the data has loaded. */
+  readonly data: TryData | null;
+  readonly error: HostError | null;
+}
+
+const nothingYet: TryDataState = { data: null, error: null };
+
+/**
+ * Loads the data for a source, unless it is null. A lab's last few minutes are refreshed periodically. A connection's
+ * are read once, because its InfluxDB has other work.
+ */
+export function useTryData(source: TrySource | null): TryDataState {
+  const [{ bridge }, isLab] = [useLab(), useIsLab()];
+  const key = JSON.stringify(source);
+  const [state, setState] = useState({ key, read: nothingYet });
+  useEffect(() => {
+    const of = JSON.parse(key) as TrySource | null;
+    if (of === null) return;
+    let isOver = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let hasFailed = false;
+    const read = async (): Promise<void> => {
+      clearTimeout(timer);
+      hasFailed = false;
+      if (!document.hidden) {
+        const answer = await readTryData(bridge, of);
+        if (isOver) return;
+        hasFailed = !answer.ok;
+        setState((before) => {
+          const last = before.key === key ? before.read.data : null;
+          return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
+        });
+      }
+      if ('seconds' in of && (isLab || document.hidden)) timer = setTimeout(() => void read(), refreshMs);
+    };
+    // When the user changes something on a member, refetch only if the last read failed, because this data can be
+    // large.
+    const stop = onChange(() => void (hasFailed && read()));
+    void read();
+    return () => {
+      stop();
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [bridge, key, isLab]);
+  return state.key === key ? state.read : nothingYet;
+}

@@ -1,0 +1,32 @@
+/** What a script's editor shows of its view: the counts, and the lines of the open step or of the one that stops. */
+import { useMemo } from 'react';
+import type { LineNote } from '../../../ui/editor/line-notes.ts';
+import type { ScriptNodes } from '../editor/script-nodes.ts';
+import { memberFigures, replayFigures } from '../line-figures.ts';
+import type { MemberCounters } from '../use-pipeline.ts';
+import type { RuleViewState } from './use-rule-view.ts';
+
+const noLines: readonly number[] = [];
+
+export function useLineMarks(
+  { seen, trouble, step }: RuleViewState,
+  { live }: MemberCounters,
+  script: ScriptNodes,
+  otherwise = noLines,
+) {
+  const sight = trouble === null ? seen?.sight : undefined;
+  const pipeline = live?.isRunning === true ? live.pipeline : undefined;
+
+  const notes = useMemo(() => {
+    if (sight?.hasPoints === true) return replayFigures(sight);
+    return pipeline === undefined ? new Map<number, LineNote>() : memberFigures(pipeline, script);
+  }, [sight, pipeline, script]);
+
+  const stop = sight?.hasPoints === true ? sight.stop?.node : undefined;
+  const marked = useMemo(() => {
+    if (step !== null) return script.linesOf(step);
+    return stop === undefined ? otherwise : script.linesOf(stop).slice(0, 1);
+  }, [step, stop, script, otherwise]);
+
+  return { notes, marked };
+}

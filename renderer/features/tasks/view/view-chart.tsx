@@ -1,0 +1,146 @@
+/** The chart in a rule's view, with its caption. */
+import { ChevronDown } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { getHistory } from '../../../../member/api/routes/alerts.ts';
+import type { Sight, Spell, Threshold } from '../../../../member/base/sight.ts';
+import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
+import { useLacks } from '../../../shared/app/lab-context.tsx';
+import {
+  chartThresholds,
+  lineOf,
+  recordedChanges,
+  recordedSpells,
+  stateLane,
+  versionLanes,
+} from '../../../shared/sight/chart-parts.ts';
+import { SightChart, type ChartLane } from '../../../shared/sight/sight-chart.tsx';
+import { classes } from '../../../ui/class-names.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
+import type { GroupRow } from './group-rows.ts';
+import type { RuleViewState } from './use-rule-view.ts';
+
+/** Returns what changes a threshold in the script, if anything does. */
+export type ThresholdEditor = (threshold: Threshold) => ((value: number) => void) | undefined;
+
+interface ViewChartProps {
+  readonly view: RuleViewState;
+  readonly sight: Sight;
+  readonly rows: readonly GroupRow[];
+  readonly chosen: GroupRow | undefined;
+  readonly height: number;
+  readonly editorOf: ThresholdEditor | undefined;
+}
+
+const mostStates = 8;
+
+export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
+  const sight = view.alone ?? all;
+  const { captions, chart, kind } = sight;
+  const hasLevels = view.subject.unfinished === undefined;
+  const isLive = view.choice.kind === 'recent';
+
+  // Unless the user has chosen a group, the bar is about the one that fires.
+  const subject =
+    view.chosen !== null || view.isEdited ? chosen : (rows.find(({ level }) => level !== undefined) ?? chosen);
+  const record = useRecord(view, subject, sight.fromMs);
+  const group = sight.groups.find(({ key }) => key === subject?.key);
+
+  const levels = new Map(rows.map(({ key, level }) => [key, hasLevels && !view.isEdited ? level : undefined]));
+  const drawn = sight.groups.filter(({ curve }) => curve !== undefined);
+  const lines = drawn.map((one) =>
+    lineOf(one, levels.get(one.key) ?? (one.key === chosen?.key ? 'chosen' : undefined)),
+  );
+
+  const lanes = (): readonly ChartLane[] => {
+    if (!hasLevels || subject === undefined) return [];
+    if (view.isEdited && group !== undefined) return versionLanes(group);
+    return [
+      record === null
+        ? { label: 'Replay', spells: group?.spells ?? [], note: subject.name }
+        : { label: 'Raised', spells: record, isRecord: true, note: subject.name },
+    ];
+  };
+
+  // A young lab's data would be a sliver of the whole range.
+  const firstMs = Math.min(sight.toMs - 60_000, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
+  const thresholds = chartThresholds(sight).map((one) =>
+    one.look === 'was' ? one : { ...one, onChange: editorOf?.(one) },
+  );
+
+  return (
+    <div className={classes('shrink-0', view.trouble !== null && 'opacity-60 grayscale')}>
+      <div className="flex h-5 items-center pl-12 text-2xs text-ink-3">
+        {captions.length === 1 ? (
+          <span className="truncate">{captions[0]}</span>
+        ) : (
+          <ButtonMenu
+            label="Charted value"
+            width={320}
+            groups={[
+              captions.map((name, index) => ({
+                id: String(index),
+                name,
+                isChecked: index === chart,
+                run: () => view.setChart(index),
+              })),
+            ]}
+            trigger={
+              <button
+                type="button"
+                aria-label={`Charted value: ${captions[chart]}`}
+                className="flex min-h-6 min-w-0 items-center gap-1 hover:text-ink-1"
+              >
+                <span className="truncate">{captions[chart]}</span>
+                <Icon of={ChevronDown} size={12} className="shrink-0" />
+              </button>
+            }
+          />
+        )}
+      </div>
+      <SightChart
+        label={`Chart of ${captions[chart]}`}
+        fromMs={isLive ? Math.max(sight.fromMs, firstMs) : sight.fromMs}
+        toMs={sight.toMs}
+        endsNow={isLive}
+        height={height}
+        lines={kind === 'value' ? lines : []}
+        thresholds={hasLevels ? thresholds : []}
+        lanes={kind === 'value' ? lanes() : [...drawn.slice(0, mostStates).map((one) => stateLane(one)), ...lanes()]}
+        onChoose={(key) => {
+          const row = rows.find((one) => one.key === key);
+          if (row !== undefined) view.choose(row);
+        }}
+      />
+    </div>
+  );
+}
+
+/** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
+function useRecord(
+  { open, subject, choice }: RuleViewState,
+  row: GroupRow | undefined,
+  fromMs: number,
+): readonly Spell[] | null {
+  const [member = null] = useAnswering();
+  const areOriginals = useLacks('alerts');
+  const request = getHistory({
+    task: subject.draft.task,
+    id: row?.id ?? '',
+    since: `${Math.ceil(choice.lengthMs / 60_000)}m`,
+  });
+  const { value } = useLive(open === null || row === undefined || areOriginals ? null : member, request, {
+    everyMs: 5_000,
+  });
+  if (open === null || row === undefined || (value === null && row.alert === undefined)) return null;
+
+  const spells = recordedSpells(
+    recordedChanges(value?.entries ?? [], row.id, subject.row?.model.type === 'batch'),
+    row.alert,
+  );
+  // A rule without recoveries leaves its last change open.
+  const ended = spells.map((spell) =>
+    spell.toMs === null && row.alert === undefined ? { ...spell, toMs: spell.fromMs } : spell,
+  );
+  return ended.filter(({ toMs }) => (toMs ?? Infinity) >= fromMs);
+}

@@ -1,0 +1,150 @@
+/** The three lists below a rule's chart: its groups, its events and its steps. */
+import { ChevronDown } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { countedSegment } from '../../../shared/screen/list-parts.tsx';
+import { spanWords } from '../../../shared/sight/sight-words.ts';
+import { capital } from '../../../state/selectors/words.ts';
+import { classes } from '../../../ui/class-names.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { ButtonMenu } from '../../../ui/menu.tsx';
+import { SearchField } from '../../../ui/search-field.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { useNow } from '../../../ui/use-now.ts';
+import type { ScriptNodes } from '../editor/script-nodes.ts';
+import type { MemberCounters } from '../use-pipeline.ts';
+import { EventsList, SaveAsTest } from './events-list.tsx';
+import type { GroupRow } from './group-rows.ts';
+import { figureCell, GroupsTable, nameCell } from './groups-table.tsx';
+import { counterCell, StepsTable } from './steps-table.tsx';
+import type { RuleViewState } from './use-rule-view.ts';
+
+type Tab = 'groups' | 'events' | 'steps';
+
+interface ViewTablesProps {
+  readonly view: RuleViewState;
+  readonly rows: readonly GroupRow[];
+  readonly chosen: GroupRow | undefined;
+  readonly search: string;
+  readonly onSearch: (text: string) => void;
+  readonly counters: MemberCounters;
+  readonly script: ScriptNodes;
+}
+
+export function ViewTables({ view, rows, chosen, search, onSearch, counters, script }: ViewTablesProps): ReactElement {
+  const [wanted, setTab] = useState<Tab | null>(null);
+  const sight = view.seen?.sight;
+  const hasNoValues = sight === undefined ? view.trouble !== null : sight.groupCount === 0;
+  const tab = wanted ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
+  const groupCount = rows.length + (sight === undefined ? 0 : sight.groupCount - sight.groups.length);
+
+  return (
+    <>
+      <div className="flex min-h-[38px] shrink-0 flex-wrap items-center gap-x-2 px-6 text-xs text-ink-3 @max-[620px]:px-4">
+        <span className={classes('min-w-fit', tab === 'groups' ? nameCell : 'flex flex-1')}>
+          <Segmented<Tab>
+            label="What to list"
+            areTabs
+            isTight
+            value={tab}
+            onChange={setTab}
+            segments={[
+              countedSegment('groups', 'Groups', groupCount),
+              countedSegment('events', 'Events', sight?.eventCount ?? 0),
+              { value: 'steps', label: 'Steps' },
+            ]}
+          />
+        </span>
+        {tab === 'groups' && (
+          <>
+            <span className={classes(figureCell, '@max-[620px]:hidden')}>
+              {view.choice.kind === 'recent' ? 'Now' : 'Last'}
+            </span>
+            <span className={classes(figureCell, '@max-[620px]:hidden')}>
+              {sight?.thresholds[0]?.isAbove === false ? 'Lowest' : 'Highest'}
+            </span>
+            <span className="min-w-0 flex-1 truncate pl-7 @max-[620px]:hidden">
+              {view.isEdited ? 'Changed first' : 'Nearest to firing first'}
+            </span>
+            <SearchField
+              label="Find a group"
+              value={search}
+              onChange={onSearch}
+              className="w-32 shrink-0 bg-transparent! shadow-none"
+            />
+          </>
+        )}
+        {tab === 'events' && (
+          <SaveAsTest
+            view={view}
+            tags={view.chosen?.tags ?? rows.find(({ group }) => group?.spells.length)?.tags ?? chosen?.tags ?? {}}
+          />
+        )}
+        {tab === 'steps' && (
+          <>
+            <span className={classes(figureCell, '@max-[460px]:hidden')}>Groups</span>
+            <span className={classes(figureCell, '@max-[460px]:hidden')}>Passed on</span>
+            {counters.live !== null && <MemberChoice counters={counters} />}
+          </>
+        )}
+      </div>
+      <div
+        role="tabpanel"
+        aria-label={capital(tab)}
+        tabIndex={tab === 'events' ? 0 : undefined}
+        className="min-h-[94px] flex-1 overflow-y-auto"
+      >
+        {tab === 'groups' && (
+          <GroupsTable
+            rows={rows.filter((row) => matchesSearch(row, search))}
+            sight={sight}
+            isEdited={view.isEdited}
+            chosen={chosen?.key}
+            onChoose={view.choose}
+          />
+        )}
+        {tab === 'events' && sight !== undefined && <EventsList sight={sight} />}
+        {tab === 'steps' && <StepsTable view={view} counters={counters} script={script} />}
+      </div>
+    </>
+  );
+}
+
+export function matchesSearch({ name, key }: GroupRow, search: string): boolean {
+  return `${name} ${key}`.toLowerCase().includes(search.trim().toLowerCase());
+}
+
+/** Counters that are older than this say so. */
+const staleMs = 10_000;
+
+function MemberChoice({
+  counters: { live, member, holders, setMember },
+}: {
+  readonly counters: MemberCounters;
+}): ReactElement {
+  const ageMs = useNow(1_000) - (live?.readAt ?? Infinity);
+  const name = `${member ?? 'All members'}${ageMs > staleMs ? `, ${spanWords(ageMs)} old` : ''}`;
+  const items = [...holders, ...(holders.length > 1 ? [null] : [])].map((one) => ({
+    name: one ?? 'All members',
+    isChecked: one === member,
+    run: () => setMember(one),
+  }));
+
+  return (
+    <ButtonMenu
+      label="Counters from"
+      width={200}
+      groups={[items]}
+      trigger={
+        <button
+          type="button"
+          aria-label={`Counters from: ${name}`}
+          title="What the member has passed on since the task started"
+          className={classes(counterCell, 'flex min-h-6 items-center justify-end gap-1 hover:text-ink-1')}
+        >
+          <span className="truncate">{name}</span>
+          <Icon of={ChevronDown} size={12} className="shrink-0" />
+        </button>
+      }
+    />
+  );
+}

@@ -1,0 +1,18 @@
+/** Answers a rule's view from the sample data, with the core that the host's program uses. */
+import type { SightAnswer } from '../../member/base/sight.ts';
+import { seeSample } from '../../member/authoring/sight/see-sample.ts';
+import { defaultPlace } from '../../member/pipeline/definition.ts';
+import { sampleWrites } from './sample-writes.ts';
+import type { SightJob } from '../../member/api/sight.ts';
+
+/** A longer range would only slow the tests down. */
+const seconds = 300;
+
+export function sampleSight(job: SightJob): SightAnswer {
+  const writes = sampleWrites(job.toMs, seconds);
+  const sample = {
+    writes: [{ place: defaultPlace, points: writes.map(({ lines }) => lines).join('') }],
+    wallNs: BigInt(job.toMs) * 1_000_000n,
+  };
+  return seeSample(job, sample, () => 0, { fromMs: job.toMs - seconds * 1_000, toMs: job.toMs });
+}
