@@ -42,7 +42,7 @@ import { toOutcomes } from './sent-comparison.ts';
 const syntax = defineSyntax({
   name: 'backtest',
   words: 'SCRIPT|FOLDER --influx URL',
-  text: 'Show how often a script, or each handler of a project, would have paged somebody. It only reads.',
+  text: 'Show how often a script, or each handler of a project, would have paged somebody on the data at --influx. It only reads.',
   more: [...influxHelp, clusterHelp],
   options: {
     influx: influxOption,

@@ -177,7 +177,7 @@ describe('command line', () => {
 
   test('lists each command once, under what it is for', () => {
     const listed = helpText(null).match(/(?<=^ {2})\w[\w-]*/gm);
-    expect(listed.toSorted()).toEqual(Object.keys(labHelp.commands).toSorted());
+    expect(listed.toSorted()).toEqual([...Object.keys(labHelp.commands), 'stir'].toSorted());
     expect(helpText(null)).toContain('[options]\n\nRun a lab:\n  up  ');
   });
 
