@@ -138,15 +138,12 @@ const shots = {
   topics: ['scene=topics&still&screen=topics', editHandler],
   'topics-refused': ['scene=topics-refused&still&screen=topics', createHandler],
   'new-task': ['scene=topology&still&screen=tasks', makeRule],
-  'new-task-ready-made': [
-    'scene=topology&still&screen=tasks',
-    (page) => page.getByRole('button', { name: 'New task' }).click(),
-  ],
+  'new-rule': ['scene=topology&still&screen=tasks', (page) => page.getByRole('button', { name: 'New rule' }).click()],
   'new-task-template': [
     'scene=topology&still&screen=tasks',
     async (page) => {
-      await page.getByRole('button', { name: 'New task' }).click();
-      await page.getByRole('radio', { name: 'Template' }).click();
+      await page.getByRole('button', { name: 'New rule' }).click();
+      await page.getByRole('region', { name: 'From a template' }).getByRole('button').first().click();
       await page.getByRole('textbox', { name: 'Task name' }).fill('cpu_idle_low');
       await page.waitForTimeout(500);
     },
@@ -329,8 +326,8 @@ async function createHandler(page) {
 }
 
 async function makeRule(page) {
-  await page.getByRole('button', { name: 'New task' }).click();
-  await page.getByRole('button', { name: 'Make your own rule' }).click();
+  await page.getByRole('button', { name: 'New rule' }).click();
+  await page.getByRole('button', { name: /^cpu / }).click();
   await page.getByRole('spinbutton', { name: 'Critical at' }).fill('10');
   await page.getByRole('spinbutton', { name: 'Warning at' }).fill('20');
   await page.waitForTimeout(1_500);

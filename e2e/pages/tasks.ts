@@ -31,6 +31,14 @@ export class Tasks {
     await expect(this.page.getByRole('heading', { name: 'Tasks', level: 1 })).toBeVisible();
   }
 
+  /** Opens *New rule* from the list, and chooses what the rule starts from. */
+  async startRule(name: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'New rule' }).first().click();
+    const dialog = this.page.getByRole('dialog', { name: 'New rule' });
+    await dialog.getByRole('searchbox').fill(name);
+    await dialog.getByRole('button', { name: new RegExp(`^${name}( |$)| ${name}$`) }).click();
+  }
+
   /** Saves the new rule whose page is open, and goes back to the list. */
   async saveRule(): Promise<void> {
     await this.save.click();

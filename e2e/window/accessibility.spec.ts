@@ -110,10 +110,14 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   await expectNoViolation(page, 'a recording');
   await page.keyboard.press('Escape');
   await kapacitor(api, 'delete', 'recordings', 'for_axe');
-  await lab.runFromPalette('new task', 'New task');
+  await lab.runFromPalette('new rule', 'New rule');
+  await expect(page.getByText('already has the data')).toBeVisible();
+  await expectNoViolation(page, 'New rule');
+  await page.getByRole('button', { name: /cpu_busy$/ }).click();
   await expect(page.getByRole('button', { name: 'Discard', exact: true })).toBeVisible();
   await expectNoViolation(page, 'a ready-made rule');
-  await page.getByRole('button', { name: 'Make your own rule' }).click();
+  await page.getByRole('button', { name: 'Discard', exact: true }).click();
+  await lab.tasks.startRule('cpu');
   await page.getByLabel('Critical at').fill('10');
   await page.getByLabel('Send to').selectOption('Slack');
   await page.getByRole('button', { name: 'Message and more' }).click();

@@ -23,8 +23,9 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await lab.goTo('Tasks');
   await lab.goTo('Topology');
   await keys.press('ControlOrMeta+3');
-  await keys.activate(page.getByRole('button', { name: 'New task' }));
-  await keys.activate(page.getByRole('button', { name: 'Make your own rule' }));
+  await keys.activate(page.getByRole('button', { name: 'New rule' }));
+  await keys.write(page.getByRole('searchbox', { name: /^Search measurements/ }), 'cpu');
+  await keys.activate(page.getByRole('region', { name: 'From your data' }).getByRole('button', { name: /^cpu / }));
   await keys.write(page.getByRole('spinbutton', { name: 'Critical at' }), '15');
   await keys.write(page.getByRole('textbox', { name: 'Task name' }), id);
   await keys.press('ControlOrMeta+e');

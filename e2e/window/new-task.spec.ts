@@ -18,8 +18,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   const words = page.getByRole('status', { name: 'The rule in words' });
   const critical = page.getByRole('spinbutton', { name: 'Critical at' });
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'New task' }).click();
-  await page.getByRole('button', { name: 'Make your own rule' }).click();
+  await lab.tasks.startRule('cpu');
   await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('telegraf.autogen.cpu');
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
@@ -77,8 +76,7 @@ test('members accept what the form writes for relative and deadman rules', async
     ['not arriving', 'deadman'],
   ] as const) {
     await lab.goTo('Tasks');
-    await page.getByRole('button', { name: 'New task' }).click();
-    await page.getByRole('button', { name: 'Make your own rule' }).click();
+    await lab.tasks.startRule('cpu');
     await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('telegraf.autogen.cpu');
     await page.getByRole('combobox', { name: 'Is', exact: true }).selectOption(kind);
     await page.getByRole('textbox', { name: 'Task name' }).fill(id);
@@ -118,9 +116,7 @@ stream
     expect(answer.status).toBe(200);
   }
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'New task' }).click();
-  await page.getByRole('radio', { name: 'Template' }).click();
-  await page.getByRole('combobox', { name: 'Template' }).selectOption(template.id);
+  await lab.tasks.startRule(template.id);
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await expect(page.getByRole('status', { name: 'What is missing' })).toHaveText('One value is missing: crit.');
   const define = lab.tasks.save;
@@ -139,12 +135,8 @@ stream
 test('a rule for data that the lab lacks gets made-up data and a Slack handler, and pages', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'New task' }).click();
-  await page.getByRole('radio', { name: 'Rule', exact: true }).click();
-  // It is a text field until the lab's measurements have been read.
-  const measurement = page.getByRole('combobox', { name: 'Measurement' }).and(page.locator('select'));
-  await measurement.selectOption('Another name…');
-  await page.keyboard.type('queue');
+  await lab.tasks.startRule('Another measurement');
+  await page.getByRole('textbox', { name: 'Measurement' }).fill('queue');
   await page.getByLabel('Field', { exact: true }).fill('length');
   await page.getByRole('spinbutton', { name: 'Critical at' }).fill('100');
   await page.getByRole('button', { name: 'Simulate data' }).click();

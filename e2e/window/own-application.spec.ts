@@ -57,8 +57,7 @@ test('a pasted script gets what it needs, and its view does not deny what went s
   const { page } = lab;
   const [{ api }] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'New task' }).click();
-  await page.getByRole('radio', { name: 'Empty script' }).click();
+  await lab.tasks.startRule('Empty script');
   await page.getByRole('textbox', { name: 'Task name' }).fill('e2e_orders');
   const alert = `var trigger = stream|from().measurement('orders')|alert().crit(lambda: "n" > 9).topic('cpu-alerts')`;
   await lab.tasks.write('e2e_orders', `${alert}\ntrigger|influxDBOut().create().database('chronograf')`);

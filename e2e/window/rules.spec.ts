@@ -22,12 +22,12 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
       }),
     );
   await lab.goTo('Tasks');
-  await page.getByRole('button', { name: 'New task' }).click();
-  await expect(page.getByRole('radio', { name: /^disk_full has data/ })).toBeChecked();
+  await lab.tasks.startRule('disk_full');
   await page.getByRole('textbox', { name: 'Task name' }).fill('var_full');
   await page.getByRole('textbox', { name: 'crit', exact: true }).fill('96');
   await lab.tasks.save.click();
   await expect(lab.tasks.status).toBeVisible();
+  await expect(page.getByLabel('Send to')).toHaveValue('inbox');
   await lab.tasks.show('Script');
   await expect(lab.tasks.editor('var_full')).toContainText('var crit = 96.0');
   expect(await holds()).toEqual(['default', 'default', 'default']);

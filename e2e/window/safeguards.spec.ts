@@ -41,7 +41,7 @@ async function connectTo(lab: LabWindow, { page, home }: AppHost): Promise<LabWi
 
 const verbs = [
   'Actions for|Add|Apply|Bring|Change|Crash|Create(?! a lab)|Cut|Define|Delete|Disable|Enable|Freeze|Heal|Import|Isolate|Make',
-  'Mark|More for|New handler|New task|Record|Reload|Remove|Roll back|Roll out \\d+|Save(?! as)|Send|Set|Start|Stop|Use',
+  'Mark|More for|New handler|New rule|Record|Reload|Remove|Roll back|Roll out \\d+|Save(?! as)|Send|Set|Start|Stop|Use',
 ].join('|');
 
 function changingActions(page: Page): Locator {

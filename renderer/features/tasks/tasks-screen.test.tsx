@@ -191,10 +191,11 @@ test('the sidebar counts the tasks of all members, and follows a change', async 
 });
 
 test('a new task can start from a template', async () => {
-  await tasks();
+  const lab = await tasks();
   const draft = renderHook(useNewTask).result;
-  fireEvent.keyDown(screen.getByLabelText('Other ways to create a task'), { key: 'Enter' });
-  click('From a template');
+  click('New rule');
+  await lab.pass(100);
+  fireEvent.click(screen.getByLabelText('From a template').querySelector('button'));
   expect(draft.current).toMatchObject({ isShown: true, from: 'template' });
   cleanup();
   discardNewTask();

@@ -1,14 +1,5 @@
 /** The list of all tasks, or the page of one. */
-import {
-  ChevronDown,
-  Ellipsis,
-  FileCode2,
-  FolderOpen,
-  FolderOutput,
-  GitPullRequestArrow,
-  ListChecks,
-  Plus,
-} from 'lucide-react';
+import { Ellipsis, FileCode2, FolderOpen, FolderOutput, GitPullRequestArrow, ListChecks, Plus } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { uncompiledCause } from '../../../member/api/odd-entries.ts';
 import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catalog.ts';
@@ -18,7 +9,7 @@ import { useLives } from '../../shared/api/use-source.ts';
 import { useCanChange, useIsLab, useLacks, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { goTo, openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
-import { discardNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
+import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../../shared/rules/new-task.ts';
 import { greyWhenStale, ReadAge } from '../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
@@ -33,6 +24,7 @@ import { HealthTable } from './health/health-table.tsx';
 import { RowlessProblems } from './health/task-problems.tsx';
 import { useHealth, useOldestReading, type HealthRow } from './health/use-health.ts';
 import { taskFacets, useListView } from './health/use-list-view.ts';
+import { NewRuleDialog } from './new-rule/new-rule-dialog.tsx';
 import { TaskPage } from './page/task-page.tsx';
 import { useRunTests } from './project/run-tests.tsx';
 import { templateRows, type TemplateRow } from './task-rows.ts';
@@ -42,6 +34,7 @@ export default function TasksScreen(): ReactElement {
   const all = useMemberNames();
   const areOriginals = useLacks('alerts');
   const isNew = useNewTask()?.isShown === true;
+  const isNewRuleOpen = useIsNewRuleOpen();
   const opened = useSession((state) => state.task);
 
   // The list shows old figures only if no member responds. A task's page knows that a member that is down still has it.
@@ -53,6 +46,7 @@ export default function TasksScreen(): ReactElement {
     () => templateRows(new Map(Array.from(read, ([name, catalog]) => [name, catalog.templates]))),
     [read],
   );
+  const tasks = useMemo(() => (rows ?? []).map(({ model }) => model), [rows]);
   const models = useMemo(() => templates.map(({ model }) => model), [templates]);
 
   // A new task keeps its page when it is saved, with the focus and the scroll position.
@@ -69,7 +63,12 @@ export default function TasksScreen(): ReactElement {
   const task = rows?.find(({ id }) => id === opened);
   const template = templates.find(({ id }) => templateKey(id) === opened);
   if (task === undefined && template === undefined)
-    return <TaskList rows={rows} templates={templates} members={members} />;
+    return (
+      <>
+        <TaskList rows={rows} templates={templates} members={members} />
+        {isNewRuleOpen && <NewRuleDialog tasks={tasks} templates={models} />}
+      </>
+    );
 
   return (
     <TaskPage
@@ -121,7 +120,11 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
                 Roll out
               </Button>
             )}
-            {canChange && <NewTaskButton />}
+            {canChange && (
+              <Button needs="change" look="primary" icon={Plus} onClick={openNewRule}>
+                New rule
+              </Button>
+            )}
           </>
         }
       />
@@ -217,44 +220,6 @@ function TasksUnread({ members }: { readonly members: readonly string[] }): Reac
   );
 }
 
-const starts = [
-  ['shipped', 'From a ready-made rule'],
-  ['rule', 'From a rule of your own'],
-  ['template', 'From a template'],
-  ['script', 'From an empty script'],
-] as const;
-
-function NewTaskButton(): ReactElement {
-  return (
-    <span className="flex gap-px">
-      <Button needs="change" look="primary" icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
-        New task
-      </Button>
-      <ButtonMenu
-        label="Other ways to create a task"
-        groups={[
-          starts.map(([from, name]) => ({
-            name,
-            needs: 'change',
-            run: () => openNewTask({ from, isTemplate: false }),
-          })),
-          [{ name: 'New template', needs: 'change', run: () => openNewTask({ from: 'script', isTemplate: true }) }],
-        ]}
-        trigger={
-          <Button
-            bare
-            icon={ChevronDown}
-            aria-label="Other ways to create a task"
-            title="Other ways to create a task"
-            look="primary"
-            className="rounded-l-none"
-          />
-        }
-      />
-    </span>
-  );
-}
-
 function NoTasks(): ReactElement {
   const canChange = useCanChange();
   return (
@@ -264,8 +229,8 @@ function NoTasks(): ReactElement {
         title="No tasks yet"
         action={
           canChange && (
-            <Button needs="change" icon={Plus} onClick={() => openNewTask()}>
-              New task
+            <Button needs="change" icon={Plus} onClick={openNewRule}>
+              New rule
             </Button>
           )
         }

@@ -11,7 +11,7 @@ import { useAnswering } from '../../shared/api/use-live.ts';
 import { presentHost, useCanChange, useIsPast, useLab } from '../../shared/app/lab-context.tsx';
 import { openTask, useSession } from '../../shared/app/session.ts';
 import { chooseFolder } from '../../shared/project/use-project.ts';
-import { openNewTask } from '../../shared/rules/new-task.ts';
+import { openNewRule } from '../../shared/rules/new-task.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
@@ -26,8 +26,8 @@ const newTask: PaletteEntry = {
   id: 'tasks.new',
   group: 'Tasks',
   icon: Plus,
-  title: 'New task',
-  run: () => openNewTask(),
+  title: 'New rule',
+  run: openNewRule,
 };
 
 const openFolder: PaletteEntry = {

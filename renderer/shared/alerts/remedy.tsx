@@ -8,7 +8,7 @@ import { showNote } from '../../ui/toasts.tsx';
 import { useCanChange, useIsPast } from '../app/lab-context.tsx';
 import { connectTo, openNewHandler, openTask, session } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
-import { openNewTask } from '../rules/new-task.ts';
+import { openNewRule } from '../rules/new-task.ts';
 import { useRuleNames } from '../tasks/rule-names.tsx';
 import { nothingChosen, useRuleChanges } from '../tasks/task-changes.ts';
 import { useTaskSharing } from '../tasks/task-sharing.ts';
@@ -56,7 +56,7 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
     case 'no-data':
       return { label: 'Heal all', run: actions.healAll };
     case 'no-task':
-      return leading('New task', () => openNewTask());
+      return leading('New rule', openNewRule);
     case 'no-handler':
       return leading('Add a handler', () => openNewHandler(remedy.topic));
     case 'task':

@@ -17,7 +17,7 @@ export function madeUpSeries(rule: Rule): MadeUpSeries {
 
 /** The rule fires until `end` replaces `raise`. Null if a steady value in a group of its own can't do that. */
 export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', MadeUpSeries>> | null {
-  const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag);
+  const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag || rule.only.isNot === true);
   if (rule.kind !== 'threshold' || rule.take === 'count' || !hasOwnGroup) return null;
   const [calm, bad] = levelsOf(rule);
   return { raise: seriesOf(rule, `${bad}`), end: seriesOf(rule, `${calm}`) };
@@ -26,7 +26,8 @@ export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', Mad
 function seriesOf(rule: Rule, steps: string): MadeUpSeries {
   const { measurement, only, each } = rule;
   const field = rule.field || 'value';
-  const tags = { ...Object.fromEntries(each.map((tag) => [tag, 'made-up'])), ...(only && { [only.tag]: only.value }) };
+  const filtered = only && { [only.tag]: only.isNot ? `made-up${only.value === 'made-up' ? '-too' : ''}` : only.value };
+  const tags = { ...Object.fromEntries(each.map((tag) => [tag, 'made-up'])), ...filtered };
   const hasWhole = rule.kind !== 'deadman' && rule.take === 'ratio' && !['', field].includes(rule.whole);
   const whole = hasWhole ? `  ${seriesField(rule.whole)}: ${steady(rule, 100)}\n` : '';
   return {

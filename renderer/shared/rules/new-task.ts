@@ -12,7 +12,7 @@ import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import type { DraftStore } from '../app/persist-drafts.ts';
 import { goTo, openScripts, session, useSession } from '../app/session.ts';
 import { discardServiceDrafts } from '../services/service-drafts.ts';
-import { freshRule, type Rule } from './rule.ts';
+import { freshRule, topicFor, type Rule } from './rule.ts';
 
 /** Where a rule sends its alerts, beside the other handlers of its topic. */
 export interface Destination {
@@ -103,21 +103,40 @@ export function useNewTask(): NewTask | null {
   return useStore(drafts, (all) => all[cluster] ?? null);
 }
 
+/** The cluster for which the dialog *New rule* is open. */
+const asking = createStore<string | null>(() => null);
+
+export function useIsNewRuleOpen(): boolean {
+  const cluster = useSession((state) => state.cluster);
+  return useStore(asking, (open) => open === cluster);
+}
+
+/** Asks what a new rule starts from. */
+export function openNewRule(): void {
+  openTaskList();
+  asking.setState(session.getState().cluster, true);
+}
+
+export function closeNewRule(): void {
+  asking.setState(null, true);
+}
+
 /** Opens this cluster's draft, or starts a new one. */
 export function openNewTask(part: Partial<NewTask> = {}): void {
+  closeNewRule();
   if (drafts.getState()[session.getState().cluster]?.isSaved === true) discardNewTask();
   session.setState({ task: null });
   changeNewTask({ isShown: true, ...part });
   openScripts();
 }
 
-/** Opens the form for a new rule about this measurement. */
-export function openRuleFor({ db, rp, measurement }: Pick<Rule, 'db' | 'rp' | 'measurement'>): void {
-  replaceDraft({ from: 'rule', rule: { ...freshRule, db, rp, measurement } });
+/** Opens the form for a new rule about this measurement, or for one that the user has yet to name. */
+export function openRuleFor({ db, rp, measurement }: Pick<Rule, 'db' | 'rp' | 'measurement'> = freshRule): void {
+  startNewTask({ from: 'rule', rule: { ...freshRule, db, rp, measurement, topic: topicFor(measurement) } });
 }
 
 /** Each cluster has only one new task, so this replaces any existing one. A toast offers Undo. */
-function replaceDraft(part: Partial<NewTask>): void {
+export function startNewTask(part: Partial<NewTask>): void {
   const { cluster } = session.getState();
   const before = drafts.getState()[cluster];
   discardNewTask();

@@ -116,7 +116,7 @@ const rules: fc.Arbitrary<Rule> = fc.record({
   db: safe,
   rp: safe,
   measurement: safe,
-  only: fc.option(fc.record({ tag: safe, value: safe })),
+  only: fc.option(fc.record({ tag: safe, value: safe, isNot: fc.constant(true) }, { requiredKeys: ['tag', 'value'] })),
   each: fc.uniqueArray(safe, { maxLength: 3 }),
   field: safe,
   take: fc.constantFrom(...calculations),

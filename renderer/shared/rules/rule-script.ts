@@ -194,7 +194,8 @@ function increases({ each }: Rule, field: string): string {
 
 function source(rule: Rule): string {
   const { db, rp, measurement, only, each } = rule;
-  const where = only === null ? '' : `        .where(lambda: ${reference(only.tag)} == ${quoted(only.value)})\n`;
+  const filter = only && `${reference(only.tag)} ${only.isNot ? '!=' : '=='} ${quoted(only.value)}`;
+  const where = filter === null ? '' : `        .where(lambda: ${filter})\n`;
   const tags = hasCounters(rule) ? '*' : each.map(quoted).join(', ');
   const groups = tags === '' ? '' : `        .groupBy(${tags})\n`;
   return `    |from()
@@ -333,8 +334,10 @@ function filterOf(calls: readonly CallNode[]): Rule['only'] {
   const [lambda] = call?.args ?? [];
   const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
   if (condition?.kind !== 'binary') return null;
-  const { left, right } = condition;
-  return left.kind === 'reference' && right.kind === 'string' ? { tag: left.name, value: right.value } : null;
+
+  const { left, operator, right } = condition;
+  if (left.kind !== 'reference' || right.kind !== 'string') return null;
+  return { tag: left.name, value: right.value, ...(operator === '!=' && { isNot: true }) };
 }
 
 function expectedIn(statements: readonly StatementNode[]): string {

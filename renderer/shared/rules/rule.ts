@@ -53,7 +53,7 @@ export interface Rule {
   readonly rp: string;
   readonly measurement: string;
   /** The rule applies only to points with this tag value. Null means all points. */
-  readonly only: { readonly tag: string; readonly value: string } | null;
+  readonly only: { readonly tag: string; readonly value: string; readonly isNot?: true } | null;
   /** The tags to group by. Each combination of tag values has its own alert. */
   readonly each: readonly string[];
   /** The field whose values the rule checks. Not used by deadman rules. */

@@ -1,11 +1,11 @@
-/** The third step of a rule: where its alerts go. */
-import { Eye, EyeOff, Split } from 'lucide-react';
+/** Where a rule's alerts go. */
+import { BellOff, Eye, EyeOff, Lock, Split } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { JsonValue } from '../../../../member/base/store.ts';
 import { listOf } from '../../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../../member/handlers/registry.ts';
 import { useHasService } from '../../../shared/api/known-services.ts';
-import { useIsLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { useHost, useIsLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import type { Destination } from '../../../shared/rules/new-task.ts';
 import { fieldsOf, isInUse, masked, textOf } from '../../../shared/services/entries.ts';
 import type { ServiceInput } from '../../../shared/services/use-service-input.tsx';
@@ -14,25 +14,34 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { SelectField, TextField } from '../../../ui/fields.tsx';
 import { useRefusal } from '../../../ui/refusals.ts';
-import { freeName } from '../../../../electron/contract/rule-handler.ts';
+import { freeName, handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
 import { addressProblem, destinationFields, type DestinationField } from './destination.ts';
-import { StepNote } from './rule-step.tsx';
+import { describeReceiver, type Sending, type TaskReceiver } from '../health/task-receivers.ts';
+import { useDraftSending } from '../health/use-sending.ts';
+import { RedirectionNote } from './redirection.tsx';
+import { Editable, RuleStep, StepNote } from './rule-step.tsx';
 import { NamesField } from './typed-field.tsx';
 import { serviceFieldProblem, type RuleDestination } from './use-destination.ts';
 
 const titleOf = (kind: string): string => handlerKind(kind)?.form.title ?? kind;
 
-export function DestinationFields({ of, task }: { readonly of: RuleDestination; readonly task: string }): ReactElement {
-  const { chosen, others, service, saved, topic } = of;
+interface DestinationProps {
+  readonly of: RuleDestination;
+  readonly task: string;
+}
+
+export function DestinationFields({ of, task }: DestinationProps): ReactElement {
+  const { chosen, others, service, saved } = of;
+  const { receivers } = useOtherReceivers(of, task);
   const isLab = useIsLab();
   const hasService = useHasService();
   const members = useMemberNames();
   const kinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
+  const hasNoOthers = others?.length === 0 && receivers.length === 0;
+  const usualName = receivers.length > 0 ? receiverNames(receivers) : hasNoOthers ? 'Nobody' : 'The topic’s handlers';
   const options = [...new Set(['', ...(isLab ? ['inbox'] : []), ...kinds, chosen.kind])].map((value) => ({
     value,
-    name:
-      { '': others?.length === 0 ? 'Nobody' : 'The topic’s handlers', inbox: 'The lab’s inbox' }[value] ??
-      titleOf(value),
+    name: { '': usualName, inbox: 'The lab’s inbox' }[value] ?? titleOf(value),
   }));
   const setOption = (key: string, value: JsonValue): void => {
     const { [key]: _, ...rest } = chosen.options;
@@ -42,13 +51,20 @@ export function DestinationFields({ of, task }: { readonly of: RuleDestination; 
     service.discard();
     of.choose({ kind, options: {} });
   };
-  const targets = (others ?? []).map(
-    ({ id, kind, options: own, match }) =>
-      `${id} (${handlerKind(kind)?.form.about(own ?? {}) ?? kind}${match === '' ? '' : ', if they match'})`,
-  );
+
   return (
     <>
-      <SelectField label="Send to" value={chosen.kind} options={options} onChange={setKind} />
+      <SelectField
+        label="Send to"
+        value={chosen.kind}
+        options={options}
+        isOff={of.isLocked}
+        className={classes(
+          chosen.kind === '' && 'col-span-2',
+          chosen.kind === '' && hasNoOthers && '[&_select]:text-suspect',
+        )}
+        onChange={setKind}
+      />
       {destinationFields[chosen.kind]?.map((field) => {
         const { key, label, placeholder } = field;
         const value = chosen.options[key];
@@ -75,13 +91,76 @@ export function DestinationFields({ of, task }: { readonly of: RuleDestination; 
           {titleOf(chosen.kind)} is not set up on {listed(service.lacking)}. Fill it in to save it on all members.
         </p>
       )}
-      {targets.length > 0 && (
+      <DestinationNotes of={of} task={task} receivers={receivers} />
+    </>
+  );
+}
+
+/** The receivers that the rule reaches without a handler of its own. */
+function useOtherReceivers({ outline, saved }: RuleDestination, task: string): Sending {
+  const sending = useDraftSending(outline);
+  const isOwn = ({ handler }: TaskReceiver): boolean => saved !== undefined && handler.id === handlerIdOf(task);
+  return { ...sending, receivers: sending.receivers.filter((one) => !isOwn(one)) };
+}
+
+function receiverNames(receivers: readonly TaskReceiver[]): string {
+  return listed(receivers.map(({ title, name }) => (title === name ? title : `${title} (${name})`)));
+}
+
+interface DestinationNotesProps extends DestinationProps {
+  readonly receivers: readonly TaskReceiver[];
+}
+
+/** Says who else gets the rule's alerts, and who would no longer get them. */
+function DestinationNotes({ of, task, receivers }: DestinationNotesProps): ReactElement {
+  const { chosen, handler, saved, topic } = of;
+  const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
+  const isReplaced = saved !== undefined && !isSameReceiver(handler, saved);
+
+  return (
+    <>
+      {of.isLocked && (
+        <StepNote icon={Lock}>
+          Other rules may reach the handler {handlerIdOf(task)}, so change it in Topics and handlers.
+        </StepNote>
+      )}
+      {isReplaced && (
+        <StepNote icon={BellOff}>
+          {receiverNames([describeReceiver(saved, inbox)])} will stop getting this rule’s alerts.
+        </StepNote>
+      )}
+      {receivers.length > 0 && topic !== '' && (
         <StepNote icon={Split}>
-          {topic} {chosen.kind === '' ? 'passes' : 'also passes'} its alerts to {listed(targets)}.
+          {chosen.kind === ''
+            ? `The alerts go through the topic ${topic}.`
+            : `The alerts also go to ${receiverNames(receivers)}.`}
         </StepNote>
       )}
     </>
   );
+}
+
+/** The destination of a script that doesn't fit the rule's form. */
+export function ScriptDestination({ of, task }: DestinationProps): ReactElement {
+  return (
+    <RuleStep title="Destination">
+      {of.isOffered ? (
+        <div className="contents [&>fieldset>*]:col-span-2">
+          <Editable>
+            <DestinationFields of={of} task={task} />
+          </Editable>
+          {of.chosen.kind !== 'inbox' && <RedirectionNote />}
+        </div>
+      ) : (
+        <FixedReceivers of={of} />
+      )}
+    </RuleStep>
+  );
+}
+
+function FixedReceivers({ of: { outline } }: Pick<DestinationProps, 'of'>): ReactElement {
+  const { receivers, note } = useDraftSending(outline);
+  return <p className="col-span-2 wrap-anywhere">{receivers.length === 0 ? note : receiverNames(receivers)}</p>;
 }
 
 /** No workspace has a line break in its name. */

@@ -67,12 +67,18 @@ export function addressProblem(address: string): string | null {
 
 const inboxUrl = (port: number, topic: string): string => `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
 
+/** False if the user has widened the handler's match, so that other rules may reach it. */
+export function isOnlyFor({ match }: HandlerSpec, task: string): boolean {
+  const own = matchFor(task);
+  return match === own || (match.startsWith(`${own} AND `) && !/\bOR\b/.test(match));
+}
+
 /** The handlers that may get this task's alerts too. The destinations of other rules don't. */
 export function otherHandlers(handlers: readonly HandlerSpec[], task: string): readonly HandlerSpec[] {
   return handlers.filter((handler) => {
     const owner = handler.id.slice(handlerPrefix.length);
     const isOfRule = handler.match === matchFor(owner) || isFormerHandler(handler, owner.replace(/\.old(-\d+)?$/, ''));
-    return handler.id !== handlerIdOf(task) && !isOfRule;
+    return !isOfRule && !(handler.id === handlerIdOf(task) && isOnlyFor(handler, task));
   });
 }
 

@@ -4,7 +4,13 @@ import { beforeEach, expect, test } from 'vitest';
 import '../tasks-screen.tsx';
 import { followUnsaved } from '../../../shared/app/drafts.ts';
 import { openTask } from '../../../shared/app/session.ts';
-import { changeNewTask, discardNewTask, openNewTask, openRuleFor } from '../../../shared/rules/new-task.ts';
+import {
+  changeNewTask,
+  discardNewTask,
+  openNewRule,
+  openRuleFor,
+  startNewTask,
+} from '../../../shared/rules/new-task.ts';
 import { aHandledAlert } from '../../../../electron/contract/testing/states.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { FakeApiError } from '../../../testing/fake-api.ts';
@@ -14,11 +20,17 @@ import { renderLab, type RenderedLab } from '../../../testing/render-lab.tsx';
 // Discards the draft left by the previous test.
 beforeEach(() => discardNewTask());
 
+const cpu = { db: 'telegraf', rp: 'autogen', measurement: 'cpu' };
+
+function topicApi() {
+  const { 'GET /tasks': _, 'GET /templates': __, ...topics } = fakeTopicApi();
+  return topics;
+}
+
 async function newTask(): Promise<RenderedLab> {
   const lab = await renderLab('topology');
-  const { 'GET /tasks': _, 'GET /templates': __, ...topics } = fakeTopicApi();
-  Object.assign(lab.host.options.api, topics);
-  act(() => openNewTask({ from: 'rule' }));
+  Object.assign(lab.host.options.api, topicApi());
+  act(() => openRuleFor(cpu));
   await lab.pass(500);
   return lab;
 }
@@ -60,7 +72,7 @@ test('proposes a field even if a threshold is typed before the data has been rea
     if (name === 'data.recent') await held;
     return request(name, input);
   };
-  act(() => openRuleFor({ db: 'telegraf', rp: 'autogen', measurement: 'cpu' }));
+  act(() => openRuleFor(cpu));
   await lab.pass(500);
   type('spinbutton', 'Critical at', '10');
   answer();
@@ -112,7 +124,7 @@ test('the draft survives leaving the screen, until it is discarded', async () =>
   fireEvent.click(screen.getByLabelText('Back to Tasks'));
   await lab.pass(100);
   click('Discard');
-  act(() => openNewTask({ from: 'rule' }));
+  act(() => openRuleFor(cpu));
   await lab.pass(500);
   expect(words()).toMatch(/is below …$/);
 });
@@ -153,17 +165,19 @@ test('says that nobody is notified if the rule has no topic', async () => {
 
 test('a task can begin with an empty script', async () => {
   const lab = await renderLab('topology');
-  act(() => openNewTask());
+  Object.assign(lab.host.options.api, topicApi());
+  act(() => openNewRule());
   await lab.pass(500);
-  // The button that opened the screen is gone, so focus moves to the title.
-  expect(document.activeElement?.textContent).toBe('New task');
-  fireEvent.click(screen.getByRole('radio', { name: 'Empty script' }));
+  click('Empty script');
   await lab.pass(500);
+  // The button that opened the page is gone, so focus moves to the title.
+  expect(document.activeElement?.textContent).toBe('New rule');
   const define = screen.getByRole('button', { name: 'Save' });
   expect(define.getAttribute('aria-disabled')).toBe('true');
   act(() => changeNewTask({ own: `stream|from()|alert().crit(lambda: "usage_idle" < 10.0).topic('cpu')` }));
   type('textbox', 'Task name', 'mine');
   await lab.pass(1_000);
+  expect(screen.getByText('It sends to the lab’s inbox.')).toBeTruthy();
   fireEvent.click(define);
   await lab.pass(500);
   expect(lab.host.cluster.state.commands.at(-1)?.line).toContain('define mine -tick mine.tick -dbrp telegraf.autogen');
@@ -214,18 +228,87 @@ test('warns of a level that can never be reached', async () => {
   expect(screen.getByRole('status', { name: 'Unreachable level' }).textContent).toMatch(/^WARNING can never be/);
 });
 
-test('offers the ready-made rules first, and marks those whose data arrives', async () => {
+test('New rule offers the ready-made rules whose data arrives, and folds the others', async () => {
   const lab = await renderLab('topology');
-  act(() => openNewTask());
+  act(() => openNewRule());
   await lab.pass(500);
-  const marked = screen.getAllByRole('radio', { name: /has data/ });
-  expect(marked.map((radio) => radio.parentElement?.textContent)).toEqual(['cpu_busy has data A CPU stays busy.']);
-  const data = (): string | null => screen.getByRole('status', { name: 'Data for this rule' }).textContent;
-  expect(data()).toContain('disk. None has arrived');
-  await lab.user.click(screen.getByRole('radio', { name: /^cpu_busy/ }));
-  expect(data()).toContain('cpu, which arrives in telegraf.autogen.');
+  const rows = (group: string) =>
+    [...screen.getByLabelText(group).querySelectorAll('button')].map((row) => row.textContent);
+  expect(rows('From your data')).toEqual([
+    expect.stringMatching(/^cpu usage_idle.* \d rules?$/),
+    'Another measurement  ',
+  ]);
+  expect(rows('Ready-made')).toEqual([
+    expect.stringMatching(/cpu_busy$/),
+    expect.stringMatching(/^16 need other data disk, /),
+  ]);
+
+  await lab.user.keyboard('inodes{Enter}');
+  await lab.pass(500);
+  expect(screen.getByLabelText('Data for this rule').textContent).toContain('disk. None has arrived');
   type('textbox', 'hold', 'soon');
   expect(screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled')).toBe('true');
+
+  act(() => openNewRule());
+  await lab.pass(100);
+  expect(rows('Your draft')).toEqual(['inodes_full  not saved']);
+});
+
+test('New rule says why the data can’t be read, and then claims nothing about it', async () => {
+  const lab = await renderLab('topology');
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  const refusal = { ok: false, error: { code: 'unreachable', message: 'InfluxDB is down.', details: null } };
+  lab.host.bridge.request = async (name, input) => (name === 'data.recent' ? refusal : request(name, input));
+  act(() => openNewRule());
+  await lab.pass(500);
+
+  expect(screen.getByLabelText('From your data').textContent).toContain('could not be read: InfluxDB is down.');
+  expect(screen.getByLabelText('Ready-made').querySelectorAll('button')).toHaveLength(17);
+  expect(screen.getByLabelText('Ready-made').textContent).not.toMatch(/has the data|other data/);
+  click('Empty script');
+});
+
+test('a ready-made rule sends to the inbox if its topic has no handler, and says who loses its alerts later', async () => {
+  const lab = await renderLab('topology');
+  Object.assign(lab.host.options.api, topicApi());
+  act(() => startNewTask({ from: 'shipped', shipped: 'cpu_busy' }));
+  await lab.pass(500);
+  expect(screen.getByLabelText('Send to').value).toBe('inbox');
+  click('Save');
+  await lab.pass(1_000);
+  expect(changes(lab)[0]).toBe('POST /alerts/topics/infra/handlers');
+
+  expect(screen.getByLabelText('Send to').value).toBe('inbox');
+  type('combobox', 'Send to', '');
+  expect(screen.getByLabelText('Destination').textContent).toContain('Inbox will stop getting this rule’s alerts.');
+  click('Discard');
+});
+
+test('Send to names the topic’s receivers, and leaves a handler alone that other rules may reach', async () => {
+  const lab = await newTask();
+  const handlers = [{ id: 'rule-idle', kind: 'slack', match: '', options: { channel: '#all' } }];
+  lab.host.options.api['GET /alerts/topics/night/handlers'] = () => ({ topic: 'night', handlers });
+  type('spinbutton', 'Critical at', '10');
+  type('textbox', 'Task name', 'idle');
+  click('Message and more');
+  type('combobox', 'Topic', 'night');
+  await lab.pass(1_000);
+
+  const { disabled, selectedOptions } = screen.getByLabelText<HTMLSelectElement>('Send to');
+  expect([disabled, selectedOptions[0].textContent]).toEqual([true, 'Slack (all)']);
+  click('Save');
+  await lab.pass(500);
+  expect(new Set(changes(lab))).toEqual(new Set(['POST /tasks']));
+});
+
+test('Only where can leave out a tag’s value', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Critical at', '10');
+  await lab.user.selectOptions(screen.getByLabelText('Only where'), 'host is not web-03');
+  expect(script()).toContain(`.where(lambda: "host" != 'web-03')`);
+  expect(screen.getByLabelText<HTMLSelectElement>('Only where').selectedOptions[0].textContent).toBe(
+    'host is not web-03',
+  );
 });
 
 /** Opens a rule that sends to Slack, with a typed address. `refusing` names members that reject the address. */
@@ -309,7 +392,7 @@ test('a typed address counts as unsaved, and belongs to its own draft', async ()
   expect(unsaved).toBe(1);
   await press('Save');
 
-  act(() => openNewTask({ from: 'rule' }));
+  act(() => openRuleFor(cpu));
   await lab.pass(500);
   enter('Send to', 'slack');
   await lab.pass(100);

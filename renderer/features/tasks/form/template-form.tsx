@@ -1,15 +1,10 @@
-import { FilePen, Info, LayoutTemplate } from 'lucide-react';
+import { FilePen, Info } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { defineWords } from '../../../../electron/contract/kapacitor-command.ts';
-import { catalogs } from '../../../shared/api/catalog.ts';
-import { nothingYet } from '../../../shared/api/poll.ts';
-import { readAgain } from '../../../shared/api/read-again.ts';
 import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
-import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { openTask, templateKey } from '../../../shared/app/session.ts';
-import { changeNewTask } from '../../../shared/rules/new-task.ts';
 import { Sentence } from '../../../shared/text/sentence.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import type { StoryPart } from '../../../state/selectors/story-parts.ts';
@@ -19,7 +14,6 @@ import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
 import { SelectField } from '../../../ui/fields.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../../ui/panels.tsx';
 import type { TaskDraft } from '../page/use-task-draft.ts';
 import { Editable } from './rule-step.tsx';
 import { presetsOf, type TemplateRow } from './template-vars.ts';
@@ -27,31 +21,10 @@ import { formSection, VarForm } from './var-form.tsx';
 
 /** The form of a task that uses a template, with one row per variable. */
 export function TemplateForm({ draft }: { readonly draft: TaskDraft }): ReactElement {
-  const [member = null] = useAnswering();
-  const { value, error } = useLives(catalogs, member === null ? [] : [member]).get(member ?? '') ?? nothingYet;
-  if (draft.template !== undefined) return <TemplateBody draft={draft} template={draft.template} />;
-  return (
-    <>
-      {value !== null ? (
-        <EmptyPanel
-          icon={LayoutTemplate}
-          title="No templates yet"
-          action={<Button onClick={() => changeNewTask({ from: 'script', isTemplate: true })}>Write a template</Button>}
-        >
-          A template is a script with variables that many tasks can share. It is defined on every member.
-        </EmptyPanel>
-      ) : error === null ? (
-        <LoadingPanel what={`Reading templates from ${member ?? 'the lab'}`} />
-      ) : (
-        <ErrorPanel
-          title="The templates could not be read."
-          original={error.message}
-          next="Start a member, or check its log."
-          onRetry={readAgain}
-        />
-      )}
-    </>
-  );
+  const { template, form } = draft;
+  if (template !== undefined) return <TemplateBody draft={draft} template={template} />;
+
+  return <p className={classes(formSection, 'text-ink-2')}>No member has listed the template {form.template} yet.</p>;
 }
 
 function TemplateBody({

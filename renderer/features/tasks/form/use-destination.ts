@@ -4,7 +4,7 @@ import { handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
 import { textOf } from '../../../../member/handlers/json-parts.ts';
-import { topicsIn } from '../../../../member/health/routes/outline.ts';
+import { topicsIn, type Outline } from '../../../../member/health/routes/outline.ts';
 import { outlineOfTask } from '../../../../member/tasks/outline-task.ts';
 import { plainFailure } from '../../../shared/api/plain-failure.ts';
 import { useHandlers } from '../../../shared/api/topics.ts';
@@ -22,12 +22,18 @@ import {
   destinationOf,
   handlerFor,
   isLocal,
+  isOnlyFor,
   otherHandlers,
   topicProblem,
   type DestinationField,
 } from './destination.ts';
 
 export interface RuleDestination {
+  /** True if the page has *Send to*. That takes the rule's form, or a script with one topic. */
+  readonly isOffered: boolean;
+  /** True if other rules may reach the handler that has this rule's name. The page then leaves it alone. */
+  readonly isLocked: boolean;
+  readonly outline: Outline;
   readonly chosen: Destination;
   /** Null goes back to the saved destination. */
   readonly choose: (destination: Destination | null) => void;
@@ -53,11 +59,14 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   const { id } = draft.content;
   const isLab = useIsLab();
   const { inboxPort, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
-  const { topic, saved, others, unread, isMoved } = useSavedHandlers(draft);
+  const { outline, topic, hasOneTopic, saved, isLocked, others, unread, isMoved } = useSavedHandlers(draft);
 
-  const isNewRule = draft.start === 'rule';
-  const usual = { kind: isNewRule && isLab && topic !== '' && others?.length === 0 ? 'inbox' : '', options: {} };
-  const entered = draft.rule === null && draft.start !== null && !isNewRule ? null : draft.form.destination;
+  const isOffered = draft.rule !== null || hasOneTopic;
+  const hasOwnHandlers = outline.known !== 'nothing' && outline.alerts.some(({ handlers }) => handlers.length > 0);
+  const mayUseInbox = draft.start !== null && isLab && isOffered && !hasOwnHandlers;
+
+  const usual = { kind: mayUseInbox && topic !== '' && others?.length === 0 ? 'inbox' : '', options: {} };
+  const entered = isOffered && !isLocked ? draft.form.destination : null;
   const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
 
   const plain = handlerFor(chosen, { task: id, topic, inboxPort }, saved);
@@ -73,11 +82,14 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   const isWritten = changesHandler || changesService;
 
   // Without the saved handlers, Save could delete or double the rule's own.
-  const needsHandlers = isNewRule || isMoved || entered !== null;
+  const needsHandlers = draft.start === 'rule' || mayUseInbox || isMoved || entered !== null;
   const hasInbox = isLab && (keepsAlerts || catchesAlerts);
   const lack = isWritten && handler !== null ? findLack(handler, service, hasInbox) : null;
 
   return {
+    isOffered,
+    isLocked,
+    outline,
     chosen,
     topic,
     handler,
@@ -103,9 +115,11 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   const topics = useStable([...new Set([...before, ...after])]);
   const read = useHandlers(member, topics, { everyMs: 5_000 * topics.length });
 
-  const saved = [...read.values()]
+  const named = [...read.values()]
     .flatMap(({ handlers }) => handlers ?? [])
     .find(({ id }) => id === handlerIdOf(content.id));
+  const isLocked = named !== undefined && !isOnlyFor(named, content.id);
+  const saved = isLocked ? undefined : named;
   const topic = after.find((name) => name === saved?.topic) ?? after[0] ?? '';
   const inTopic = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
 
@@ -115,8 +129,11 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
     : 'are still being read';
 
   return {
+    outline,
     topic,
+    hasOneTopic: after.length === 1 && content.isTemplate !== true && topicProblem(topic) === null,
     saved,
+    isLocked,
     others: inTopic && otherHandlers(inTopic, content.id),
     unread: missing === undefined ? null : `The topic’s handlers ${why}.`,
     isMoved: before.some((name) => !after.includes(name)),

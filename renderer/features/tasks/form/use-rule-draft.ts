@@ -38,15 +38,14 @@ function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement
   // A field that the user has deleted must not come back.
   const hasHadField = useRef(script !== null);
   const isUntouched = script === null;
-  // The Data screen opens the form for one measurement.
-  const most = rule.measurement === '' ? known[0] : measurementOf(rule, known);
+  const arrived = measurementOf(rule, known);
   useEffect(() => {
     hasHadField.current = !isUntouched && (hasHadField.current || rule.field !== '');
-    if (!isNew || most === undefined) return;
-    const lacksField = !hasHadField.current && rule.kind !== 'deadman' && most.fields.length > 0;
+    if (!isNew || arrived === undefined) return;
+    const lacksField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
     if (!isUntouched && !lacksField) return;
-    const usual = most.name === 'cpu' || !isLab ? handled : topicFor(most.name);
-    const first = { ...withMeasurement(rule, most), topic: isUntouched || rule.topic === '' ? usual : rule.topic };
+    const usual = arrived.name === 'cpu' || !isLab ? handled : topicFor(arrived.name);
+    const first = { ...withMeasurement(rule, arrived), topic: isUntouched || rule.topic === '' ? usual : rule.topic };
     changeNewTask({ rule: first, script: scriptOf(first) });
-  }, [isUntouched, isNew, most, rule, handled, isLab]);
+  }, [isUntouched, isNew, arrived, rule, handled, isLab]);
 }

@@ -113,18 +113,20 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
   const filters = tags.flatMap(([tag, values]) =>
     values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
   );
+  const exclusions = filters.map((filter) => ({ ...filter, isNot: true }) as const);
+
   return (
     <>
       <SelectField
         label="Only where"
         value={rule.only === null ? everything : JSON.stringify(rule.only)}
         options={withValue(
-          [null, ...filters].map((only) => ({
+          [null, ...filters, ...exclusions].map((only) => ({
             value: only === null ? everything : JSON.stringify(only),
-            name: only === null ? 'all points' : `${only.tag} is ${only.value}`,
+            name: filterText(only),
           })),
           rule.only === null ? everything : JSON.stringify(rule.only),
-          rule.only === null ? '' : `${rule.only.tag} is ${rule.only.value}`,
+          filterText(rule.only),
         )}
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
@@ -152,6 +154,10 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
       )}
     </>
   );
+}
+
+function filterText(only: Rule['only']): string {
+  return only === null ? 'all points' : `${only.tag} ${only.isNot ? 'is not' : 'is'} ${only.value}`;
 }
 
 interface Option {

@@ -81,7 +81,7 @@ export function describeReported(reported: readonly ReportedReceiver[]): Sending
   return { receivers: [...byKind.values()], note: byKind.size === 0 ? 'Nobody' : null, former: [], topics: [] };
 }
 
-function describeReceiver(handler: HandlerSpec, inbox: string | null): TaskReceiver {
+export function describeReceiver(handler: HandlerSpec, inbox: string | null): TaskReceiver {
   const options = handler.options ?? {};
   const { title, target } = receiverWords(handler);
 

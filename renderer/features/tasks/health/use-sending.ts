@@ -91,7 +91,11 @@ export function useWirings(): Wirings {
   return useValues(memberHandlers, areApart ? answering : answering.slice(0, 1));
 }
 
-export function useSending({ facts, holders, enabledOn, reportedReceivers }: HealthRow, wirings: Wirings): Sending {
+interface Sender extends Pick<HealthRow, 'holders' | 'enabledOn' | 'reportedReceivers'> {
+  readonly facts: Pick<HealthRow['facts'], 'outline'>;
+}
+
+export function useSending({ facts, holders, enabledOn, reportedReceivers }: Sender, wirings: Wirings): Sending {
   const { bridge } = useLab();
   const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
   const member = [...enabledOn, ...holders, ...wirings.keys()].find((name) => wirings.has(name));
@@ -113,6 +117,11 @@ export function useSending({ facts, holders, enabledOn, reportedReceivers }: Hea
   }, [bridge, topics]);
 
   return sending;
+}
+
+/** For a script that no member has yet. */
+export function useDraftSending(outline: Sender['facts']['outline']): Sending {
+  return useSending({ facts: { outline }, holders: [], enabledOn: [], reportedReceivers: null }, useWirings());
 }
 
 function toWiring(read: ReadHandlers | undefined): Wiring {

@@ -12,6 +12,7 @@ import { textDiff } from '../../../ui/text-diff.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
 import { ScriptNodes } from '../editor/script-nodes.ts';
 import { TickEditor } from '../editor/tick-editor.tsx';
+import { ScriptDestination } from '../form/destination-fields.tsx';
 import { thresholdVar } from '../form/literal-vars.ts';
 import { RuleForm } from '../form/rule-form.tsx';
 import { ShippedForm } from '../form/shipped-form.tsx';
@@ -44,12 +45,6 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
   const view = useRuleView({ ...subjectOf(draft), row: task, isRedirected: destination.changesHandler });
 
-  const width = {
-    rule: '@min-[760px]:w-[400px]',
-    shipped: '@min-[760px]:w-[clamp(400px,52%,560px)]',
-    template: '@min-[760px]:w-[328px]',
-    vars: '@min-[760px]:w-[328px]',
-  };
   return (
     <div className="@container flex min-h-0 flex-1">
       <div className="flex min-w-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
@@ -64,7 +59,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
             data-region="canvas"
             className={classes(
               '@container flex shrink-0 flex-col @min-[760px]:overflow-y-auto',
-              width[draft.formKind ?? 'vars'],
+              rule === null ? '@min-[760px]:w-[328px]' : '@min-[760px]:w-[400px]',
             )}
           >
             {rule !== null && (
@@ -79,6 +74,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
             {draft.formKind === 'shipped' && <ShippedForm draft={draft} />}
             {draft.formKind === 'template' && <TemplateForm draft={draft} />}
             {draft.formKind === 'vars' && <ScriptVarForm draft={draft} />}
+            {rule === null && <ScriptDestination of={destination} task={content.id} />}
           </div>
         )}
         {!isTemplate && (

@@ -1,20 +1,21 @@
 /** The header of a task's page, and the line below it that a new task has. */
 import { ArrowLeft } from 'lucide-react';
 import { useId, type ReactElement, type ReactNode } from 'react';
+import { ruleFacts } from '../../../../electron/contract/shipped-rules.ts';
 import { ruleNameOf } from '../../../../member/base/rule-name.ts';
 import { keyText } from '../../../shared/app/keys.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
-import { openTaskList, type NewTask } from '../../../shared/rules/new-task.ts';
+import { openTaskList } from '../../../shared/rules/new-task.ts';
 import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { everywhere, useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
 import { listed } from '../../../state/selectors/words.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button, LinkButton } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { control } from '../../../ui/fields.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useDataNames } from '../editor/use-data-names.ts';
-import { whyNoForm } from './task-content.ts';
+import type { RuleDestination } from '../form/use-destination.ts';
 import type { TaskSaving } from './use-save-task.tsx';
 import type { TaskDraft } from './use-task-draft.ts';
 
@@ -24,14 +25,16 @@ interface PageHeaderProps {
   readonly draft: TaskDraft;
   readonly tab: PageTab;
   readonly onTab: (tab: PageTab) => void;
+  /** Null if the task has a form. */
+  readonly whyNoForm: string | null;
   readonly actions: ReactNode;
   /** The task's name. */
   readonly children: ReactNode;
 }
 
-export function PageHeader({ draft, tab, onTab, actions, children }: PageHeaderProps): ReactElement {
+export function PageHeader({ draft, tab, onTab, whyNoForm, actions, children }: PageHeaderProps): ReactElement {
   const { content, start, form, text } = draft;
-  const newTitle = content.isTemplate === true ? 'New template' : 'New task';
+  const newTitle = content.isTemplate === true ? 'New template' : 'New rule';
   const isShared = useTaskSharing().isShared(content) && start === null;
   const title = keyText('Ctrl E');
 
@@ -41,7 +44,7 @@ export function PageHeader({ draft, tab, onTab, actions, children }: PageHeaderP
 
     showNote({
       title: `${content.id} is not saved.`,
-      text: 'New task brings your draft back.',
+      text: 'New rule offers your draft again.',
       actions: [{ label: 'Discard', run: draft.discardForm }],
     });
   };
@@ -70,7 +73,7 @@ export function PageHeader({ draft, tab, onTab, actions, children }: PageHeaderP
             value={tab}
             onChange={onTab}
             segments={[
-              { value: 'form', label: 'Form', title, whyOff: whyNoForm(draft) },
+              { value: 'form', label: 'Form', title, whyOff: whyNoForm },
               { value: 'script', label: 'Script', title },
             ]}
           />
@@ -126,34 +129,28 @@ export function SaveButtons({ draft, saving, isEdited, whyOff }: SaveButtonsProp
   );
 }
 
-/** It is as high as the status line, which takes its place after the first save. */
-export function StartLine({
-  draft,
-  onStart,
-}: {
+interface StartLineProps {
   readonly draft: TaskDraft;
-  readonly onStart: () => void;
-}): ReactElement {
-  const start = (from: NewTask['from']): void => {
-    draft.change({ from, isTemplate: false });
-    onStart();
-  };
+  readonly destination: RuleDestination;
+  /** Null while the form is shown. */
+  readonly onShowForm: (() => void) | null;
+}
+
+/** It is as high as the status line, which takes its place after the first save. */
+export function StartLine({ draft, destination, onShowForm }: StartLineProps): ReactElement {
+  const summary = draft.start === 'shipped' ? ruleFacts(draft.content.script).summary : '';
+  // Send to may be on the other tab, or at the end of a long form.
+  const isInbox = destination.chosen.kind === 'inbox';
+  const isUnheard = destination.topic !== '' && destination.chosen.kind === '' && destination.others?.length === 0;
 
   return (
     <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line-1 py-1 pr-4 pl-5 text-xs text-ink-2">
-      <span aria-hidden="true">Start from</span>
-      <Segmented
-        label="Start from"
-        className="mr-auto"
-        value={draft.form.from}
-        onChange={start}
-        segments={[
-          { value: 'shipped', label: 'Ready-made' },
-          { value: 'rule', label: 'Rule' },
-          { value: 'template', label: 'Template' },
-          { value: 'script', label: 'Empty script' },
-        ]}
-      />
+      <span className="mr-auto">
+        <b className="text-sm font-[550] text-ink-1">Not saved yet.</b> {summary}{' '}
+        {isInbox && <span>It sends to the lab’s inbox.</span>}
+        {isUnheard && <span className="text-suspect">Its topic has no handler yet.</span>}{' '}
+        {(isInbox || isUnheard) && onShowForm !== null && <LinkButton onClick={onShowForm}>Change</LinkButton>}
+      </span>
       {draft.start === 'script' && <ScriptPlace draft={draft} />}
     </div>
   );

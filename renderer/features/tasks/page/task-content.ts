@@ -49,7 +49,7 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
         ? enteredTemplate(form.name || 'new_template', form.own)
         : withScript({ ...blank, script: form.own }, form);
     case 'template': {
-      const template = templates.find(({ id }) => id === form.template) ?? templates[0];
+      const template = templates.find(({ id }) => id === form.template);
       return withTemplate({ ...blank, dbrps: form.dbrps ?? blank.dbrps }, template, form.values, form.changes !== null);
     }
     case 'shipped': {
@@ -83,14 +83,15 @@ export function enteredSavedTask(task: TaskContent, form: NewTask, templates: re
 
 function withScript(task: TaskContent, form: NewTask): EnteredTask {
   const content = { ...task, dbrps: hasOwnDbrps(task.script) ? [] : followedDbrps(task, task.dbrps) };
-  // Such values override those that the form would show.
-  if (hasVars(task.vars)) return { ...withoutForm, content };
 
   // The form may hold a text that no script can.
   const rule = scriptOf(form.rule) === task.script ? form.rule : ruleOf(task.script, form.rule);
-  if (rule !== null) return { ...withoutForm, content, rule, formKind: 'rule' };
+  if (rule !== null && !hasVars(task.vars)) return { ...withoutForm, content, rule, formKind: 'rule' };
 
-  const variables = literalRows(task.script, typedIn(task.script, form.typed));
+  // The task's own values override those of the script, as when the lab shortens a rule's times for an incident.
+  const variables = literalRows(task.script, typedIn(task.script, form.typed)).filter(
+    ({ name }) => !Object.hasOwn(task.vars ?? {}, name),
+  );
   return { ...withoutForm, content, variables, formKind: variables.length > 0 ? 'vars' : null };
 }
 

@@ -21,7 +21,7 @@ import { FireButton, FiringNote, useFiring } from './make-it-fire.tsx';
 import { PageBody } from './page-body.tsx';
 import { PageHeader, SaveButtons, StartLine } from './page-header.tsx';
 import { StatusLine } from './status-line.tsx';
-import { contentProblem, nameProblem } from './task-content.ts';
+import { contentProblem, nameProblem, whyNoForm } from './task-content.ts';
 import { TaskMenu } from './task-menu.tsx';
 import { NewName, SavedName } from './task-name.tsx';
 import { usePageTab } from './use-page-tab.ts';
@@ -48,10 +48,10 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   useHandOver(draft, props);
 
   const { content, start, setScript } = draft;
-  const tab =
-    draft.formKind === null
-      ? 'script'
-      : (wantedTab ?? (start === 'script' && draft.formKind === 'vars' ? 'script' : 'form'));
+  // Without variables, a script's form has only its destination.
+  const formLack = destination.isOffered ? null : whyNoForm(draft);
+  const isScriptFirst = draft.formKind === null || (start === 'script' && draft.formKind === 'vars');
+  const tab = formLack === null ? (wantedTab ?? (isScriptFirst ? 'script' : 'form')) : 'script';
   const isEdited = draft.isEdited || destination.changesHandler || destination.changesService;
   const isTemplate = content.isTemplate === true;
 
@@ -96,14 +96,20 @@ export function TaskPage(props: TaskPageProps): ReactElement {
 
   return (
     <div className="flex min-h-0 flex-1 flex-col">
-      <PageHeader {...{ draft, tab, actions }} onTab={setTab}>
+      <PageHeader {...{ draft, tab, actions }} whyNoForm={formLack} onTab={setTab}>
         {start === null ? (
           <SavedName {...{ task, rows, isEdited }} id={content.id} />
         ) : (
           <NewName draft={draft} problem={badName} />
         )}
       </PageHeader>
-      {start !== null && <StartLine draft={draft} onStart={() => setTab(null)} />}
+      {start !== null && (
+        <StartLine
+          draft={draft}
+          destination={destination}
+          onShowForm={tab === 'script' && formLack === null ? () => setTab('form') : null}
+        />
+      )}
       {task !== undefined && <StatusLine row={task} content={content} destination={destination} />}
       {task !== undefined && <Diagnoses row={task} />}
       <FiringNote of={firing} className={noticeLine} />

@@ -1,0 +1,76 @@
+/** Lists what a new rule can start from. This module has no side effects. */
+import { ruleFacts, ruleId, type RuleId } from '../../../../electron/contract/shipped-rules.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import type { ListedTask, ListedTemplate } from '../../../shared/api/tasks.ts';
+import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import type { KnownMeasurement } from '../form/measurements.ts';
+
+export interface DataStart {
+  readonly measurement: KnownMeasurement;
+  /** Includes the database if another one has a measurement of this name. */
+  readonly name: string;
+  readonly rules: number;
+}
+
+export interface ShippedStart {
+  readonly id: RuleId;
+  readonly summary: string;
+  readonly measurement: string;
+  readonly state: 'offered' | 'in use' | 'lacks data';
+}
+
+export interface TemplateStart {
+  readonly id: string;
+  readonly tasks: number;
+}
+
+/** Those without a rule come first. */
+export function dataStarts(known: readonly KnownMeasurement[], tasks: readonly ListedTask[]): readonly DataStart[] {
+  const readers = grouped(
+    tasks.flatMap((task) => factsOf(task).measurements),
+    (name) => name,
+  );
+  const namesakes = grouped(known, ({ name }) => name);
+
+  const starts = known.map((measurement) => {
+    const { db, rp, name } = measurement;
+    const isUnique = namesakes.get(name)?.length === 1;
+    return { measurement, name: isUnique ? name : `${db}.${rp}.${name}`, rules: readers.get(name)?.length ?? 0 };
+  });
+  // The order must not follow the number of points, or rows would move under the pointer.
+  return starts.sort((a, b) => Math.sign(a.rules) - Math.sign(b.rules) || a.name.localeCompare(b.name));
+}
+
+const shippedRules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
+
+/** `known` is null if the data could not be read. No rule is then said to lack any. */
+export function shippedStarts(
+  known: readonly KnownMeasurement[] | null,
+  tasks: readonly ListedTask[],
+): readonly ShippedStart[] {
+  const ids = new Set(tasks.map(({ id }) => id));
+  // A renamed rule still has its first line.
+  const summaries = new Set(tasks.map(({ script }) => ruleFacts(script).summary));
+
+  return shippedRules.map(({ id, summary, measurement }) => {
+    const start = { id, measurement, summary: summary.replace(/\.$/, '') };
+    if (ids.has(id) || summaries.has(summary)) return { ...start, state: 'in use' };
+
+    const lacksData = known?.every(({ name }) => name !== measurement) === true;
+    return { ...start, state: lacksData ? 'lacks data' : 'offered' };
+  });
+}
+
+export function templateStarts(
+  templates: readonly ListedTemplate[],
+  tasks: readonly ListedTask[],
+): readonly TemplateStart[] {
+  return templates.map(({ id, script }) => {
+    // An original doesn't list a task's template, but the task has a copy of its script.
+    const users = tasks.filter((task) =>
+      task['template-id'] === undefined ? task.script === script : task['template-id'] === id,
+    );
+    return { id, tasks: users.length };
+  });
+}
