@@ -78,6 +78,7 @@ export async function markAsProduction(page: Page): Promise<void> {
   await production.click();
   await wizard.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(wizard).toBeHidden();
+  await expect(page.getByRole('tab', { name: /, production/, selected: true })).toBeVisible();
 }
 
 export async function openRollout(page: Page): Promise<void> {

@@ -120,8 +120,11 @@ test('production asks once before a task is redefined, and its tab returns after
   await page.getByRole('textbox', { name: 'username' }).fill("it's");
   await page.getByRole('button', { name: 'Review 1 change' }).click();
   await page.getByRole('button', { name: /^Save on / }).click();
-  await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"username":"it'\\''s"\}\}'/);
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  const confirmation = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
+  await expect(confirmation).toContainText(
+    /curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"username":"it'\\''s"\}\}'/,
+  );
+  await confirmation.getByRole('button', { name: 'Cancel' }).click();
 
   await expect.poll(() => readFileSync(join(app.home, 'settings.json'), 'utf8')).toContain('"screen":"configuration"');
   await app.close();

@@ -82,8 +82,7 @@ test('secrets of connections appear in no file, export, log, journal or process 
 
     // The new lab has its own journal and logs, which must not contain the secrets either.
     await page.getByRole('button', { name: 'More for by-token' }).click();
-    await page.getByRole('menuitem', { name: 'Members and settings' }).click();
-    await page.getByRole('button', { name: 'Copy into a lab' }).click();
+    await page.getByRole('menuitem', { name: 'Copy into a lab…' }).click();
     await page.getByRole('button', { name: 'Copy into a new lab' }).click();
     await expect(page.getByRole('dialog', { name: / is ready$/ })).toBeVisible({ timeout: 60_000 });
     expect(stopWatching()).toEqual([]);

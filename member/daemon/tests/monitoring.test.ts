@@ -144,7 +144,10 @@ test('the heartbeat of a member that is not in the cluster is not listed as firi
   const [api] = (await watched(2)).apis;
   const { server_id: own } = await api.get('/debug/vars');
   await define(api, 'heartbeat/heartbeat');
-  const lines = [`health,host=gone,server_id=removed warnings=0i`, `health,host=here,server_id=${own} warnings=0i`];
+  const lines = [
+    `health,host=gone,server_id=removed warnings=0i`,
+    `health,host=here,server_id=${String(own)} warnings=0i`,
+  ];
   await api.write(lines.join('\n'), { db: '_kapacitor', rp: 'autogen' });
 
   const read = async () =>
