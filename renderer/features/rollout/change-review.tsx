@@ -9,6 +9,8 @@ import { openTask, useSession } from '../../shared/app/session.ts';
 import { openBacktest } from '../../shared/backtest/backtest-run.ts';
 import { ChangeDiff } from '../../shared/review/change-diff.tsx';
 import { ChangeDetail, kindGroups, type ChangeRow } from '../../shared/review/change-list.tsx';
+import { EditEffect } from '../../shared/tasks/edit-effect.tsx';
+import { changesReceivers } from '../../shared/tasks/task-facts.ts';
 import { languageOf } from '../../shared/text/definition-language.ts';
 import { capital, counted, listed } from '../../state/selectors/words.ts';
 import { LinkButton } from '../../ui/button.tsx';
@@ -68,10 +70,6 @@ export function ChangeReview({
     tabs.open(source.lab);
     openTask(id);
   };
-  const backtest = ({ before, after }: NonNullable<typeof versions>): void => {
-    const given = { draft: { task: id, ...after }, deployed: { task: id, ...before } };
-    openBacktest({ subject: id, given, isCompared: true, against: null });
-  };
 
   return (
     <ChangeDetail
@@ -90,13 +88,25 @@ export function ChangeReview({
           language={languageOf[kind]}
         />
       ))}
+      {versions !== null && <Replay key={id} id={id} versions={versions} />}
       <PassedChecks of={change} />
-      {versions !== null && (
-        <p className="flex items-center justify-between gap-3 text-ink-2">
-          How often would each version have paged somebody?
-          <LinkButton onClick={() => backtest(versions)}>Backtest</LinkButton>
-        </p>
-      )}
     </ChangeDetail>
+  );
+}
+
+interface ReplayProps {
+  readonly id: string;
+  readonly versions: NonNullable<RolloutChange['versions']>;
+}
+
+/** What the change would have done to the cluster's last hour. */
+function Replay({ id, versions: { before, after } }: ReplayProps): ReactElement {
+  const draft = { task: id, ...after };
+  const deployed = { task: id, ...before };
+  const backtest = (): void =>
+    openBacktest({ subject: id, hours: 7 * 24, given: { draft, deployed }, isCompared: true, against: null });
+
+  return (
+    <EditEffect draft={draft} saved={deployed} isRedirected={changesReceivers(deployed, draft)} onBacktest={backtest} />
   );
 }
