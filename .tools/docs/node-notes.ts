@@ -39,7 +39,9 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
     notes:
       'The highest level whose condition is true wins, and the level is OK if none is. Without `.stateChangesOnly()`, ' +
       'every point that is not OK sends an event. To repeat an open alert once an hour, write `.stateChangesOnly(1h)`. ' +
-      '[Messages and webhooks](messages.md) lists what the ID, the message and the details can contain.',
+      '[Messages and webhooks](messages.md) lists what the ID, the message and the details can contain.\n\n' +
+      'A node below it, such as `influxDBOut`, gets only the points that have sent an event, recoveries included. In a ' +
+      'batch task it gets the whole batch, with its healthy points. To keep only the points over a threshold, use [`where`](#where).',
   },
   bottom: { args: extremes },
   changeDetect: { args: ['field'] },
@@ -114,9 +116,34 @@ errors
         .tolerance(1s)
     |eval(lambda: float("errors.count") / float("requests.count"))
         .as('share')`,
-    notes:
-      'Points are joined only if their times and their groups are equal. If a join passes nothing on, group both sides ' +
-      'by the same tags, and add `.tolerance()`. Without `.fill()`, a point that has no partner is dropped.',
+    notes: `Points are joined only if their times and their groups are equal.
+If a join passes nothing on, group both sides by the same tags, and add \`.tolerance()\`.
+Without \`.fill()\`, a point that has no partner is dropped.
+
+Queries can be joined too. To compare with last week, query it with \`.offset()\`, and [\`shift\`](#shift) its points to today:
+
+\`\`\`js
+var today = batch
+    |query('SELECT sum("count") AS "count" FROM "telegraf"."autogen"."requests"')
+        .period(1h)
+        .every(1h)
+        .align()
+
+var last_week = batch
+    |query('SELECT sum("count") AS "count" FROM "telegraf"."autogen"."requests"')
+        .period(1h)
+        .every(1h)
+        .offset(1w)
+        .align()
+    |shift(1w)
+
+today
+    |join(last_week)
+        .as('today', 'last_week')
+    |alert()
+        .warn(lambda: float("today.count") < 0.5 * float("last_week.count"))
+        .topic('infra')
+\`\`\``,
   },
   mean: {
     notes:

@@ -119,7 +119,7 @@ export const functionHelp: HelpTable = {
     'A random integer from 0 to just below the limit, if one is given. Each member draws its own.',
     'rand(100) < 5',
   ],
-  count: ['How many points the expression has seen, for each group.', 'count()'],
+  count: ['How many points the expression has seen.', 'count()'],
   sigma: ['How many standard deviations the value is away from the mean so far.', 'sigma("load") > 3.0'],
   spread: ['The largest value so far minus the smallest.', 'spread("temperature")'],
 };
