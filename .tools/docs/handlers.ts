@@ -36,6 +36,9 @@ function handlerText(handler: HandlerKind): string {
 
 const link = (text = '', target: string): string => `[${text}](${target})`;
 
+/** Options that have the name of a service's option, but don't fall back on it. */
+const namesakes = ['alerta.timeout', 'pushover.url'];
+
 /** One row for each option with the script's property that sets it, and one for each property that only scripts have. */
 function optionTable({ kind, form, script, service }: HandlerKind): string {
   const section = service?.section;
@@ -45,7 +48,7 @@ function optionTable({ kind, form, script, service }: HandlerKind): string {
     const property = properties.find(({ option }) => option === name);
     const meaning = optionMeanings[`${kind}.${name}`] ?? prose(property?.text ?? help ?? `${label}.`);
     const isOfService = section !== undefined && name in section.fields && name !== section.elementKey;
-    const fallback = isOfService ? 'From the service' : '';
+    const fallback = isOfService && !namesakes.includes(`${kind}.${name}`) ? 'From the service' : '';
     return [code(name), code(property?.example ?? ''), fallback, meaning];
   });
 

@@ -41,7 +41,9 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
       'every point that is not OK sends an event. To repeat an open alert once an hour, write `.stateChangesOnly(1h)`. ' +
       '[Messages and webhooks](messages.md) lists what the ID, the message and the details can contain.\n\n' +
       'A node below it, such as `influxDBOut`, gets only the points that have sent an event, recoveries included. In a ' +
-      'batch task it gets the whole batch, with its healthy points. To keep only the points over a threshold, use [`where`](#where).',
+      'batch task it gets the whole batch, with its healthy points. To keep only the points over a threshold, use [`where`](#where).\n\n' +
+      "`.inhibit()` compares the tags that this node is grouped by with the tags of the other alert's point, so only this " +
+      'rule must be grouped by them. [Grouping alerts](../guides/grouping.md#suppress-alerts-that-depend-on-another) has an example.',
   },
   bottom: { args: extremes },
   changeDetect: { args: ['field'] },
@@ -78,7 +80,9 @@ stream
         .nonNegative()
         .as('bytes_per_second')`,
     notes:
-      "A group's first point gives no result. Group by every tag that tells counters apart, or their values are mixed.",
+      "A group's first point gives no result. Group by every tag that tells counters apart, or their values are mixed. " +
+      'The error `cannot perform derivative`, with an elapsed time of 0, means that a group has two points with the same ' +
+      "time, such as those of two interfaces. Telegraf's `net` also has the series `interface=all`, which lacks the byte counters.",
   },
   elapsed: { args: ['field', 'unit'] },
   eval: {
@@ -96,7 +100,10 @@ stream
   holtWinters: { args: forecast },
   holtWintersWithFit: { args: forecast },
   httpOut: { args: ['name'] },
-  httpPost: { args: ['url'] },
+  httpPost: {
+    args: ['url'],
+    notes: 'To shape the body, give its endpoint a [`row-template`](messages.md#row-templates).',
+  },
   join: {
     args: ['other'],
     example: `// The share of requests that have failed.

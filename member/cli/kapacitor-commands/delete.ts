@@ -35,7 +35,7 @@ const finders: Readonly<Record<string, Finder>> = {
 
 export const deleteCommand: Command = {
   words: 'KIND PATTERN...',
-  text: 'Deletes what matches the patterns.',
+  text: 'Deletes what matches the patterns, in which * stands for any text.',
   more: [
     `KIND: ${Object.keys(finders).join(', ')}.`,
     "For topic-handlers, the topic comes first and can't be a pattern.",

@@ -32,6 +32,7 @@ export const replayLive: Command = {
   more: [
     "replay-live batch -task ID -start T|-past D [-stop T]   the task's queries for a time range",
     'replay-live query -task ID -query Q [-cluster NAME]     the result of one query',
+    'The copy sends real alerts, and its influxDBOut writes. To fill a gap in a roll-up, add -rec-time.',
   ],
   options: [...sharedOptions, ...rangeOptions, ...queryOptions],
   choices: ['batch', 'query'],

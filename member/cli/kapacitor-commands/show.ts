@@ -23,7 +23,7 @@ import { handlersOf, isHiddenTopic } from './pages.ts';
 
 export const show: Command = {
   words: '[-replay REPLAY-ID] ID',
-  text: 'Prints a task: its state, script, variables and graph.',
+  text: 'Prints a task: its state, when it was last changed and enabled, its script, variables and graph.',
   options: [option('replay', 'REPLAY-ID', 'the task as it runs inside that replay')],
   async run(context, args) {
     const flags = parseFlags(args, { replay: 'text' });

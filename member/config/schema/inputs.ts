@@ -18,7 +18,8 @@ import {
 } from '../../base/config-fields.ts';
 
 const buffering = { gain: 'No data is lost during short bursts.', price: 'Uses more memory.' } as const;
-const batching = { gain: 'Fewer and larger batches cost less time.', price: 'Points reach the tasks later.' } as const;
+const unbatched = 'Has no effect here. Points are passed on at once.';
+const forScrapers = 'Has no effect here. It is for scrapers.';
 const database = 'The database that the points belong to. Tasks choose their data by it.';
 const retentionPolicy = 'The retention policy that the points belong to.';
 const readBuffer = "The size of the system's receive buffer in bytes. 0 leaves it to the system.";
@@ -64,9 +65,9 @@ export const graphite = {
   protocol: text('Listens on `tcp` or `udp`.', 'tcp', { ...choiceOf('tcp', 'udp'), ...zeroIsDefault }),
   database: text(database, 'graphite', zeroIsDefault),
   'retention-policy': text(retentionPolicy),
-  'batch-size': int('How many points form a batch.', 5000, { ...zeroIsDefault, tradeOff: batching }),
-  'batch-pending': int('How many batches may wait.', 10, { ...zeroIsDefault, tradeOff: buffering }),
-  'batch-timeout': duration('How long to wait for a batch to fill.', '1s', { ...zeroIsDefault, tradeOff: batching }),
+  'batch-size': int(unbatched, 5000, zeroIsDefault),
+  'batch-pending': int(unbatched, 10, zeroIsDefault),
+  'batch-timeout': duration(unbatched, '1s', zeroIsDefault),
   'consistency-level': text('Has no meaning in Kapacitor.', 'one', zeroIsDefault),
   templates: list('How the parts of a metric name become measurement, tags and field.'),
   tags: list('Tags that every point gets, such as `region=eu`.'),
@@ -157,8 +158,8 @@ export const ec2 = {
   'access-key': text('The ID of the access key.'),
   'secret-key': secret('The secret part of the access key.'),
   profile: text("The profile in Amazon's credentials file, instead of a key."),
-  'refresh-interval': duration(refresh, '1m0s'),
-  port: int(targetPort, 80),
+  'refresh-interval': duration(forScrapers, '1m0s'),
+  port: int(forScrapers, 80),
 } as const;
 
 export const fileDiscovery = {
@@ -227,7 +228,7 @@ export const kubernetes = {
   token: secret('The token for the API.'),
   'ca-path': text("File with the authority that signed the API's certificate."),
   namespace: text('The default namespace for scripts.'),
-  resource: text('The kind of targets to find: `node`, `pod`, `service` or `endpoint`.', '', {
+  resource: text(forScrapers, '', {
     ...choiceOf('', 'node', 'pod', 'service', 'endpoint'),
   }),
 } as const;
