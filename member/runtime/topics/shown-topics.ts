@@ -18,7 +18,10 @@ export function topicsBehind(state: AlertsState, name: string): readonly string[
   return [...state.topics.keys()].filter((id) => shownTopic(id) === name && !isAbandoned(state, id));
 }
 
-/** False if the topic's alerts are listed under another topic, or have lost their task. */
+/**
+ * False if the topic's alerts are listed under another topic, or if it is abandoned. That is a script topic whose task
+ * no member runs. It is hidden until it is deleted, usually within two minutes.
+ */
 export function isListed(state: AlertsState, topic: string): boolean {
   return !isOnlyMemory(state, topic) && !isAbandoned(state, topic);
 }
