@@ -207,12 +207,9 @@ test('one click starts InfluxDB for a subquery, whose incident becomes a test', 
     `batch|query('SELECT mean(usage_idle) FROM (SELECT * FROM telegraf.autogen.cpu)').period(10s).every(5s).align()|alert().crit(lambda: TRUE).topic('rooms')`,
   );
   await button('Start InfluxDB').click();
-  await expect(app.page.getByRole('status', { name: 'What it sees' })).toContainText(
-    /With this change|would have raised|Neither version|would have been the same/,
-    {
-      timeout: 120_000,
-    },
-  );
+  // The saved version is a stream rule, which can't run on the answers to the draft's query.
+  const headline = app.page.getByRole('status', { name: 'What it sees' });
+  await expect(headline).toContainText('can’t tell what this change would do', { timeout: 120_000 });
   await button('Backtest').click();
   await button('Last 7 days').click();
   await app.page.getByRole('menu').getByText('Last hour').click();
@@ -232,7 +229,7 @@ test('one click starts InfluxDB for a subquery, whose incident becomes a test', 
     .toEqual(['always.query1.json', 'always.test.yml', 'room.tick', 'warm.lp', 'warm.test.yml']);
 });
 
-test('at 1280 by 720, the editor shows 20 lines, with Try or the tests beside it', async ({ fresh }) => {
+test('at 1280 by 720, the editor shows 20 lines, with the view or the tests beside it', async ({ fresh }) => {
   const { page, home: own } = await fresh();
   const folder = mkdtempSync(join(scratch, 'low-'));
   writeFileSync(join(folder, 'room.tick'), script('50.0'));

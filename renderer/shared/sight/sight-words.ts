@@ -88,7 +88,7 @@ export function failureHeadline(sight: Sight, source: string, isLive: boolean): 
   const step = steps.find(({ node }) => node === stop?.node);
   if (!hasPoints) {
     const what = measurements.length === 0 ? 'points' : `${listed([...new Set(measurements)])} points`;
-    return { title: `${capital(source)} has no ${what} ${periodWords(sight, isLive)}.`, text: stop?.remedy ?? '' };
+    return { title: `${capital(source)} has no ${what} ${periodWords(sight, isLive)}.`, text: '' };
   }
   if (stop === null || step === undefined) return null;
 

@@ -152,7 +152,8 @@ function sourceWords({ seen, choice, open, isEdited }: RuleViewState, source: st
 
   const given = { lines: 'the pasted lines', test: 'the test’s data', recording: 'the recording' };
   const data = source === 'the lab' ? 'the lab’s data' : source;
-  const from = choice.kind === 'recent' ? `${data}, up to ${clock(seen.sight.toMs)}` : given[choice.kind];
+  const start = seen.read.isShortened ? `only from ${clock(seen.sight.fromMs)} ` : '';
+  const from = choice.kind === 'recent' ? `${data}, ${start}up to ${clock(seen.sight.toMs)}` : given[choice.kind];
   if (isEdited) return `Both versions are replayed from ${from}. Nothing is sent.`;
   return open === null
     ? `Replayed from ${from}. Nothing is sent.`
