@@ -95,7 +95,7 @@ export class Readings implements Observer {
     watched.expressions ??= Expressions.compile(lambdas, ['#met', '#value', '#threshold'], environment);
     if (!watched.expressions.ok) return;
 
-    const queriedMs = this.#isQueried ? Number(BigInt(environment.clock.wallNs()) / 1_000_000n) : undefined;
+    const queriedMs = this.#isQueried ? Number(environment.clock.wallNs() / 1_000_000n) : undefined;
 
     // AND and OR skip terms, so a term may fail alone where its rule doesn't.
     const ignoreError = (): void => undefined;
@@ -105,7 +105,7 @@ export class Readings implements Observer {
         const found = valueAt(results, row, '#value');
         onReading(part, row, {
           atMs: queriedMs ?? 1_000 * (part.seconds[row] ?? 0) + Math.floor((part.nanos[row] ?? 0) / 1e6),
-          value: asNumber(found) ?? String(found),
+          value: asNumber(found) ?? (typeof found === 'object' ? '' : String(found)),
           threshold: asNumber(valueAt(results, row, '#threshold')),
           isMet: valueAt(results, row, '#met') === true,
         });

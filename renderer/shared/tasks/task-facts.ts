@@ -68,7 +68,7 @@ export async function learnFacts(tasks: readonly Task[]): Promise<void> {
 /** Whether an edit changes the topics or the handlers in a script. */
 export function changesReceivers(saved: ScriptVersion | null, draft: ScriptVersion): boolean {
   const receiversOf = ({ task, script, vars }: ScriptVersion): string => {
-    const outline = outlineOfTask({ id: task, script, vars: vars as Task['vars'] });
+    const outline = outlineOfTask({ id: task, script, vars });
     const handlers = alertsIn(outline).flatMap((alert) => alert.handlers.map(({ kind, options }) => [kind, options]));
     return JSON.stringify([topicsIn(outline), handlers]);
   };

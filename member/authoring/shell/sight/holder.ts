@@ -15,7 +15,7 @@ export type Supplied =
       readonly read: Omit<SightRead, 'queries'>;
       /** Why a batch rule's query gets no rows now. */
       readonly emptyReason?: string | undefined;
-      feed(run: ScriptRun, script: PreparedScript): void;
+      readonly feed: (run: ScriptRun, script: PreparedScript) => void;
     });
 
 export interface Holder {
