@@ -16,6 +16,7 @@ import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { useRefusal } from '../../ui/refusals.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { ConfigPages } from './services/config-pages.tsx';
 
@@ -26,6 +27,7 @@ export default function OptionsView(): ReactElement {
   const answering = useAnswering();
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
+  const refusal = useRefusal('configure');
   const [wanted, setWanted] = useState<string | null>(null);
   const [filter, setFilter] = useState(useWantedSearch());
 
@@ -100,7 +102,7 @@ export default function OptionsView(): ReactElement {
         <LoadingPanel what={`Reading options from ${member ?? 'each member'}`} />
       )}
       {!isRead && !isWaiting && error !== null && (
-        <ErrorPanel title="The options could not be read." original={error.message} onRetry={readAgain} />
+        <ErrorPanel title={refusal ?? 'The options could not be read.'} original={error.message} onRetry={readAgain} />
       )}
     </>
   );
