@@ -132,7 +132,9 @@ export function openNewTask(part: Partial<NewTask> = {}): void {
 
 /** Opens the form for a new rule about this measurement, or for one that the user has yet to name. */
 export function openRuleFor({ db, rp, measurement }: Pick<Rule, 'db' | 'rp' | 'measurement'> = freshRule): void {
-  startNewTask({ from: 'rule', rule: { ...freshRule, db, rp, measurement, topic: topicFor(measurement) } });
+  // A known measurement brings its own tags. Most others have this one.
+  const each = measurement === '' ? ['host'] : [];
+  startNewTask({ from: 'rule', rule: { ...freshRule, db, rp, measurement, each, topic: topicFor(measurement) } });
 }
 
 /** Each cluster has only one new task, so this replaces any existing one. A toast offers Undo. */
