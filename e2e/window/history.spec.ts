@@ -129,8 +129,12 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
     pager.refuses = () => false;
     await markAsProduction(page);
     await onCall.search.fill('web-2');
-    await again.click();
     const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
+    // The connection begins anew with its settings, and sends nothing meanwhile.
+    await expect(async () => {
+      await again.click({ timeout: 2_000 });
+      await expect(dialog).toBeVisible({ timeout: 2_000 });
+    }).toPass();
     await expect(dialog).toContainText('send-again team-0 check_000:web-2 duty');
     await dialog.getByRole('textbox').fill('prod');
     await dialog.getByRole('button', { name: 'Send the change' }).click();

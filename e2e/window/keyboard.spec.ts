@@ -116,7 +116,9 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await keys.activate(page.getByRole('button', { name: 'Send 1 line' }));
   await expect(page.getByRole('status', { name: 'Outcome' })).toHaveText('1 line sent to 3 members.');
 
-  await keys.runFromPalette('cpu_high', 'cpu_high');
+  await keys.press('ControlOrMeta+3');
+  await keys.choose(lab.tasks.list, lab.tasks.task('cpu_high'), 'ArrowDown');
+  await keys.press('Enter');
   await keys.activate(page.getByRole('button', { name: /^Data: / }));
   await page.keyboard.type('Rec');
   await expect(page.getByRole('menuitem', { name: 'Recordings' })).toBeFocused();

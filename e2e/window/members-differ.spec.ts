@@ -4,6 +4,7 @@ import { testAuthority } from '../../electron/connections/testing/certificates.c
 import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
 import { expect, test as base } from '../fixtures/app-test.ts';
 import { expectNoViolation } from '../fixtures/axe.ts';
+import { withHugeText } from '../fixtures/huge-text.ts';
 import { startLab } from '../fixtures/lab-process.ts';
 import { originalKapacitord, startSecured, withoutOriginal } from '../fixtures/secured-member.ts';
 import { allowChanges, connect } from '../pages/connect-wizard.ts';
@@ -41,6 +42,7 @@ async function correctChannel(page: Page, slack: Slack): Promise<void> {
   await page.getByRole('link', { name: 'Configuration' }).click();
   await expect(page.getByRole('group', { name: 'Option channel' })).toContainText('has #ops-test');
   await expectNoViolation(page, 'a service that differs');
+  await withHugeText(page);
 
   await press('Sync channel');
   await page.getByRole('menuitem', { name: 'Use #ops everywhere' }).click();
@@ -109,6 +111,7 @@ test('Differences spreads either version, and never proposes to undo the newest 
   const [newest, older] = [page.getByRole('radio', { name: /newest/ }), page.getByRole('radio', { name: /> 5/ })];
   await expect(newest).toBeVisible();
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0);
+  await withHugeText(page);
 
   await page.getByRole('button', { name: /^back_door/ }).click();
   await older.click();

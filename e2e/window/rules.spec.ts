@@ -43,7 +43,7 @@ test('a ready-made rule pages for its incident, and gets its own times back afte
   await labCommand(lab.home, 'fault', 'heal');
   await expect.poll(holds, { timeout: 120_000 }).toEqual(['default', 'default', 'default']);
   const stdout = await labCommand(lab.home, 'inbox', 'list', 'id=var_full:*');
-  expect(stdout.match(/^\S+ +\w+/gm)?.map((line) => line.split(/ +/)[1])).toEqual(['CRITICAL', 'OK']);
+  expect(stdout.match(/(?<= )[A-Z]+(?= +var_full:)/g)).toEqual(['CRITICAL', 'OK']);
 });
 
 test('a described series is written until it is stopped', async ({ lab }) => {
@@ -61,5 +61,5 @@ test('a described series is written until it is stopped', async ({ lab }) => {
   for (const level of ['CRITICAL', 'OK'])
     await labCommand(lab.home, 'inbox', 'wait', 'id=cpu_high:web-88', `level=${level}`);
   await page.getByRole('button', { name: 'Stop cpu' }).click();
-  await expect(page.getByRole('region', { name: 'Being written' })).toContainText('Nothing yet.');
+  await expect(page.getByRole('region', { name: 'Being written' })).toBeHidden();
 });

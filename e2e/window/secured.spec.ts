@@ -71,6 +71,7 @@ test('originals are put together by hand, and the window says what they can not 
     await page.getByRole('link', { name: 'Configuration' }).click();
     await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'Not in use' }).click();
     await page.getByRole('menuitem', { name: 'Mail' }).click();
+    await page.getByRole('button', { name: /more options/ }).click();
     await expect(page.getByRole('group', { name: 'Option host' })).toContainText('localhost');
     await page.getByRole('link', { name: 'Tasks' }).click();
     await expect(page.getByRole('row', { name: /^hot_hosts/ })).toBeVisible();
