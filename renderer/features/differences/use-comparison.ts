@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
+import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { useIsLab, useLab } from '../../shared/app/lab-context.tsx';
@@ -12,18 +13,30 @@ export interface Compared {
   readonly again: () => Promise<void>;
 }
 
+const reconnectMs = 1_500;
+
+/** A connection begins anew when its settings change, as when Read-only is switched off, and drops its requests. */
+async function compareConnection(bridge: LabBridge) {
+  const answer = await bridge.request('align.compare', null);
+  if (answer.ok || answer.error.code !== 'unreachable') return answer;
+
+  await new Promise((resolve) => setTimeout(resolve, reconnectMs));
+  return bridge.request('align.compare', null);
+}
+
 /** Compares all members when the view opens, and again on request. */
 export function useComparison(): Compared {
   const { bridge } = useLab();
+  const isLab = useIsLab();
   const [state, setState] = useState<Omit<Compared, 'again'>>({ value: null, at: 0, error: null });
   const isShown = useRef(true);
   const again = useCallback(async () => {
-    const answer = await bridge.request('align.compare', null);
+    const answer = await (isLab ? bridge.request('align.compare', null) : compareConnection(bridge));
     if (!isShown.current) return;
     setState((before) =>
       answer.ok ? { value: answer.value, at: wallNow(), error: null } : { ...before, error: answer.error },
     );
-  }, [bridge]);
+  }, [bridge, isLab]);
   useEffect(() => {
     isShown.current = true;
     void again();
@@ -31,7 +44,6 @@ export function useComparison(): Compared {
       isShown.current = false;
     };
   }, [again]);
-  const isLab = useIsLab();
   const retry = useCallback(() => {
     // A remote cluster takes long, so its progress replaces the error. A lab's error stays, with the time of the retry.
     if (!isLab) setState((before) => ({ ...before, error: null }));
