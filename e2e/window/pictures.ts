@@ -107,7 +107,12 @@ test('a lab, for the manual', async ({ fresh }) => {
   await lab.tasks.tryOn('Last 5 minutes');
   await expect(trial.getByRole('group', { name: /^Chart of/ })).toBeVisible();
   await takeForManual(page, 'tasks');
-  await ruleForShop(lab);
+});
+
+test('a rule, for the manual', async ({ fresh }) => {
+  const page = await smallDarkWindow(fresh);
+  await new FirstStart(page).startLab();
+  await ruleForShop(new LabWindow(page, home));
   await takeForManual(page, 'rule');
 });
 
@@ -174,7 +179,7 @@ async function ruleForShop(lab: LabWindow): Promise<void> {
   });
   const url = new URL('/write?db=shop&precision=s', await inboxOf(lab.home));
   expect((await fetch(url, { method: 'POST', body: lines.join('\n') })).ok).toBe(true);
-  await page.setViewportSize({ ...manualSize, height: 720 });
+  await page.setViewportSize({ ...manualSize, height: 820 });
   await lab.goTo('Data');
   await page.getByRole('button', { name: 'New rule for checkout' }).click();
   await expect(page.getByRole('combobox', { name: 'Field' })).toHaveValue('latency_ms');
