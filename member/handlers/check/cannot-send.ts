@@ -102,9 +102,10 @@ function templateObstacle(spec: HandlerSpec, environment: HandlerEnvironment): O
       return { key: keyWith(`.${name}`), reason: `a template uses .${name}, which does not exist there${advice}` };
     }
     if (isErrorOf('template-compares-level', error)) {
+      // These reasons are part of an alert's ID, so their wording must stay.
       const isText = isErrorOf('template-compares-level-with-number', error);
       const advice = isText
-        ? 'Here it is a string, as in eq .Level "OK"'
+        ? 'Here it is a text, as in eq .Level "OK"'
         : 'Here it is a number. Write eq .Level.String "OK"';
       return { key: keyWith('Level'), reason: `a template compares the level with another type. ${advice}` };
     }
@@ -113,7 +114,7 @@ function templateObstacle(spec: HandlerSpec, environment: HandlerEnvironment): O
     if (isJson && request?.port === 'http' && !parseJson(request.body).ok)
       return {
         key: 'body',
-        reason: `its body is not valid JSON for every ${level} alert. Write strings as {{ json .Message }}, without quotes`,
+        reason: `its body is not valid JSON for every ${level} alert. Write texts as {{ json .Message }}, without quotes`,
       };
   }
   return undefined;
