@@ -35,7 +35,7 @@ steps:
       The topic's alert arrives once, from {first}. The inline alert arrives from every member, because an inline
       handler knows nothing about the cluster.
     notes: >-
-      Count them in the Inbox below the map. This is not a fault: the original does the same. To get one alert,
+      Count them in the Inbox below the map. This is not a fault: InfluxData's Kapacitor does the same. To get one alert,
       set the option that the last step shows, or move the handler from the script to a topic.
     do:
       - incident: { host: web-03, kind: hot }

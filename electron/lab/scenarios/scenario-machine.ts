@@ -88,7 +88,7 @@ const ownersLimitMs = 30_000;
 export function refusal(scenario: Scenario, state: HostState): string | null {
   const { members, redundancy } = scenario.needs;
   if (state.lab.status !== 'running') return 'the lab is not running';
-  if ((state.stir?.phase ?? 'over') !== 'over') return 'the lab is being stirred; stop that first';
+  if ((state.stir?.phase ?? 'over') !== 'over') return 'a chaos test is running; stop that first';
   const count = state.members.length;
   if (count < members) return `this scenario needs ${members} members, and the lab has ${count}; add some first`;
   const owners = state.lab.plan.redundancy === 0 ? count : state.lab.plan.redundancy;

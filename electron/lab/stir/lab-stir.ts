@@ -58,7 +58,7 @@ export class LabStir {
 
   private refusal(): string | null {
     const { members, faults, scenario } = this.lab.store.state;
-    if (this.current !== null) return 'the lab is already being stirred';
+    if (this.current !== null) return 'a chaos test is already running';
     if (scenario !== null) return `the scenario ${scenario.title} is running; leave it first`;
     if (this.lab.plan.engine.kind === 'path')
       return 'a chaos test needs link faults, which work only with the bundled member';

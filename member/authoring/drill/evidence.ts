@@ -106,7 +106,7 @@ function silenceReason(drill: Exclude<DrillResult, FiredDrill>): string {
     case 'failing':
       return `fails in ${drill.error}`;
     case 'unplayable':
-      return `can't run on made-up points: ${drill.error}`;
+      return `can't run on simulated points: ${drill.error}`;
     case 'silent':
       if (drill.endsAt === undefined) return 'fires for none of the tried values';
       return `fires for none of the tried values: the data ends at ${drill.endsAt.name}`;

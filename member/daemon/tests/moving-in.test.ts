@@ -43,8 +43,8 @@ async function withTask(work) {
 }
 
 test("warns about an original's database while it has no tasks", async () => {
-  expect(await warnings()).toContain("can't read the original Kapacitor's database");
-  await withTask(async () => expect(await warnings()).not.toContain('original'));
+  expect(await warnings()).toContain("can't read the database of InfluxData's Kapacitor");
+  await withTask(async () => expect(await warnings()).not.toContain('InfluxData'));
 });
 
 test('takes the writes of InfluxDB 2 and 3, in their precisions', () =>

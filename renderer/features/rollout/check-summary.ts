@@ -8,7 +8,7 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
-  original: 'The original Kapacitor runs them as the lab does',
+  original: 'InfluxData’s Kapacitor runs them as the lab does',
   database: 'The cluster already uses all the required databases',
   data: 'The changed tasks run on recent data',
 };
@@ -16,7 +16,7 @@ const passed = {
 function problemOf(id: string, { of, result, isShown }: RolloutCheck): string {
   if (isShown !== undefined) return isShown ? `${id} alerts in fewer cases than before` : `${id} is not shown to work`;
   if (of === 'original')
-    return `The original Kapacitor ${result === 'error' ? `refuses ${id}` : `runs ${id} differently`}`;
+    return `InfluxData’s Kapacitor ${result === 'error' ? `refuses ${id}` : `runs ${id} differently`}`;
   if (of === 'database') return `The database for ${id} may not exist`;
   if (of === 'data') return result === 'error' ? `${id} fails on recent data` : `${id} is not proven on recent data`;
   return result === 'error' ? `${id} does not compile` : `The script for ${id} could not be checked`;

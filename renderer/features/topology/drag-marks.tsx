@@ -82,5 +82,7 @@ function hintOf(drag: Drag, links: readonly LinkFacts[]): string {
     if (link === undefined || drag.towards === null) return 'Drag toward a member to cut the link in that direction';
     return `Cut towards ${numberOf(drag.towards === 'there' ? link.b : link.a)}`;
   }
-  return drag.isFar ? `Isolate ${drag.name} from the other members` : `Pull ${drag.name} outward to isolate it`;
+  return drag.isFar
+    ? `Cut ${drag.name} off from the other members`
+    : `Pull ${drag.name} outward for a network partition`;
 }

@@ -428,7 +428,12 @@ function scenarioEntries({ host, actions, tabs }: Sources): readonly PaletteEntr
       void actions.startScenario(each.name);
     },
   }));
-  const stir = { id: 'stir', title: 'Chaos test', detail: 'random faults for a minute', command: 'kapacitor-lab stir' };
+  const stir = {
+    id: 'stir',
+    title: 'Chaos test',
+    detail: 'random faults for a minute',
+    command: 'kapacitor-lab chaos',
+  };
   return [...lessons, { ...stir, group: 'Scenarios', icon: Clapperboard, run: () => void actions.stir() }];
 }
 

@@ -382,8 +382,8 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
     isolate: async (name) => {
       const others = host().members.filter((member) => member.name !== name);
       const links = others.flatMap((other) => bothWays(name, other.name));
-      if (await setLinks(links, cutFault, `Could not isolate ${name}.`))
-        faultNote(`You isolated ${name} from the other members.`, Unlink);
+      if (await setLinks(links, cutFault, `Could not cut ${name} off.`))
+        faultNote(`You cut ${name} off from the other members.`, Unlink);
     },
     faultLink: async (a, b, fault, isOneWay = false) => {
       const links = isOneWay ? [{ from: a, to: b }] : bothWays(a, b);

@@ -101,7 +101,7 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
         <Browse listing={listing} onChoose={choose} />
         {isExport && connection === null && (
           <CheckField
-            label="For an original Kapacitor: leave out the tests"
+            label="For InfluxData’s Kapacitor: leave out the tests"
             isOn={isForOriginal}
             onChange={setForOriginal}
           />

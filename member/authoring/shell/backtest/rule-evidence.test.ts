@@ -94,7 +94,7 @@ test.for([
   [from('daily') + high, /^shown/],
   [`${hosts}|alert()`, /^not-shown: has no condition/],
   [`${hosts}|window().period(900d).every(1s)|count('v')${alert('"count" < 0')}`, /^not-shown: needs more work/],
-  [query('holt_winters(mean(v), 2, 0)', ".cron('0 * * * *')") + high, /^not-shown: can't run on made-up points/],
+  [query('holt_winters(mean(v), 2, 0)', ".cron('0 * * * *')") + high, /^not-shown: can't run on simulated points/],
 ])('says of the new rule %s: %s', async ([script, said]) => {
   expect((await tried(script)).said).toMatch(said);
 });
