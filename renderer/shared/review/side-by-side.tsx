@@ -57,7 +57,8 @@ export function SideBySide({
 function pairsOf(before: string, after: string): readonly Pair[] {
   const pairs: Pair[] = [];
   const { hunks } = structuredPatch('', '', before, after, '', '', { context: Number.MAX_SAFE_INTEGER });
-  let [old, now] = [0, 0];
+  let old = 0;
+  let now = 0;
   let gone: number[] = [];
   let came: number[] = [];
   const flush = (): void => {

@@ -38,7 +38,9 @@ export function DestinationFields({ of, task }: DestinationProps): ReactElement 
   const members = useMemberNames();
   const kinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
   const hasNoOthers = others?.length === 0 && receivers.length === 0;
-  const usualName = receivers.length > 0 ? receiverNames(receivers) : hasNoOthers ? 'Nobody' : 'The topic’s handlers';
+  const unnamed = hasNoOthers ? 'Nobody' : 'The topic’s handlers';
+  const usualName = receivers.length > 0 ? receiverNames(receivers) : unnamed;
+
   const options = [...new Set(['', ...(isLab ? ['inbox'] : []), ...kinds, chosen.kind])].map((value) => ({
     value,
     name: { '': usualName, inbox: 'The lab’s inbox' }[value] ?? titleOf(value),

@@ -187,7 +187,10 @@ function ShippedGroup({ starts, isRead, isSearching }: ShippedGroupProps): React
   if (starts.length === 0) return null;
 
   const inState = (wanted: ShippedStart['state']) => starts.filter(({ state }) => state === wanted);
-  const [offered, used, lacking] = [inState('offered'), inState('in use'), inState('lacks data')];
+  const offered = inState('offered');
+  const used = inState('in use');
+  const lacking = inState('lacks data');
+
   const rowsOf = (own: readonly ShippedStart[]): readonly ReactElement[] =>
     own.map(({ id, summary }) => (
       <StartRow key={id} name={summary} note={id} onClick={() => startNewTask({ from: 'shipped', shipped: id })} />
