@@ -50,9 +50,13 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const isTask = kind === 'task' && script !== '';
   const counters = useMemberCounters(row);
   const nodes = useMemo(() => new ScriptNodes(script, varsOf(vars)), [script, vars]);
-  const view = useRuleView({ draft: versionOf({ id, script: isTask ? script : '', dbrps, vars }), row });
-  const { notes, marked } = useLineMarks(view, counters, nodes);
+
   const isInspectorOpen = useInspectorOpen();
+  const { isLow, isNarrow } = useFrame();
+  // A low window has no room for the view below the script. It takes turns with the tests beside it.
+  const hasView = isTask && !(isLow && !isNarrow && isInspectorOpen);
+  const view = useRuleView({ draft: versionOf({ id, script: hasView ? script : '', dbrps, vars }), row });
+  const { notes, marked } = useLineMarks(view, counters, nodes);
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = hasMod(event) ? event.key.toLowerCase() : '';
@@ -73,7 +77,7 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
           ) : (
             <CodeEditor {...editor} extensions={yamlLanguage} />
           )}
-          {isTask && (
+          {hasView && (
             <RuleView
               {...{ view, counters }}
               script={nodes}
