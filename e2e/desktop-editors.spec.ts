@@ -68,8 +68,8 @@ test('no editor loses a line break while a line is wrong', async ({ start, home 
   );
   await lab.data.add('Write points');
   await retype(app, editor(/^Line protocol/), ['cpu v=1', 'cpu v=', 'cpu v=3'], '25', message);
-  await lab.tasks.showList();
-  await lab.tasks.task('cpu_high').or(lab.tasks.view).first().click();
+  await lab.goTo('Tasks');
+  await lab.tasks.choose('cpu_high');
   await lab.tasks.openRecordings();
   await page.getByRole('button', { name: 'Record a query' }).click();
   await retype(
