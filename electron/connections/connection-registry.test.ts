@@ -28,6 +28,20 @@ async function allText(): Promise<string> {
 }
 
 describe('saved connections', () => {
+  it.each([
+    [{}, 1],
+    [{ isReplayOff: false }, 1],
+    [{ loginUrls: ['https://b:9092'] }, 2],
+    [{ isReplayOff: true }, 3],
+  ])('with %j have version %i, and open again', async (settings, version) => {
+    await (await openBook()).save(aConnection(settings), {});
+    const text = await readFile(join(folder, 'connections.json'), 'utf8');
+
+    expect(JSON.parse(text).version).toBe(version);
+    expect(text.includes('isReplayOff')).toBe(version === 3);
+    expect((await openBook()).all).toHaveLength(1);
+  });
+
   it('survive a restart with their secrets, which no file shows', async () => {
     const settings = aConnection({ login: 'password', user: 'viewer' });
     await (await openBook()).save(settings, { password: 'hunter22', tunnelPassword: 'jump-22' });

@@ -18,7 +18,7 @@ export const formatVersions = {
   lastRollout: 1,
   settings: 1,
   desktopSettings: 1,
-  connections: 2,
+  connections: 3,
   foundMembers: 1,
   secrets: 1,
   users: 1,
