@@ -4,6 +4,9 @@
  *
  *     PICTURES=1 npx playwright test --project=pictures -g manual     the manual's pictures, in resources/screenshots/
  *     PICTURES=1 npx playwright test --project=pictures -g themes     every screen in both themes, in .cache/pictures/
+ *
+ * The connection's members need host names, so `kap-1.localhost` to `kap-3.localhost` must resolve to 127.0.0.1. They
+ * do with systemd; otherwise, add them to the hosts file.
  */
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
@@ -12,8 +15,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { removeHome, type AppHost } from '../fixtures/app-host.ts';
-import { fault, root, startLab } from '../fixtures/lab-process.ts';
+import { call } from '../fixtures/deployment.ts';
+import { fault, kapacitorctl, root, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { clusterTopics } from '../fixtures/member-api.ts';
+import { startMember, type MemberProcess } from '../fixtures/member-process.ts';
 import { inboxOf, labCommand, membersOf, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { allowChanges, chooseForConnection, connect, openRollout } from '../pages/connect-wizard.ts';
@@ -78,20 +83,33 @@ async function firstOwner(lab: LabWindow): Promise<string> {
 
 test.use({ trace: 'off', hostKind: 'electron' });
 
-async function smallDarkWindow(fresh: (home: string) => Promise<AppHost>): Promise<Page> {
+async function smallDarkWindow(fresh: (home: string) => Promise<AppHost>): Promise<AppHost> {
   removeHome(home);
-  const { page } = await fresh(home);
-  await page.setViewportSize(manualSize);
-  await show(page, 'dark');
-  return page;
+  const app = await fresh(home);
+  await app.page.setViewportSize(manualSize);
+  await show(app.page, 'dark');
+  return app;
 }
 
 test.afterAll(() => removeHome(home));
 
+/** Owners follow from the members' random IDs, so this starts labs until the guides' kapacitor-1 is the first. */
+async function labOwnedByFirst(fresh: (home: string) => Promise<AppHost>): Promise<LabWindow> {
+  const app = await smallDarkWindow(fresh);
+  await new FirstStart(app.page).startLab();
+
+  const lab = new LabWindow(app.page, home);
+  await expect(async () => firstOwner(lab)).toPass();
+  if ((await firstOwner(lab)) === 'kapacitor-1') return lab;
+
+  await app.close();
+  return labOwnedByFirst(fresh);
+}
+
 test('a lab, for the manual', async ({ fresh }) => {
-  const page = await smallDarkWindow(fresh);
-  await new FirstStart(page).startLab();
-  const lab = new LabWindow(page, home);
+  test.setTimeout(limitMs);
+  const lab = await labOwnedByFirst(fresh);
+  const { page } = lab;
   await presented(lab, () => takeForManual(page, 'presenter'));
   await isCalm(lab);
   await closeIfOpen(page, 'Close dock');
@@ -110,14 +128,14 @@ test('a lab, for the manual', async ({ fresh }) => {
 });
 
 test('a rule, for the manual', async ({ fresh }) => {
-  const page = await smallDarkWindow(fresh);
+  const { page } = await smallDarkWindow(fresh);
   await new FirstStart(page).startLab();
   await ruleForShop(new LabWindow(page, home));
   await takeForManual(page, 'rule');
 });
 
 test('the everyday screens, for the manual', async ({ fresh }) => {
-  const page = await smallDarkWindow(fresh);
+  const { page } = await smallDarkWindow(fresh);
   await new FirstStart(page).startLab();
   const lab = new LabWindow(page, home);
   await fillDisk(lab);
@@ -190,12 +208,36 @@ async function ruleForShop(lab: LabWindow): Promise<void> {
   await expect(lab.tasks.headline).toContainText('last fired for');
 }
 
+/** Starts three members with host names, which run the lab's `cpu_high` on its InfluxDB and page its inbox. */
+async function startServers({ ready }: LabProcess): Promise<MemberProcess[]> {
+  const source = ready.members[0]?.api ?? '';
+  const { options } = await call(source, 'GET', '/config/influxdb/default');
+  const toml = `[alert]\nredundancy = 2\n[[influxdb]]\nenabled = true\ndefault = true\nname = "default"
+urls = ${JSON.stringify(options.urls)}\nsubscription-mode = "server"\n`;
+
+  const servers = await Promise.all([1, 2, 3].map((at) => startMember({ hostname: `kap-${at}.localhost`, toml })));
+  const api = servers[0]?.api ?? '';
+  for (const { rpc } of servers.slice(1))
+    expect(await kapacitorctl(api, 'member', 'add', rpc)).toMatchObject({ code: 0 });
+
+  const handler = { id: 'on-call', kind: 'post', options: { url: new URL('/t/cpu-alerts', ready.inbox).href } };
+  await expect(() => call(api, 'POST', '/alerts/topics/cpu-alerts/handlers', handler)).toPass();
+
+  const { id, script, dbrps } = await call(source, 'GET', '/tasks/cpu_high?script-format=raw');
+  for (const server of servers) await call(server.api, 'POST', '/tasks', { id, script, dbrps, status: 'enabled' });
+
+  return servers;
+}
+
 test('a connection, for the manual', async ({ fresh }) => {
-  const remote = await startLab(['--data', 'spawn']);
+  test.setTimeout(limitMs);
+  const remote = await startLab(['--members', '1', '--data', 'spawn']);
+  const servers = await startServers(remote);
+  const api = servers[0]?.api ?? '';
   try {
-    const page = await smallDarkWindow(fresh);
+    const { page } = await smallDarkWindow(fresh);
     for (const host of ['web-02', 'web-03', 'web-05']) await fault(remote, 'incident', host, 'hot');
-    const addresses = [remote.ready.members[0]?.api ?? ''];
+    const addresses = [api.replace('127.0.0.1', 'kap-1.localhost')];
     await connect(page, { name: 'prod-eu', addresses, members: 3 }, () => takeForManual(page, 'connect'));
     const onCall = new OnCall(page);
     await onCall.open('Alerts', 'Firing');
@@ -206,16 +248,15 @@ test('a connection, for the manual', async ({ fresh }) => {
     await takeForManual(page, 'firing');
     await reviewRollout(page);
     await takeForManual(page, 'rollout');
-    await badNight(remote, onCall);
+    await badNight(remote, api, onCall);
     await takeForManual(page, 'history');
   } finally {
-    await remote.stop();
+    await Promise.all([remote, ...servers].map((started) => started.stop()));
   }
 });
 
 /** One host is silenced, and the pager refuses the alert of another. Opens the refusal in History. */
-async function badNight(remote: Awaited<ReturnType<typeof startLab>>, onCall: OnCall): Promise<void> {
-  const api = remote.ready.members[0]?.api ?? '';
+async function badNight(remote: LabProcess, api: string, onCall: OnCall): Promise<void> {
   const pager = createServer((request, response) => {
     request.resume().on('end', () => response.writeHead(400).end('Invalid routing key'));
   });
