@@ -1,6 +1,6 @@
 # Shows what a cluster does when it is cut in two: both sides carry on, and an alert may arrive twice.
-title: Split and heal
-description: The network splits the cluster. Both sides carry on, so an alert arrives twice. Then the sides meet again.
+title: Partition and heal
+description: The network cuts the cluster in two. Both sides carry on, so an alert arrives twice. Then the sides meet again.
 lesson: 4
 about: 35s
 topic: cpu-alerts

@@ -193,8 +193,8 @@ const sampleScenarios: HostState['scenarios'] = [
   },
   {
     name: 'split',
-    title: 'Split and heal',
-    description: 'The network splits the cluster. Both sides carry on, so an alert arrives twice.',
+    title: 'Partition and heal',
+    description: 'The network cuts the cluster in two. Both sides carry on, so an alert arrives twice.',
     steps: 5,
     aboutMs: 60_000,
     last: null,
