@@ -87,6 +87,7 @@ export function seeRule(question: SightQuestion, data: ReplayData): Result<Sight
   const events = replayed.events.filter(({ timeNs }) => msOf(timeNs) >= fromMs);
   const alerts = alertsAsWritten(question.draft, definition);
   const firstKind = charted?.own[0]?.kind;
+  const chartKind = firstKind === 'state' ? 'state' : 'value';
 
   return ok({
     fromMs,
@@ -95,7 +96,7 @@ export function seeRule(question: SightQuestion, data: ReplayData): Result<Sight
     measurements: definition.measurements.filter(Boolean),
     captions: charts.map(({ caption }) => caption),
     chart: charted === undefined ? 0 : charts.indexOf(charted),
-    kind: firstKind === undefined ? 'none' : firstKind === 'state' ? 'state' : 'value',
+    kind: firstKind === undefined ? 'none' : chartKind,
     thresholds: charted === undefined ? [] : fixedThresholds(charted, readings),
     savedThresholds: saved?.charted === undefined ? [] : fixedThresholds(saved.charted, saved.readings),
     groups,

@@ -77,7 +77,8 @@ function isConjunct(a: Term, b: Term): boolean {
   return joins.some((part) => {
     if (part.kind !== 'binary' || part.operator !== 'AND') return false;
 
-    const [left, right] = [partsOf(part.left), partsOf(part.right)];
+    const left = partsOf(part.left);
+    const right = partsOf(part.right);
     return (left.includes(a.test) && right.includes(b.test)) || (left.includes(b.test) && right.includes(a.test));
   });
 }

@@ -153,7 +153,8 @@ function explainJoin(node: JoinNode, inputs: readonly NodeTraffic[]): Explanatio
     const lines = Array.from(input.groups.values(), (own) =>
       [...shared, ...odd].map((tag) => `${tag}=${own[tag]}`).join(' '),
     );
-    const title = `${nameOf(index)} is ${tags.length === 0 ? 'not grouped' : `grouped by ${tags.join(' and ')}`}`;
+    const grouping = tags.length === 0 ? 'not grouped' : `grouped by ${tags.join(' and ')}`;
+    const title = `${nameOf(index)} is ${grouping}`;
     return { ...listing(title, tags.length === 0 ? [] : lines.sort(), mostLines - 1), odd };
   });
 

@@ -220,8 +220,11 @@ function hintFor(text: string): string {
 }
 
 function mixedTypes(values: readonly Token[], isInteger: boolean): StepsProblem | null {
-  const typeOf = ({ text }: Token): string =>
-    text.startsWith('"') ? 'a string' : isLiteral(text) ? 'a boolean' : 'a number';
+  const typeOf = ({ text }: Token): string => {
+    if (text.startsWith('"')) return 'a string';
+    return isLiteral(text) ? 'a boolean' : 'a number';
+  };
+
   const [first] = values;
   const other = values.find((token) => first !== undefined && typeOf(token) !== typeOf(first));
   if (first !== undefined && other !== undefined)

@@ -109,7 +109,8 @@ const idle = {
     impact: 'none',
     effect: 'It raises no alerts meanwhile.',
     remedy:
-      'If you expect data, check its measurement and its conditions. A query gets no rows if its points arrive after its period; .offset() waits for them. A backtest says how old the newest point is.',
+      'If you expect data, check its measurement and its conditions. ' +
+      'A query gets no rows if its points arrive after its period; .offset() waits for them. A backtest says how old the newest point is.',
     ...listed,
   },
   wording({ source, supply }: TaskRecord): Wording {

@@ -192,9 +192,9 @@ function momentHeadline(
   const more = others.map(({ name, value }) => `${name} was ${valueWords(value)}`);
   const end = level === 'OK' ? undefined : changes.find((one) => one.level === 'OK' && one.atMs > atMs);
   const endValue = end && testedValue(end);
-  const ending =
-    end === undefined
-      ? ''
-      : `It recovered ${spanWords(end.atMs - atMs)} later${endValue === undefined ? '' : `, with ${valueWords(endValue)}`}.`;
-  return { title, text: `${more.length === 0 ? '' : `${listed(more)}.`} ${ending}` };
+  const withValue = endValue === undefined ? '' : `, with ${valueWords(endValue)}`;
+  const ending = end === undefined ? '' : `It recovered ${spanWords(end.atMs - atMs)} later${withValue}.`;
+  const otherValues = more.length === 0 ? '' : `${listed(more)}.`;
+
+  return { title, text: `${otherValues} ${ending}` };
 }

@@ -15,8 +15,8 @@ const passed = {
 
 function problemOf(id: string, { of, result, isShown }: RolloutCheck): string {
   if (isShown !== undefined) return isShown ? `${id} alerts in fewer cases than before` : `${id} is not shown to work`;
-  if (of === 'original')
-    return `InfluxData’s Kapacitor ${result === 'error' ? `refuses ${id}` : `runs ${id} differently`}`;
+  if (of === 'original' && result === 'error') return `InfluxData’s Kapacitor refuses ${id}`;
+  if (of === 'original') return `InfluxData’s Kapacitor runs ${id} differently`;
   if (of === 'database') return `The database for ${id} may not exist`;
   if (of === 'data') return result === 'error' ? `${id} fails on recent data` : `${id} is not proven on recent data`;
   return result === 'error' ? `${id} does not compile` : `The script for ${id} could not be checked`;

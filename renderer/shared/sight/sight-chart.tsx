@@ -56,8 +56,11 @@ const top = 9;
 
 const toneColour = (tone: ChartLine['tone']): string => {
   if (tone === undefined) return 'var(--kl-ink-3)';
-  return tone === 'chosen' ? 'var(--kl-focus)' : tone === 'plain' ? 'var(--kl-ink-1)' : levelColours[tone];
+  if (tone === 'chosen') return 'var(--kl-focus)';
+  return tone === 'plain' ? 'var(--kl-ink-1)' : levelColours[tone];
 };
+
+const toneWidth = (tone: ChartLine['tone']): number => (tone === undefined ? 1 : 1.6);
 
 const cut = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
 
@@ -176,7 +179,7 @@ function Plot({
           <title>{name}</title>
           <path
             d={pathOf(curve, x, y)}
-            strokeWidth={curve.length === 1 ? 5 : tone === undefined ? 1 : 1.6}
+            strokeWidth={curve.length === 1 ? 5 : toneWidth(tone)}
             opacity={tone === undefined ? 0.4 : 1}
           />
           {bound !== undefined && tone !== undefined && <path d={pathOf(bound, x, y)} strokeDasharray="4 3" />}
@@ -247,7 +250,7 @@ function Lane({
           fillOpacity={isRecord ? 1 : 0.22}
           stroke={isRecord ? 'none' : levelColours[level]}
         >
-          <title>{`${level} from ${clock(fromMs)}${toMs === null ? '' : ` to ${clock(toMs)}`}`}</title>
+          <title>{`${level} from ${clock(fromMs)}` + (toMs === null ? '' : ` to ${clock(toMs)}`)}</title>
         </rect>
       ))}
       {hasNames && note !== undefined && (

@@ -87,6 +87,7 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
       const isDue = isRefresh || (isFirst && everyMs !== onlyOnce);
       if (isDue) readAt.current = { range, at: startedAt };
 
+      const wantedReads = isDue ? 'newest' : 'missing';
       const answer = await bridge.request('backtest.sight', {
         ...question,
         ...access,
@@ -94,7 +95,7 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
         lengthMs: Math.round(range.lengthMs),
         toMs: Math.floor(range.toMs ?? wallNow()),
         isLive,
-        reads: halt !== undefined ? 'nothing' : isDue ? 'newest' : 'missing',
+        reads: halt !== undefined ? 'nothing' : wantedReads,
         agreed: isLab || range.backtest !== undefined ? 'all' : [...agreed],
       });
       const last: SightAnswer = answer.ok

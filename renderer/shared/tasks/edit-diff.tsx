@@ -78,7 +78,8 @@ export function definitionChanges(before: Definition | undefined, after: Definit
 }
 
 export function handlerChanges({ oldHandler, newHandler }: SavedEdit): readonly TextChange[] {
-  const [before, after] = [handlerText(oldHandler), handlerText(newHandler)];
+  const before = handlerText(oldHandler);
+  const after = handlerText(newHandler);
   return before === after ? [] : [{ title: 'Handler', before, after, language: null }];
 }
 

@@ -45,9 +45,10 @@ export function tagLambda(condition: Expression, tags: readonly string[]): strin
 }
 
 export function namesInQuery(expression: Expression): readonly string[] {
-  return operandsOf(expression).flatMap((one) =>
-    one.kind === 'call' ? one.args.flatMap(namesInQuery) : one.kind === 'reference' ? [one.name] : [],
-  );
+  return operandsOf(expression).flatMap((one) => {
+    if (one.kind === 'call') return one.args.flatMap(namesInQuery);
+    return one.kind === 'reference' ? [one.name] : [];
+  });
 }
 
 /** The measurement's fields that a query selects. Undefined stands for all. */

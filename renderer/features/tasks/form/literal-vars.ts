@@ -29,7 +29,8 @@ export function literalVars(script: string): readonly LiteralVar[] {
     const { name, value } = statement;
     const parts = value.kind === 'list' ? [value, ...value.items] : partsOf(value);
     const tokens = parts.flatMap(({ position }) => text.tokenAt(position) ?? []).sort((a, b) => a.from - b.from);
-    const [first, last] = [tokens[0], tokens.at(-1)];
+    const first = tokens[0];
+    const last = tokens.at(-1);
     if (first === undefined || last === undefined) return [];
 
     const span = { from: first.from, to: text.endOfValue(last) };

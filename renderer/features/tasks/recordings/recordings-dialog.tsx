@@ -33,7 +33,8 @@ interface RecordingsDialogProps {
 
 export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): ReactElement {
   const { recordings, error } = useRecorded();
-  const [isLab, canChange] = [useIsLab(), useCanChange()];
+  const isLab = useIsLab();
+  const canChange = useCanChange();
   const used = useDataChoice(({ recording }) => recording);
   const [chosen, setChosen] = useState<string | null>(used && keyOf(used));
   const [kind, setKind] = useState<RecordKind | null>(null);
@@ -68,12 +69,13 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
       confirm={{ children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: use }}
     >
       <div className="flex h-[320px] min-h-0 border-t border-line-1">
-        {shown !== undefined && recordings !== null ? (
+        {recordings !== null && shown !== undefined && (
           <>
             <RecordingList recordings={recordings} chosen={shown} onChoose={(one) => setChosen(keyOf(one))} />
             <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} />
           </>
-        ) : recordings !== null ? (
+        )}
+        {recordings !== null && shown === undefined && (
           <EmptyPanel
             icon={Film}
             title="No recordings yet"
@@ -81,9 +83,9 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
           >
             Record a minute of data, then test your script against it as often as you like.
           </EmptyPanel>
-        ) : error === null ? (
-          <LoadingPanel what="Reading recordings from each member" />
-        ) : (
+        )}
+        {recordings === null && error === null && <LoadingPanel what="Reading recordings from each member" />}
+        {recordings === null && error !== null && (
           <ErrorPanel
             title="The recordings could not be read."
             original={error}
@@ -113,7 +115,8 @@ function RecordingDetails({
 }): ReactElement {
   const { member, id, type, status, error } = recorded;
   const facts = useRecordedFacts(recorded);
-  const [isLab, canChange] = [useIsLab(), useCanChange()];
+  const isLab = useIsLab();
+  const canChange = useCanChange();
   const fits = task?.type === type && status === 'finished';
 
   return (
@@ -200,24 +203,22 @@ function ReplayOnMember({
 function useLastMinutesAsRecording(onRecord: (member: string, id: string) => void): () => Promise<void> {
   const { bridge, feed } = useLab();
   const api = useMemberApi();
+  const fail = (original: string): void =>
+    showNote({ title: 'Could not create the recording.', original, tone: 'bad' });
+
   return async () => {
     const member = feed.store.getState().host?.members.find(({ process }) => process === 'running');
     const recent = await bridge.request('data.recent', { seconds: 300 });
-    const problem = !recent.ok
-      ? recent.error.message
-      : recent.value.writes.length === 0
-        ? 'The lab has no data from the last 5 minutes.'
-        : member === undefined
-          ? 'No member is running.'
-          : null;
-    if (problem !== null || !recent.ok || member === undefined)
-      return showNote({ title: 'Could not create the recording.', original: problem ?? undefined, tone: 'bad' });
+    if (!recent.ok) return fail(recent.error.message);
+    if (recent.value.writes.length === 0) return fail('The lab has no data from the last 5 minutes.');
+    if (member === undefined) return fail('No member is running.');
+
     const id = 'last_5_minutes';
     const request = createRecording('points', { id, writes: joined(recent.value.writes) });
     const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(member, request));
     const made = await api.change(member.name, { ...request, command });
     if (made.ok) onRecord(member.name, id);
-    else showNote({ title: 'Could not create the recording.', original: made.error.message, tone: 'bad' });
+    else fail(made.error.message);
   };
 }
 

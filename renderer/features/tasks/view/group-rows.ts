@@ -111,9 +111,8 @@ export function rowWords(row: GroupRow, sight: Sight | undefined, isEdited: bool
           level,
           text: `, for ${spanWords(Math.max(0, sight.toMs - sinceMs))}`,
         };
-      return {
-        text: `${distance} ${beyond}${standing.heldBy === null ? ', but not raised' : `, held back by ${standing.heldBy}`}`,
-      };
+      if (standing.heldBy === null) return { text: `${distance} ${beyond}, but not raised` };
+      return { text: `${distance} ${beyond}, held back by ${standing.heldBy}` };
     case 'holding':
       return { text: `${capital(beyond)} for ${holdWords(standing, sight.lacksLeadIn)}` };
     case 'brief':
@@ -173,8 +172,8 @@ export function levelsHeadline({ sight, rows, hasRecord, isLive }: Situation): H
 function firingWords(row: GroupRow, hasRecord: boolean): string {
   const { name, group, level = 'INFO', sinceMs } = row;
   const since = `${levelWords[level]} since ${hourMinute(sinceMs)}`;
-  if (!hasRecord)
-    return `${name} would be ${levelWords[level]}${typeof group?.value === 'number' ? `, at ${valueWords(group.value)}` : ''}.`;
+  const atValue = typeof group?.value === 'number' ? `, at ${valueWords(group.value)}` : '';
+  if (!hasRecord) return `${name} would be ${levelWords[level]}${atValue}.`;
   if (isUnexplained(row, false)) return `${name} is ${since}; the replay doesn’t show this.`;
 
   const standing = group?.standing;
@@ -228,5 +227,7 @@ function earlierWords(sight: Sight, hasRecord: boolean, isLive: boolean): string
 
   const when = `${last.name} at ${hourMinute(last.atMs)}`;
   if (hasRecord) return `In the replay, it last fired for ${when}.`;
-  return `It would have raised ${counted(sight.eventCount, 'event')}${isLive ? ` ${periodWords(sight, true)}` : ''}, and last fired for ${when}.`;
+
+  const period = isLive ? ` ${periodWords(sight, true)}` : '';
+  return `It would have raised ${counted(sight.eventCount, 'event')}${period}, and last fired for ${when}.`;
 }

@@ -87,8 +87,8 @@ function Cells({
   const words = rowWords(row, sight, isEdited);
   const [first, ...rest] = name.split(' ');
   const age = group?.isOld === true && sight !== undefined ? `${spanWords(sight.toMs - group.atMs)} old. ` : '';
-  const calmIcon =
-    group?.standing.kind === 'holding' ? Hourglass : age === '' && group?.standing.kind !== 'beyond' ? Check : Minus;
+  const restingIcon = age === '' && group?.standing.kind !== 'beyond' ? Check : Minus;
+  const calmIcon = group?.standing.kind === 'holding' ? Hourglass : restingIcon;
 
   return (
     <>

@@ -50,6 +50,7 @@ export function StepsTable({ view, counters: { live }, script }: StepsProps): Re
                 held: heldPoints(script.get(node), live.arriving(node)),
               });
         const isBad = isStop || errors > 0 || warnings.length > 0 || (member?.stats['errors'] ?? 0) > 0;
+        const calmIcon = isReached ? Check : Minus;
         const replayed = (count: number): string => (sight !== undefined && isReached ? figure(count) : '–');
 
         return (
@@ -61,7 +62,7 @@ export function StepsTable({ view, counters: { live }, script }: StepsProps): Re
               className={classes(rowLook, '-outline-offset-2', isStop ? 'bg-suspect-soft' : 'hover:bg-hover')}
             >
               <Icon
-                of={isBad ? TriangleAlert : isReached ? Check : Minus}
+                of={isBad ? TriangleAlert : calmIcon}
                 size={14}
                 className={classes('shrink-0', isBad ? 'text-suspect' : 'text-ink-2')}
               />

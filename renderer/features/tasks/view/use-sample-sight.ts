@@ -49,12 +49,10 @@ export function useSampleSight(asked: SightQuestion<ScriptVersion> | null, choic
 
     let cancel = (): void => undefined;
     const show = (last: SightAnswer): void =>
-      setState((before) => ({
-        seen: last.kind === 'seen' ? last : before?.data === data ? before.seen : null,
-        last,
-        of: question,
-        data,
-      }));
+      setState((before) => {
+        const kept = before?.data === data ? before.seen : null;
+        return { seen: last.kind === 'seen' ? last : kept, last, of: question, data };
+      });
     const timer = setTimeout(() => (cancel = startSeeing(input, show)), typingPauseMs);
 
     return () => {

@@ -122,7 +122,8 @@ function MemberChoice({
   readonly counters: MemberCounters;
 }): ReactElement {
   const ageMs = useNow(1_000) - (live?.readAt ?? Infinity);
-  const name = `${member ?? 'All members'}${ageMs > staleMs ? `, ${spanWords(ageMs)} old` : ''}`;
+  const age = ageMs > staleMs ? `, ${spanWords(ageMs)} old` : '';
+  const name = `${member ?? 'All members'}${age}`;
   const items = [...holders, ...(holders.length > 1 ? [null] : [])].map((one) => ({
     name: one ?? 'All members',
     isChecked: one === member,
