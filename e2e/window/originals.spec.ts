@@ -27,7 +27,7 @@ test('originals open on what is broken, and their rules have names and a history
       const problem = problems.locator('> li > details', { hasText: 'Queue age' }).first();
       if ((await problem.getAttribute('open')) === null) await problem.locator('> summary').click();
       await problem.getByRole('button', { name: 'Queue age' }).click();
-      await expect(page.getByRole('region', { name: 'Script of Queue age' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Queue age', level: 1 })).toBeVisible();
     });
     await test.step('names and the history', async () => {
       await open('Topics and handlers');
