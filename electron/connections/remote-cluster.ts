@@ -175,6 +175,12 @@ export class RemoteCluster {
     return this.watch.readNow();
   }
 
+  /** Resolves when the member's first probe has ended. Until then, its endpoint has no CA, login or tunnel. */
+  async untilProbed(name: string): Promise<void> {
+    const member = this.members.get(name);
+    if (member?.report === null) await member.probing;
+  }
+
   /** The way to one member. Null if there is no such member. */
   endpoint(name: string): MemberEndpoint | null {
     const member = this.members.get(name);

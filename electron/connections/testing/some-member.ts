@@ -12,6 +12,8 @@ export interface SomeMember {
   readonly status?: 'dead';
   /** The method and path of each request. */
   readonly asked: string[];
+  /** The paths of the requests that came without a login. */
+  readonly anonymous: string[];
   /** The statuses with which the next requests for the member list fail. */
   readonly listFailures: number[];
   /** The log streams that are open. */
@@ -25,6 +27,7 @@ export interface SomeMember {
  */
 export async function someMember(id: string, others: (() => readonly SomeMember[]) | null): Promise<SomeMember> {
   const asked: string[] = [];
+  const anonymous: string[] = [];
   const listFailures: number[] = [];
   const logReaders = new Set<unknown>();
   // Like a real member, it forms a cluster of its own once it has been removed.
@@ -46,6 +49,7 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
   });
   const server: Server = createServer((request, response) => {
     asked.push(`${request.method} ${request.url}`);
+    if (request.headers.authorization === undefined) anonymous.push(request.url ?? '');
     response.setHeader('X-Kapacitor-Version', '1.5.4');
     if (request.url === '/kapacitor/v1/ping') return void response.writeHead(204).end();
     if (request.url?.startsWith('/kapacitor/v1/tasks') === true) return void response.end('{"tasks":[]}');
@@ -68,6 +72,7 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
     url: `http://${api}`,
     api,
     asked,
+    anonymous,
     listFailures,
     logReaders,
     async stop() {

@@ -15,6 +15,7 @@ import { createHealthProbe } from '../../deploy/write/health.ts';
 import { mergeLabChanges } from '../../deploy/lab/merge.ts';
 import { prepareRollout } from '../../lab/prepare-rollout.ts';
 import { shownChange } from '../../deploy/review.ts';
+import { realNetwork } from '../../connections/probe/probe-network.ts';
 import { someMember, type SomeMember } from '../../connections/testing/some-member.ts';
 import { ConnectionGateway } from './connection-gateway.ts';
 
@@ -35,8 +36,8 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** Connects a page through a ConnectionGateway. Resolves as soon as the member responds. */
-async function page(part: Partial<ConnectionSettings>) {
+/** Connects a page through a ConnectionGateway. Resolves as soon as the member responds, or is in the given state. */
+async function page(part: Partial<ConnectionSettings>, network = realNetwork, process = 'running') {
   const gateway = new ConnectionGateway({
     settings: aConnection({ urls: [member.url], ...part }),
     secrets: () => Promise.resolve({}),
@@ -46,6 +47,7 @@ async function page(part: Partial<ConnectionSettings>) {
     labOf: (name) => ({ name, dir: folder }),
     programs: { resources: '', checkScripts: '' },
     checksOutputs: true,
+    network,
     onTrouble: (message) => expect.unreachable(message),
   });
   gateways.push(gateway);
@@ -57,7 +59,7 @@ async function page(part: Partial<ConnectionSettings>) {
     },
     () => undefined,
   );
-  expect(await gateway.store.until(({ members }) => members[0]?.process === 'running', 20_000)).toBe(true);
+  expect(await gateway.store.until(({ members }) => members[0]?.process === process, 20_000)).toBe(true);
   let id = 0;
   const ask = (name: string, input: unknown): Promise<Answer<unknown>> =>
     new Promise((resolve) => {
@@ -182,4 +184,19 @@ describe('a running rollout', () => {
     const { start } = await pageWithRollout();
     expect(await Promise.all([start(60_000), start(60_000)])).toMatchObject([{ ok: true }, { ok: false }]);
   });
+});
+
+it("sends the login with a read that comes before the member's first probe has ended", async () => {
+  let letThrough;
+  const held = new Promise((resolve) => (letThrough = resolve));
+  const settings = { urls: [member.url.replace('127.0.0.1', 'localhost')], login: 'password', user: 'ops' } as const;
+  const { ask } = await page(settings, { ...realNetwork, resolve: () => held }, 'starting');
+
+  const answer = ask('api.read', { member: 'localhost #1', path: '/tasks/cpu' });
+  await new Promise(setImmediate);
+  letThrough('127.0.0.1');
+  await answer;
+
+  expect(member.asked).toContain('GET /kapacitor/v1/tasks/cpu');
+  expect(member.anonymous).toEqual([]);
 });

@@ -359,6 +359,8 @@ export class ConnectionGateway implements WireServer {
   }
 
   private async read({ member, path, isRoutine }: RequestInput<'api.read'>): Promise<RequestOutput<'api.read'>> {
+    await this.cluster?.untilProbed(member);
+
     const request = async () => this.member(member).request(path, { timeoutMs: 10_000 });
     const answer = await (isRoutine === true
       ? this.budgetOf(member).spend(request, (read) => (read.ok ? read.value.sentBytes : 0))
