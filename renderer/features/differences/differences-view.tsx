@@ -199,8 +199,8 @@ function Body({
           {finding !== undefined && <FindingDetail finding={finding} />}
           {listed.length === 0 && (
             <EmptyPanel icon={Equal} title={emptyTitle(comparison, findings)}>
-              Compared {all.length + comparison.equalOptions} items on {counted(members.length, 'member')} and found no
-              differences.
+              Compared {counted(all.length + comparison.equalOptions, 'item')} on {counted(members.length, 'member')}{' '}
+              and found no differences.
             </EmptyPanel>
           )}
         </ReviewColumns>
