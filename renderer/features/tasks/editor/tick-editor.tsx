@@ -14,13 +14,15 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
   /** The values of the script's variables. */
   readonly vars?: ListedTask['vars'];
   readonly isTemplate?: boolean;
+  /** Switches off the language support, for a text that only stands for a script. */
+  readonly isPlainText?: boolean;
 }
 
 /**
  * A TICKscript editor with language support. It also autocompletes the measurement, field and tag names found in the
  * lab's recent data.
  */
-export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorProps): ReactElement {
+export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...props }: TickEditorProps): ReactElement {
   const names = useDataNames();
   const onCursor = useCursorWords('TICKscript');
   const [found, setFound] = useState<readonly Problem[]>([]);
@@ -50,7 +52,7 @@ export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorPro
   );
   return (
     <>
-      <CodeEditor onCursor={onCursor} {...props} extensions={extensions} />
+      <CodeEditor onCursor={onCursor} {...props} {...(!isPlainText && { extensions })} />
       {/* Screen readers don't announce errors shown inside the editor, so the first one is repeated here. */}
       <span role="alert" className="sr-only">
         {found.find(({ severity }) => severity !== 'warning')?.message}

@@ -6,6 +6,7 @@ import { askFor } from '../../../shared/rules/rule-words.ts';
 import { amountOf, missingIn, withAmount } from '../../../shared/rules/rule.ts';
 import { thresholdWords } from '../../../shared/sight/sight-words.ts';
 import { versionOf } from '../../../shared/sight/use-sight.ts';
+import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { textDiff } from '../../../ui/text-diff.tsx';
@@ -52,6 +53,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
           <ScriptPane
             {...{ draft, view, counters, script }}
             name={task?.facts.name ?? content.id}
+            isHidden={task !== undefined && hasHiddenScript(task.model)}
             onEdit={onEditScript}
           />
         ) : (
@@ -130,10 +132,12 @@ interface ScriptPaneProps {
   readonly view: RuleViewState;
   readonly counters: MemberCounters;
   readonly script: ScriptNodes;
+  /** The login may not read the script, and has got a stand-in that doesn't compile. */
+  readonly isHidden: boolean;
   readonly onEdit: () => void;
 }
 
-function ScriptPane({ draft, name, view, counters, script: nodes, onEdit }: ScriptPaneProps): ReactElement {
+function ScriptPane({ draft, name, view, counters, script: nodes, isHidden, onEdit }: ScriptPaneProps): ReactElement {
   const { script, isTemplate = false } = draft.content;
   const vars = useStable(draft.content.vars ?? {});
   const settled = useDeferredValue(script);
@@ -158,7 +162,8 @@ function ScriptPane({ draft, name, view, counters, script: nodes, onEdit }: Scri
         label={`TICKscript of ${name}`}
         value={script}
         onChange={edit}
-        isReadOnly={draft.setScript === null}
+        isReadOnly={isHidden || draft.setScript === null}
+        isPlainText={isHidden}
         placeholder={
           draft.saved?.script === ''
             ? 'Your login may not read scripts.'
