@@ -20,13 +20,13 @@ import { BackToTasks } from './rollout-start.tsx';
 import { WhenRolledBack } from './what-happens.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 
-export function Progress({
-  state,
-  onClose,
-}: {
+interface ProgressProps {
   readonly state: RolloutState;
   readonly onClose: () => void;
-}): ReactElement {
+  readonly onUndo: () => void;
+}
+
+export function Progress({ state, onClose, onUndo }: ProgressProps): ReactElement {
   const { bridge } = useLab();
   const name = useHost((host) => host.lab.plan.name);
   const now = useNow(1000);
@@ -58,7 +58,14 @@ export function Progress({
               )}
             </>
           ) : (
-            state.status !== 'rolling-back' && <Button onClick={onClose}>Compare again</Button>
+            <>
+              {state.status === 'done' && (
+                <Button icon={Undo2} onClick={onUndo}>
+                  Review its undo
+                </Button>
+              )}
+              {state.status !== 'rolling-back' && <Button onClick={onClose}>Compare again</Button>}
+            </>
           )
         }
       />

@@ -94,3 +94,19 @@ test('a stuck rollout offers the old files, and names what must be deleted', asy
   expect(next.getByRole('button', { name: 'Save kapacitor-2-cpu_high.json' })).toBeTruthy();
   expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskadded by this rollout; delete it');
 });
+
+test('a finished rollout leads to the review of its undo', async () => {
+  const lab = await renderLab('rolling-out', { screen: 'tasks', views: { tasks: 'rollout' } });
+  const { connection } = lab.host.cluster.state;
+  const rollout = { ...connection.rollout, status: 'done', startedAt: 1 };
+  lab.host.cluster.set({ part: 'connection', value: { ...connection, rollout } });
+  await lab.pass(500);
+  const request = vi.spyOn(lab.host.bridge, 'request');
+
+  await lab.user.click(screen.getByRole('button', { name: 'Review its undo' }));
+  await lab.pass(500);
+
+  const [, source] = request.mock.calls.find(([name]) => name === 'rollout.compare');
+  expect(source).toMatchObject({ lab: rollout.lab, isUndo: true });
+  expect(screen.getByRole('heading', { name: 'Undo the rollout' })).toBeTruthy();
+});

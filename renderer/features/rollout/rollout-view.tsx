@@ -31,14 +31,20 @@ const closed = createStore<readonly number[]>(() => []);
 export default function RolloutView(): ReactElement {
   const state = useHost((host) => host.connection?.rollout ?? null);
   const seen = useStore(closed);
-  if (state === null || seen.includes(state.startedAt)) return <Compare />;
-  return <Progress state={state} onClose={() => closed.setState([...seen, state.startedAt], true)} />;
+  const [next, setNext] = useState<Source | null>(null);
+  if (state === null || seen.includes(state.startedAt)) return <Compare first={next} />;
+
+  const close = (source: Source | null): void => {
+    setNext(source);
+    closed.setState([...seen, state.startedAt], true);
+  };
+  return <Progress state={state} onClose={() => close(null)} onUndo={() => close({ lab: state.lab, isUndo: true })} />;
 }
 
-function Compare(): ReactElement {
+function Compare({ first }: { readonly first: Source | null }): ReactElement {
   const cluster = useSession((state) => state.cluster);
   const copy = useOwnCopy();
-  const [wanted, setSource] = useState<Source | null>(null);
+  const [wanted, setSource] = useState(first);
   const source = wanted ?? copy ?? null;
   const rollout = useRollout(source);
 
