@@ -68,7 +68,7 @@ export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: Diff
               <span className="min-w-0">
                 <b className="font-[550] break-words">{inList(version.members)}</b>{' '}
                 {version === newest && <Chip tone="focus">newest</Chip>}{' '}
-                <span className="mono block truncate text-xs text-ink-2">{tellingLine(row, version)}</span>
+                <span className="mono line-clamp-3 text-xs break-words text-ink-2">{tellingLine(row, version)}</span>
               </span>
             </label>
           ))}

@@ -36,7 +36,7 @@ export function connectionMenu(tabs: ClusterTabs, settings: ConnectionSettings):
   };
   const replays = {
     name: 'Replay rules',
-    hint: 'Their charts read InfluxDB',
+    hint: 'Charts read InfluxDB',
     isOn: settings.isReplayOff !== true,
     run: () => void save({ isReplayOff: settings.isReplayOff !== true }),
   };
