@@ -4,7 +4,7 @@ import { stirTopic } from '../../../electron/contract/stir.ts';
 import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useCanBreak, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import { openFaults } from '../../shared/app/session.ts';
+import { openFaults, useSession } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { useSharedInflux } from '../../shared/backtest/influx-choice.tsx';
@@ -45,19 +45,23 @@ export function TopologyScreen(): ReactElement {
   return <WithReceivers>{hasPane ? <ExerciseScreen exercise={exercise} /> : <ClusterScreen />}</WithReceivers>;
 }
 
-/** The terminals need the height, so the headline floats on the map, and the assignment reaches up beside the header. */
+/**
+ * The terminals need the height, so the assignment reaches up beside the header. While they are open, the headline floats
+ * on the map. A higher map spreads its members into that corner.
+ */
 function ExerciseScreen({ exercise }: ComponentProps<typeof ExercisePane>): ReactElement {
   const map = useRef<HTMLDivElement>(null);
   const size = useSize(map);
+  const hasTerminals = useSession(({ dockTab, panes }) => dockTab === 'terminals' && panes.topology.isDockOpen);
 
   return (
     <div className="flex min-h-0 flex-1">
       <div className="flex min-w-0 flex-1 flex-col">
         <ScreenHeader title="Topology" facts={<TopicChoice />} actions={<TopologyActions canOpenInspector={false} />} />
-        <FolderBanner />
+        {hasTerminals ? <FolderBanner /> : <StoryLine />}
         <div ref={map} className="relative flex min-h-0 flex-1 overflow-hidden">
           {size !== null && <FittedMap size={size} />}
-          <FloatingStory />
+          {hasTerminals && <FloatingStory />}
         </div>
       </div>
       <ExercisePane exercise={exercise} />
