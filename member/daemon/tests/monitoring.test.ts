@@ -152,7 +152,8 @@ test('the heartbeat of a member that is not in the cluster is not listed as firi
 
   const read = async () =>
     (await api.get('/alerts/firing')).alerts.flatMap(({ id, topic }) => (topic === 'heartbeat' ? id : []));
-  expect(await until(read, (ids) => ids.includes('heartbeat of here'))).toEqual(['heartbeat of here']);
+  // The members' own statistics raise heartbeats too.
+  expect(await until(read, (ids) => ids.includes('heartbeat of here'))).not.toContain('heartbeat of gone');
 });
 
 test.runIf(hasInfluxd)("the figures from [stats] reach InfluxDB's database _kapacitor", async () => {
