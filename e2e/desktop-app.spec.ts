@@ -71,8 +71,8 @@ test('the menu runs the actions of the page, and a lab keeps running behind the 
 test('the Help menu opens the manual', async ({ start }) => {
   const app = await start();
   await chooseInMenu(app, 'Help', 'TICKscript Nodes');
-  await app.page.getByRole('link', { name: 'these functions' }).click();
-  await expect(app.page.getByRole('heading', { name: 'Lambda functions' })).toBeVisible();
+  await app.page.getByRole('paragraph').getByRole('link', { name: 'TICKscript', exact: true }).click();
+  await expect(app.page.getByRole('heading', { name: 'Structure of a script' })).toBeVisible();
 });
 
 test('a folder that was opened is among the recent ones, and a failed save says why', async ({ start, home }) => {
