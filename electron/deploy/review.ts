@@ -19,8 +19,12 @@ const key = randomBytes(32);
 function fingerprintOf({ steps, checks }: Change): string {
   // Alerts open and end all the time, and are looked at again after the rollout.
   const notes = checks.filter(({ of, result }) => result === 'note' && of !== 'alerts');
+
+  // What a trial says quotes the latest points, so only its outcome must stay the same.
+  const lasting = notes.map((note) => (note.of === 'data' ? { ...note, text: '' } : note));
+
   return createHmac('sha256', key)
-    .update(JSON.stringify([steps, notes]))
+    .update(JSON.stringify([steps, lasting]))
     .digest('hex');
 }
 
