@@ -42,7 +42,7 @@ test('a page shows its pictures with their descriptions, but not the animation',
   const article = await open('guides/first-steps.md');
   await userEvent.click(within(screen.getByLabelText('Pages')).getByText('Kapacitor Lab'));
   const pictures = within(article).getAllByRole('img');
-  expect(pictures.map((picture) => /\w+\.webp/.exec(picture.src)?.[0])).toEqual(['topology.webp']);
+  expect(pictures.map((picture) => /\w+\.webp/.exec(picture.src)?.[0])).toEqual(['topology.webp', 'rule.webp']);
   expect(pictures[0].alt).toContain('The topology view');
 });
 
