@@ -1,5 +1,8 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { until } from '../../shell/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();
@@ -23,6 +26,41 @@ test("every route drops Telegraf's resent lines, zipped or not", async () => {
   // Each write was answered, so its newest line counts again.
   expect((await api.get('/tasks/m')).stats['node-stats'].stream0.collected).toBe(11);
   expect(await (await fetch(new URL('/metrics', api.url))).text()).toMatch(/^kapacitor_lines_resent_total 10$/m);
+});
+
+/** Sends a whole write on a new connection, and hangs up without waiting for the answer. */
+async function abandon(port, lines, isZipped) {
+  const body = isZipped ? gzipSync(lines) : Buffer.from(lines);
+  const head = ['POST /write?db=d&rp=r HTTP/1.1', 'Host: localhost', 'User-Agent: Telegraf/1.39.3'];
+  head.push(`Content-Length: ${body.length}`, ...(isZipped ? ['Content-Encoding: gzip'] : []));
+
+  const socket = connect(port, '127.0.0.1');
+  socket.end(Buffer.concat([Buffer.from(`${head.join('\r\n')}\r\n\r\n`), body]));
+  await once(socket, 'finish');
+  socket.destroy();
+}
+
+test.for([false, true])('a member that has stalled counts each line once, zipped: %s', async (isZipped) => {
+  const { api, member, folder } = await members.startNew();
+  await api.define(reading('m'));
+  const countOf = async (name) => {
+    const metrics = await (await fetch(new URL('/metrics', api.url))).text();
+    return Number(new RegExp(`^kapacitor_${name}_total (\\d+)$`, 'm').exec(metrics)[1]);
+  };
+
+  // Each line is the newest of its series, so only the hang-up shows that it is resent.
+  let lines = '';
+  member.process.kill('SIGSTOP');
+  for (let flush = 1; flush <= 5; flush++) {
+    lines += `m,host=a,flush=${flush} v=1 ${flush}\n`;
+    await abandon(folder.ports.api, lines, isZipped);
+  }
+  member.process.kill('SIGCONT');
+  await until(async () => (await countOf('writes')) === 5);
+
+  const resend = { method: 'POST', headers: { 'user-agent': 'Telegraf/1.39.3' }, body: `${lines}m,host=a v=1 6\n` };
+  expect((await fetch(new URL('/write?db=d&rp=r', api.url), resend)).status).toBe(204);
+  expect((await api.get('/tasks/m')).stats['node-stats'].stream0.collected).toBe(6);
 });
 
 test('a measurement that no task reads is still counted and recorded, and a new task gets it', async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../base/random.ts';
-import { firstHost, isTelegraf, ResentLines } from './resent-lines.ts';
+import { isTelegraf } from '../../base/telegraf-agent.ts';
+import { firstHost, ResentLines } from './resent-lines.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const lines = (times: readonly number[], host = 'a'): string =>

@@ -56,11 +56,6 @@ interface Line {
   readonly end: number;
 }
 
-/** Telegraf's sample configuration and InfluxData's Helm chart set `user_agent = "telegraf"`. */
-export function isTelegraf(userAgent = ''): boolean {
-  return /^telegraf(?:\/|$)/i.test(userAgent);
-}
-
 /** For a write whose lines are not remembered. */
 export function untracked(rest: Uint8Array, dropped = 0): NewLines {
   return { rest, dropped, forget: () => undefined, noteAnswer: () => undefined };

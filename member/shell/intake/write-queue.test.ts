@@ -106,11 +106,11 @@ test('a report lingers for others, unless its writer is in a hurry', async () =>
     state.nowMs += thenMs;
     await vi.advanceTimersByTimeAsync(thenMs);
   };
-  await report('a', 1, 1);
-  await report('b', 2, 1);
+  await report('a', 1, 5);
+  await report('b', 2, 5);
   state.nowMs += 10_000;
   await report('a', 3, 90);
-  await report('b', 4, 12);
+  await report('b', 4, 14);
   await report('a', 5, 1);
   expect(seen).toEqual(['1', '2', '3,4', '5']);
 });
