@@ -18,6 +18,8 @@ import { WriteAddress } from './write-address.ts';
 import type { Sent } from './write-queue.ts';
 
 const typedWaitMs = 5_000;
+/** A frozen member still reads a write that has timed out here, so a timeout would leave it open whether it has the points. */
+const longestFreezeMs = 24 * 3_600_000;
 
 export class LabPoints {
   readonly ask: AskStore;
@@ -107,7 +109,7 @@ export class LabPoints {
   }
 
   #post(url: string, { db, rp, lines }: TimedLines): Promise<Sent> {
-    const call = { method: 'POST', body: lines, agent: this.#agent, timeoutMs: 30_000 } as const;
+    const call = { method: 'POST', body: lines, agent: this.#agent, timeoutMs: longestFreezeMs } as const;
     return httpCall(`${url}/write?${new URLSearchParams({ db, rp }).toString()}`, call);
   }
 }

@@ -8,14 +8,14 @@ import { httpCall } from '../../watch/http-call.ts';
 import { Intake } from './intake.ts';
 import { WriteAddress } from './write-address.ts';
 
-/** Each member answers with its status. One without a status is frozen. */
+/** Each member answers with its status, or with its promise. One without a status is frozen. */
 async function labOf(statuses, { isOwner = true, holdsProduction = false, store } = {}) {
   const [got, points] = [[], new LabStore(Date.now)];
   const members = Object.entries(statuses).map(([name, status]) => ({
     name,
-    send(write) {
+    async send(write) {
       got.push(write);
-      return new Promise((resolve) => void (status && resolve(ok({ status, body: 'why' }))));
+      return ok({ status: await (status ?? new Promise(() => undefined)), body: 'why' });
     },
   }));
   const shared = { store: store ?? (async (name, input) => ok(await points[name](input))), influx: () => null };
@@ -40,7 +40,7 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false, store 
     const options = { method: body === undefined ? 'GET' : 'POST', body, headers, signal, timeoutMs: 60_000 };
     return (await httpCall(`http://127.0.0.1:${server.address().port}${path}`, options)).value;
   };
-  return { got, call };
+  return { got, call, server };
 }
 
 const zipped = { 'Content-Encoding': 'gzip' };
@@ -62,6 +62,23 @@ test('all members get one time, and neither a frozen nor a cut-off one stops the
   expect((await call('/write?db=app', 'm v=1')).status).toBe(204);
   expect(got).toEqual([got[0], got[0], got[0]]);
   expect(got[0].lines).toMatch(/^m v=1 \d{19}\n$/);
+});
+
+test('the members get no line twice that Telegraf has sent again while they were frozen', async () => {
+  let thaw;
+  const { got, call, server } = await labOf({ frozen: new Promise((resolve) => (thaw = resolve)) });
+  const flush = (lines, signal) => call('/write?db=app', lines, { 'User-Agent': 'Telegraf/1.39.3' }, signal);
+
+  const [sender, asked] = [new AbortController(), once(server, 'request')];
+  void flush('m v=1 1\n', sender.signal);
+  const [, response] = await asked;
+  await expect.poll(() => got).toHaveLength(1);
+  sender.abort();
+  await once(response, 'close');
+
+  thaw(204);
+  for (const lines of ['m v=1 1\n', 'm v=2 2\n']) expect((await flush(lines)).status).toBe(204);
+  expect(got.map(({ lines }) => lines)).toEqual(['m v=1 1\n', 'm v=2 2\n']);
 });
 
 test.for([
