@@ -163,6 +163,44 @@ beforeAll(() => {
   return () => vi.unstubAllEnvs();
 });
 
+test('refused writers are named in a note, the log and a metric, without a password or an alert', async () => {
+  const folder = await members.folder(cheap);
+  user(folder, 'changeit\n', 'add', 'admin');
+  user(folder, 'changeit\n', 'add', 'telegraf', '-permissions', 'WriteData:telegraf');
+  const member = await members.start(folder);
+  const read = async (path) => (await fetch(originOf(folder) + path, { headers: basic('admin', 'changeit') })).text();
+
+  for (const [database, token] of [
+    ['telegraf', 'telegraf:old-secret'],
+    ['telegraf', 'half-secret:other-secret'],
+    ['other', 'telegraf:changeit'],
+  ]) {
+    const url = `${originOf(folder)}/api/v2/write?bucket=${database}`;
+    expect(await ask(url, 'POST', { Authorization: `Token ${token}` }, 'm v=1')).toBe(401);
+  }
+  expect(await ask(`${folder.api.url}/tasks`, 'GET', basic('admin', 'no-write'))).toBe(401);
+
+  const cluster = await read('/kapacitor/v1/cluster');
+  expect(JSON.parse(cluster).report.warnings).toMatchObject([
+    {
+      code: 'write-logins-refused',
+      impact: 'none',
+      severity: 'none',
+      summary:
+        'writes were refused because of their login: a missing permission of the user telegraf, ' +
+        'a wrong password for the user telegraf, no valid login',
+    },
+  ]);
+  expect(await read('/metrics')).toMatch(/^kapacitor_writes_unauthorized_total 3$/m);
+  expect(await read('/health')).not.toContain('warning');
+
+  await until(() => member.log().includes('refused writes'));
+  expect(member.log().match(/refused writes because of their login.*/g)).toEqual([
+    expect.stringContaining('count=1 logins="a wrong password for the user telegraf" last_host=127.0.0.1'),
+  ]);
+  expect(member.log() + cluster).not.toMatch(/old-secret|half-secret|other-secret/);
+});
+
 test('every user can do exactly what the permissions allow, on every route', async () => {
   const folder = await members.folder(cheap);
   for (const [name, { permissions }] of Object.entries(users))

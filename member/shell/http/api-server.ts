@@ -28,7 +28,10 @@ import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import type { OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
+import { writePaths } from '../network/write-target.ts';
+import type { Statistic } from '../statistics/statistics.ts';
 import { BodyError, readBody } from './read-body.ts';
+import { RefusedWriters } from './refused-writers.ts';
 import { isRecorded, RequestRecord } from './request-record.ts';
 import type { Route, Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
@@ -82,6 +85,7 @@ export interface ApiServer {
    */
   close(limitMs: number): Promise<void>;
   warnings(): readonly Warning[];
+  statistic(): Statistic;
   /** When the certificate in use expires. Undefined without HTTPS. */
   certificateExpiresMs(): number | undefined;
 }
@@ -105,6 +109,7 @@ export async function openApiServer(
   let isReady = false;
   const streams = new Set<ServerResponse>();
   const limits = new ClientLimits(options.patienceMs);
+  const refusedWriters = new RefusedWriters(options.logger);
   void options.ready.then(() => {
     isReady = true;
   });
@@ -112,7 +117,7 @@ export async function openApiServer(
     const record = new RequestRecord(options.audit, request.socket.remoteAddress ?? '', (name) =>
       headerOf(request, name),
     );
-    const served = (): Promise<void> => serve(request, response, record, { streams, limits, options });
+    const served = (): Promise<void> => serve(request, response, record, { streams, limits, refusedWriters, options });
     (isReady ? served() : options.ready.then(served)).then(
       () => record.finish(response.statusCode),
       (error: unknown) => {
@@ -157,7 +162,8 @@ export async function openApiServer(
   const bound = server.address() as AddressInfo;
   return ok({
     address: { host: bound.address, port: bound.port },
-    warnings: () => [...(certificate?.warnings(options.now()) ?? []), ...handshakes.warnings(options.now())],
+    warnings: () => [certificate, handshakes, refusedWriters].flatMap((part) => part?.warnings(options.now()) ?? []),
+    statistic: () => refusedWriters.statistic(),
     certificateExpiresMs: () => certificate?.expiresMs,
     close(limitMs) {
       lane?.close();
@@ -275,6 +281,7 @@ interface Serving {
   /** Streaming responses, which must be ended when the server closes. */
   readonly streams: Set<ServerResponse>;
   readonly limits: ClientLimits;
+  readonly refusedWriters: RefusedWriters;
   readonly options: ApiServerOptions;
 }
 
@@ -366,6 +373,10 @@ async function answerPage(
   limits.holdAnswer(response);
 }
 
+function hostOf({ socket }: IncomingMessage): string {
+  return (socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+}
+
 function headerOf({ headers }: IncomingMessage, name: string): string | undefined {
   const value = headers[name];
   return Array.isArray(value) ? value.join(', ') : value;
@@ -393,6 +404,8 @@ async function answer(
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {
       if (admitted.error.login !== undefined) record.setUser(admitted.error.login);
+      if (method === 'POST' && writePaths.has(path))
+        serving.refusedWriters.note(admitted.error, hostOf(request), options.now());
       request.resume();
       return send(response, headers, refusedReply(admitted.error, path), isGzipped);
     }
@@ -483,13 +496,13 @@ function logWhenDone(request: IncomingMessage, response: ServerResponse, call: C
   const { logger, isInCluster } = options;
   const [startedAt, monotonicStart] = [options.now(), performance.now()];
   const isRoutine = (): boolean => options.router().find(call.method, call.path)?.isForEverybody === true;
-  const host = request.socket.remoteAddress ?? '';
+  const host = hostOf(request);
   response.once('close', () => {
     if (!logger.isHeard('info')) return;
     if (response.statusCode < 300 && isInCluster?.() === true && isRoutine()) return;
     logger.info(
       'http request',
-      ['host', host.startsWith('::ffff:') ? host.slice(7) : host],
+      ['host', host],
       ['username', nameForLog(request.headers.authorization, call.query)],
       ['start', localTime(startedAt)],
       ['method', call.method],

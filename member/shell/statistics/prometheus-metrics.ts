@@ -64,6 +64,7 @@ export const metrics: readonly Metric[] = [
     ['write_queue', 'resent_lines'],
     'Lines that were dropped because Telegraf had sent them before.',
   ),
+  counter('writes_unauthorized', ['write_logins', 'refused'], 'Writes that were refused because of their login.'),
   counter(
     'busy_seconds',
     ['write_queue', 'busy_ms', 1_000],

@@ -66,7 +66,7 @@ test('a user gets access only with the right password', async () => {
     basic('mallory', 'changeit'),
     basic('Alice', 'changeit'),
   ])
-    expect(await admit(asks(wrong))).toEqual(err({ status: 401, message: 'authorization failed' }));
+    expect(await admit(asks(wrong))).toMatchObject(err({ status: 401, message: 'authorization failed' }));
 });
 
 test('a second request with the same credentials gets its answer at once, until the cache expires', async () => {

@@ -54,7 +54,8 @@ export function createAdmission(options: AdmissionOptions): Admission {
     switch (credentials.kind) {
       case 'subscription': {
         if (users === 'anybody') return ok({ name: subscriber, permissions: everything });
-        if (!tokens.isGenuine(credentials.token, database)) return refused('invalid subscription token');
+        if (!tokens.isGenuine(credentials.token, database))
+          return refused('invalid subscription token', { kind: 'subscription' });
         return ok({ name: subscriber, permissions: { [database]: ['WriteData'] } });
       }
       case 'bearer': {
@@ -161,11 +162,12 @@ function createVerify(
     if (!found.ok) return unable(found.error);
     const right = password === null ? ok(true) : await isRight(found.value, password);
     if (!right.ok) return unable(right.error);
-    if (found.value === undefined || !right.value) return refused('authorization failed');
+    if (found.value === undefined) return refused('authorization failed');
+    if (!right.value) return refused('authorization failed', { kind: 'password', user: name });
     return ok({ name, permissions: found.value.permissions });
   };
 }
 
-function refused(message: string): Result<never, Refusal> {
-  return err({ status: 401, message });
+function refused(message: string, wrongLogin?: Refusal['wrongLogin']): Result<never, Refusal> {
+  return err({ status: 401, message, ...(wrongLogin && { wrongLogin }) });
 }

@@ -50,6 +50,8 @@ export interface Refusal {
   readonly isPlainText?: boolean;
   /** Set if the credentials were right, and only a permission is missing. */
   readonly login?: string;
+  /** Set if the credentials were wrong, but name a user that exists, or a subscription. No response may show this. */
+  readonly wrongLogin?: { readonly kind: 'password'; readonly user: string } | { readonly kind: 'subscription' };
 }
 
 /**

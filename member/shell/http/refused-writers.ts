@@ -1,0 +1,70 @@
+/**
+ * Tells of writes that are refused because of their login. The writer logs that only on its own host, and the access log
+ * is usually off. Anybody can cause these refusals, so they raise no alert, change no verdict and can't fill the log.
+ */
+import { fewNames } from '../../base/few-names.ts';
+import { finding, type Warning } from '../../health/warnings/warning.ts';
+import type { Logger } from '../log/log.ts';
+import type { Statistic } from '../statistics/statistics.ts';
+import type { Refusal } from '../users/permissions.ts';
+
+const recentMs = 300_000;
+const logPauseMs = 60_000;
+
+export class RefusedWriters {
+  readonly #logger: Logger;
+  /** When each cause was last seen. There are at most two for each user, and two more. */
+  readonly #causes = new Map<string, number>();
+  #count = 0;
+  #loggedCount = 0;
+  #quietUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(logger: Logger) {
+    this.#logger = logger;
+  }
+
+  note(refusal: Refusal, host: string, nowMs: number): void {
+    // The member could not check that login, so it may be right.
+    if (refusal.status === 503) return;
+
+    this.#count++;
+    this.#causes.set(causeOf(refusal), nowMs);
+    if (nowMs < this.#quietUntilMs) return;
+
+    this.#logger.error(
+      'refused writes because of their login',
+      ['count', this.#count - this.#loggedCount],
+      ['logins', this.#recentCauses(nowMs).join(', ')],
+      ['last_host', host],
+    );
+    this.#loggedCount = this.#count;
+    this.#quietUntilMs = nowMs + logPauseMs;
+  }
+
+  warnings(nowMs: number): readonly Warning[] {
+    const causes = this.#recentCauses(nowMs);
+    if (causes.length === 0) return [];
+
+    return [finding('write-logins-refused', [], `writes were refused because of their login: ${fewNames(causes)}`)];
+  }
+
+  statistic(): Statistic {
+    return { name: 'write_logins', tags: {}, values: { refused: this.#count } };
+  }
+
+  /** In the order of the alphabet, so that all members say the same. */
+  #recentCauses(nowMs: number): readonly string[] {
+    const recent = [...this.#causes].filter(([, atMs]) => nowMs - atMs < recentMs);
+    return recent.map(([cause]) => cause).sort();
+  }
+}
+
+/** It names only users that exist. Any other name may be a password, or a part of one. */
+function causeOf({ login, wrongLogin }: Refusal): string {
+  if (login !== undefined) return `a missing permission of the user ${login}`;
+  if (wrongLogin === undefined) return 'no valid login';
+
+  return wrongLogin.kind === 'password'
+    ? `a wrong password for the user ${wrongLogin.user}`
+    : "a subscription's wrong token";
+}
