@@ -77,6 +77,7 @@ options:
   ok-wait: 30s
   # Until somebody acknowledges the group, it is sent again this often.
   remind: 1h
+  message: '{{ with index .Tags "rack" }}rack={{ . }}{{ else }}The group of hosts without a rack{{ end }} is {{ .Level }}: {{ .Summary }}'
 `,
 
   'handlers/on_call.yaml': `# Only critical alerts page. To hear of warnings too, add a handler without a match, such as one for your chat.

@@ -336,7 +336,7 @@ export const causes = {
   unheard: {
     state: 'unwired',
     shown: ['untold', 'No handler'],
-    text: unheardText,
+    text: (record) => unheardText(record, "this task's alerts"),
     // Its warning is about the topic, so it has no wording for tasks.
     warning: {
       code: 'topic-unheard',
@@ -452,16 +452,16 @@ function whatToCheck(node: string, error: string): string {
 }
 
 /** Says why a task's alerts reach nobody, such as `the topic cpu has no handler`. */
-export function unheardText({ unheard }: Pick<TaskRecord, 'unheard'>): string {
+export function unheardText({ unheard }: Pick<TaskRecord, 'unheard'>, alerts = 'alerts'): string {
   if (unheard.length === 0) return 'its alerts go to nobody';
 
   const names = fewNames(unheard.map(({ topic }) => topic));
   const lacksHandlers = unheard.every(({ isEmpty }) => isEmpty);
 
   if (unheard.length === 1) {
-    return lacksHandlers ? `the topic ${names} has no handler` : `the topic ${names} passes alerts to no receiver`;
+    return lacksHandlers ? `the topic ${names} has no handler` : `the topic ${names} passes ${alerts} to no receiver`;
   }
-  return lacksHandlers ? `the topics ${names} have no handler` : `the topics ${names} pass alerts to no receiver`;
+  return lacksHandlers ? `the topics ${names} have no handler` : `the topics ${names} pass ${alerts} to no receiver`;
 }
 
 /** The topics that need a handler. */

@@ -35,6 +35,10 @@ interface WordedFinding {
 
 const longestError = 200;
 const mostListed = 100;
+const levelsLeftOut = {
+  effect: "Those alerts go nowhere. The topic's other alerts reach a receiver.",
+  remedy: 'If somebody should hear of them, add a handler for those levels, such as one for a chat.',
+};
 
 /** All warnings about these tasks, their scripts' handlers and their topics. */
 export function taskWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
@@ -56,13 +60,27 @@ function findingWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
 
 function unheardTopicWarnings(tasks: readonly JudgedTask[]): readonly Warning[] {
   // A task that is cut off has a warning of its own.
-  const topics = tasks
-    .filter(({ record, findings }) => record.isEnabled && findings.every(({ state }) => state !== 'cut'))
-    .flatMap(({ record }) => record.unheard);
+  const unheardTasks = tasks.filter(
+    ({ record, findings }) =>
+      record.isEnabled && record.unheard.length > 0 && findings.every(({ state }) => state !== 'cut'),
+  );
+  if (unheardTasks.length === 0) return [];
 
-  return distinctTopics(topics).map((unheard) => {
-    const summary = unheardText({ unheard: [unheard] });
-    return finding(causes.unheard.warning.code, [unheard.topic], summary);
+  const heardTopics = new Set(
+    tasks.flatMap(({ record }) => record.receivers ?? []).map(({ route }) => route.via[0]?.topic),
+  );
+  const topics = distinctTopics(unheardTasks.flatMap(({ record }) => record.unheard));
+
+  return topics.map((unheard) => {
+    const { topic } = unheard;
+    if (!heardTopics.has(topic))
+      return finding(causes.unheard.warning.code, [topic], unheardText({ unheard: [unheard] }));
+
+    // The topic works, but its handlers' matches leave out all levels of these tasks.
+    const leftOut = unheardTasks.filter(({ record }) => record.unheard.some((one) => one.topic === topic));
+    const names = fewNames(leftOut.map(({ id, name }) => name ?? id));
+    const summary = `no handler of the topic ${topic} matches the levels of ${names}`;
+    return { ...finding(causes.unheard.warning.code, [topic], summary), ...levelsLeftOut };
   });
 }
 
