@@ -102,6 +102,8 @@ export interface NodeStats {
   /** `avg_exec_time_ns`, `collected`, `emitted`, `errors`, `working_cardinality`, and the node's own statistics. */
   readonly values: Readonly<Record<string, number>>;
   readonly lastError?: LastError | undefined;
+  /** Of the names that its lambdas have missed, those that no point has had. Undefined if they have missed none. */
+  readonly neverFound?: readonly string[] | undefined;
 }
 
 export interface EdgeStats {

@@ -21,6 +21,12 @@ export const templateBody = z.object({
   modified: z.string().default(''),
 });
 
+const lastError = z.object({
+  error: z.string(),
+  /** Of the names that the node's lambdas have missed, those that no point has had. A member up to 0.10.0 doesn't say. */
+  'never-found': z.array(z.string()).readonly().optional(),
+});
+
 export const taskBody = templateBody.extend({
   /** Empty if the task has its own script. An original refuses this field in a list. */
   'template-id': z.string().optional(),
@@ -39,7 +45,7 @@ export const taskBody = templateBody.extend({
   // An original lacks the fields below. A list that asks for an unknown field is refused with status 400.
   members: z.array(z.string()).optional(),
   warnings: z.array(z.string()).optional(),
-  'last-errors': z.record(z.string(), z.object({ error: z.string() })).nullish(),
+  'last-errors': z.record(z.string(), lastError).nullish(),
   /** Only lists have it. */
   health: listOrNull(taskFindings.element),
   /** Only lists have it, and only after 0.8.0. Null while the task is not running. */

@@ -35,6 +35,19 @@ test('a task that fails on every point, or has stopped, is a warning, and shows 
   expect((await api.get('/tasks/failing'))['last-errors']).toMatchObject({ eval2: { count: 2 } });
 });
 
+test('a task’s last errors tell a misspelt field from one that only some lines have', async () => {
+  const { api } = await members.startNew();
+  for (const id of ['load5', 'lod5'])
+    await api.define({ id, script: `${from}|alert().crit(lambda: "path" != 'c' AND "${id}" > 5).topic('load')` });
+
+  await api.write('m,path=a load5=1 1');
+  await api.write('m,path=a uptime=7 1\nm,path=c uptime=7 1');
+
+  const neverFound = async (id: string) => (await api.get(`/tasks/${id}`))['last-errors']?.alert2['never-found'];
+  await expect.poll(() => neverFound('load5')).toEqual([]);
+  await expect.poll(() => neverFound('lod5')).toEqual(['lod5']);
+});
+
 test('only a member of a cluster warns about a window without align()', async () => {
   const [one, other] = await Promise.all([members.startNew(), members.startNew()]);
   const script = `${from}|window().period(1m).every(1m)|alert().crit(lambda: "v" > 5).topic('disk')`;

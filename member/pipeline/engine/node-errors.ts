@@ -1,4 +1,5 @@
 /** A node's last error, and whether the node fails on every point. */
+import { FoundNames } from './found-names.ts';
 
 export interface PointError {
   readonly error: string;
@@ -23,12 +24,14 @@ const fewestFailures = 2;
 
 export class NodeErrors {
   last: LastError | undefined;
+  readonly names = new FoundNames();
   /** The counts from before the current series of failures. */
   private start: PointCounts | undefined;
 
   /** `before` doesn't include the points that the node is working on. */
   add(error: LastError, before: PointCounts): void {
     this.last = error;
+    if (error.missing !== undefined) this.names.noteMissing(error.missing);
     if (!this.hasOnlyFailed(before, 0)) this.start = before;
   }
 

@@ -81,10 +81,11 @@ const addedValues: Values<Task, TaskDefinition, Pick<SentTask, AddedField>> = {
     return unaligned.length === 0 ? undefined : unaligned.map(unalignedWarning);
   },
   'last-errors'({ id }, { runner }) {
-    const errors = (runner.stats(id)?.nodes ?? []).flatMap(({ name, values, lastError }) => {
+    const errors = (runner.stats(id)?.nodes ?? []).flatMap(({ name, values, lastError, neverFound }) => {
       if (lastError === undefined) return [];
       const { message, error, timeNs } = lastError;
-      return [[name, { message, error, count: values['errors'], time: formatRfc3339(timeNs) }] as const];
+      const shown = { message, error, count: values['errors'], time: formatRfc3339(timeNs) };
+      return [[name, neverFound === undefined ? shown : { ...shown, 'never-found': neverFound }] as const];
     });
     return errors.length === 0 ? undefined : Object.fromEntries(errors);
   },
