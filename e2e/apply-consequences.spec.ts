@@ -67,6 +67,35 @@ test('alerts that nothing can end are named, and get OK only on request', async 
   }
 });
 
+test('without InfluxDB, a field that only some lines have is kept after AND, and a misspelt one is not', async ({
+  deployment,
+}) => {
+  const { project, files, run } = deployment;
+  const [{ api }] = await deployment.members(1, false);
+  const applyWith = (field: string) => {
+    const conditions = `"host" != 'c' AND "${field}" > limit)\n        .warn(lambda: "host" != 'c' AND "${field}" > 0.5`;
+    files({ ...settings, 'load.tick': script('load').replace('"v" > limit', conditions) });
+    return run(['apply', project, '--to', api, '--yes', '--pause', '3s']);
+  };
+
+  // Telegraf writes this measurement as three lines.
+  const lines = ['a', 'b', 'c'].flatMap((host) =>
+    ['load5=0.1', 'uptime=7i', 'uptime_format="0:00"'].map((field) => `system,host=${host} ${field}`),
+  );
+  let writing = Promise.resolve();
+  const write = () => call(api, 'POST', '/write?db=d&rp=r', lines.join('\n'));
+  const timer = setInterval(() => (writing = writing.then(write)), 300);
+
+  try {
+    expect((await applyWith('load5')).code).toBe(0);
+    expect(await applyWith('lod5')).toMatchObject({ code: 1, text: expect.stringMatching(/rolled back.*lod5/) });
+    expect((await call(api, 'GET', '/tasks/load')).script).toContain('"load5"');
+  } finally {
+    clearInterval(timer);
+    await writing;
+  }
+});
+
 test('without a dead member, apply deploys what needs no refused handler', async ({ deployment }) => {
   const { project, files, run } = deployment;
   const [first, second, dead] = await deployment.members(3, true, {

@@ -137,6 +137,7 @@ test('defines a task on several members, says who refused, and repeats only that
   await dialog.getByRole('button', { name: 'Start kapacitor-3' }).click();
   await expect(dialog.getByRole('button', { name: 'Start kapacitor-3' })).toBeHidden({ timeout: 30_000 });
   await dialog.getByRole('button', { name: 'Repeat on kapacitor-3' }).click();
+  await expect(lab.page.getByText(`${id} is saved on three members.`).first()).toBeVisible();
   await expect(dialog).toBeHidden();
   for (const api of apis) expect(await cli(api, 'show', id)).toContain('"celsius" > 32.0');
 });

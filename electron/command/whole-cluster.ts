@@ -17,6 +17,7 @@ import type { ClusterTarget } from './cluster-target.ts';
 import type { Context } from './command.ts';
 import type { Output } from './output.ts';
 import { ask } from './questions.ts';
+import { troubleOnce } from './trouble-once.ts';
 
 /** A remote cluster with a client for each member that answers. */
 export interface OpenedCluster extends AllMembers {
@@ -38,7 +39,10 @@ export async function openCluster(
   const productionName = settings.isProduction ? settings.name : terminalRules.value;
 
   const file = changes ? await createChangeLog(home, output) : null;
-  const createAudit = (member: string): Audit => (file === null ? noAudit : changeLog(file, settings, { member }));
+  const sayOnce = troubleOnce(output);
+  const onUnrecorded = (cause: string): void => sayOnce(notLogged(cause));
+  const createAudit = (member: string): Audit =>
+    file === null ? noAudit : changeLog(file, settings, { member, onUnrecorded });
   const members = await reachAllMembers(
     { ...target, store: new StateStore(connectionHost(settings)) },
     createAudit,
@@ -50,6 +54,8 @@ export async function openCluster(
 /** An audit that logs nothing. */
 export const noAudit: Audit = async () => async () => undefined;
 
+const notLogged = (cause: string): string => `the changes are not logged: ${cause}`;
+
 /** Creates the log of changes, and returns its path. Null if that fails, as in CI with a read-only home folder. */
 async function createChangeLog(home: string, output: Output): Promise<string | null> {
   const file = join(home, 'changes.jsonl');
@@ -58,7 +64,7 @@ async function createChangeLog(home: string, output: Output): Promise<string | n
     await appendFile(file, '', { mode: 0o600 });
     return file;
   } catch (error) {
-    output.trouble(`the changes are not logged: ${errorText(error)}`);
+    output.trouble(notLogged(errorText(error)));
     return null;
   }
 }

@@ -2,7 +2,10 @@
 import { appendFile } from 'node:fs/promises';
 import { hostname, userInfo } from 'node:os';
 import { tasksPath, wholeTasksPath } from '../../member/api/paths.ts';
+import { errorText } from '../../member/base/error-text.ts';
+import { placeholder } from '../../member/base/find-secrets.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
+import { isSecretName } from '../../member/base/secret-names.ts';
 import { isObject } from '../../member/base/shape.ts';
 import type { ApiClient, Audit, Hidden, SentChange } from '../../member/api/client.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
@@ -14,13 +17,15 @@ interface Target {
   readonly member: string;
   /** The equivalent command line, if the caller has shown one. */
   readonly command?: string;
+  /** Gets the cause if a line can't be written. That never stops the change, which may be half made by then. */
+  readonly onUnrecorded?: (cause: string) => void;
 }
 
 /** Makes the audit for one member. It appends each change to `file`, with the definition before and after it. */
 export function changeLog(
   file: string,
   { name: cluster, user }: ConnectionSettings,
-  { member, command }: Target,
+  { member, command, onUnrecorded }: Target,
 ): Audit {
   return async (api, change) => {
     const { method, path, hidden } = change;
@@ -44,7 +49,10 @@ export function changeLog(
         error: error && cleanText(error),
         ...definition,
       });
-      await appendFile(file, `${line}\n`, { mode: 0o600 });
+      await appendFile(file, `${line}\n`, { mode: 0o600 }).catch((cause: unknown) => {
+        if (onUnrecorded === undefined) throw cause;
+        onUnrecorded(errorText(cause));
+      });
     };
   };
 }
@@ -82,5 +90,25 @@ async function fetchRedacted(
   if (read.value === null) return null;
 
   const isMasked = isHandler(read.value) && hidden !== undefined && hidden.options.length > 0;
-  return redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value);
+  return withoutSecretHeaders(
+    redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value),
+  );
+}
+
+/** Has the call up to its value, and the header's name. */
+const scriptHeader = /(\.header\(\s*'([^']*)'\s*,\s*)(?:'''[^]*?'''|'(?:\\'|[^'])*')/g;
+
+/** Nothing is restored from this log, so it can mask more headers than a copy or an export does. */
+function withoutSecretHeaders(definition: Definition): Definition {
+  if (!isHandler(definition)) {
+    const mask = (call: string, start: string, name: string) =>
+      isSecretName(name) ? `${start}'${placeholder}'` : call;
+    return { ...definition, script: definition.script.replace(scriptHeader, mask) };
+  }
+
+  const headers = definition.options?.['headers'];
+  if (!isObject(headers)) return definition;
+
+  const masked = Object.entries(headers).map(([name, value]) => [name, isSecretName(name) ? placeholder : value]);
+  return { ...definition, options: { ...definition.options, headers: Object.fromEntries(masked) } };
 }

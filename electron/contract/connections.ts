@@ -171,6 +171,8 @@ export const rolloutCheck = z.object({
   isShown: z.boolean().optional(),
   /** Set for the trial of a stream task: whether the recent points have every value that it reads. */
   hasItsValues: z.boolean().optional(),
+  /** Set with it: the fields and tags that only the new version fails on, and that no recent point has. */
+  neverFound: z.array(z.string()).optional(),
 });
 
 /** A difference between a lab and the cluster that it was copied from. */

@@ -38,3 +38,7 @@ function dbrpPart(name: string): string {
 export function hasVars(vars: object | null | undefined): boolean {
   return Object.keys(vars ?? {}).length > 0;
 }
+
+/** Keeps a command from taking a name for a flag. */
+export const operands = (...names: string[]): readonly string[] =>
+  names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;

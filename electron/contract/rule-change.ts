@@ -29,6 +29,13 @@ const taskContent = z.object({
   vars: taskBody.shape.vars,
 });
 
+/** The versions of a rule that a change has seen. It leaves any other one alone. */
+const seenVersions = z.object({
+  /** The members that have been read. */
+  members,
+  digests: z.array(z.string()).readonly(),
+});
+
 const targets = z.object({
   id: name,
   /** The members that get the request for the task. If it is `isShared`, that is only one. */
@@ -38,8 +45,12 @@ const targets = z.object({
   staying: members.optional(),
   /** True if an earlier attempt may have done a part. */
   isRetry: z.boolean().optional(),
-  /** True if handlers go even though they have something left to deliver. No alert is then cleared. */
+  /** True if handlers go even though a receiver has refused an OK. No alert is then cleared. */
   isForced: z.boolean().optional(),
+  /** True if the task goes even though its script's handlers have alerts left to send. No retry inherits this. */
+  givesUpAlerts: z.boolean().optional(),
+  /** The host sets it in each intent that it hands out. */
+  seen: seenVersions.optional(),
   /** The members on which the task ran before an earlier attempt, which may have left it disabled. */
   enabledOn: members.optional(),
 });
@@ -57,6 +68,11 @@ const saveIntent = targets.extend({
   /** The rule's handler before and after. Both are missing if it stays as it is. */
   oldHandler: ruleHandler.optional(),
   newHandler: ruleHandler.optional(),
+  /** The alerts that an earlier attempt may have cleared in a topic that the rule has left. */
+  cleared: z
+    .array(z.object({ topic: z.string(), id: z.string() }))
+    .readonly()
+    .optional(),
 });
 
 /** These intents have no script and no secret, so they may be stored. */
@@ -85,7 +101,8 @@ const ruleAlert = z.object({
   topic: z.string(),
   id: z.string(),
   level: z.enum(['INFO', 'WARNING', 'CRITICAL']),
-  /** An original says neither. */
+  /** An original says none of these. */
+  since: z.string().optional(),
   task: z.string().optional(),
   tags: z.record(z.string(), z.string()).optional(),
   /** The members that list it. */
@@ -95,7 +112,24 @@ const ruleAlert = z.object({
 });
 
 /** A request that has failed, or a handler that has not delivered. */
-const ruleFailure = z.object({ member: memberName.nullable(), message: z.string() });
+const ruleFailure = z.object({
+  member: memberName.nullable(),
+  message: z.string(),
+  /** True if a handler may still have alerts to send. */
+  isWaiting: z.boolean().optional(),
+  /** True if somebody else has changed the rule. No retry gets past that. */
+  isOutdated: z.boolean().optional(),
+});
+
+/** What has become of the task on one member. */
+const memberOutcome = z.object({
+  member: memberName,
+  /** It is `unknown` if the member may have taken the change, as when its answer is lost. */
+  result: z.enum(['done', 'refused', 'unknown']),
+  /** The server's error, or what was done. */
+  text: z.string(),
+  ms: z.number(),
+});
 
 const ruleCommand = z.object({
   member: memberName,
@@ -142,8 +176,7 @@ const unfinishedChange = z.object({
 });
 
 const ruleOutcome = unfinishedChange.extend({
-  /** What has become of the task on each member. `text` is the server's error, or says what was done. */
-  members: z.array(z.object({ member: memberName, isOk: z.boolean(), text: z.string(), ms: z.number() })).readonly(),
+  members: z.array(memberOutcome).readonly(),
   /** The alerts that have opened since the plan, and that it leaves behind. For a save, the page must still pick those. */
   opened: z.array(ruleAlert).readonly(),
   /** Why something is left. */
@@ -151,13 +184,21 @@ const ruleOutcome = unfinishedChange.extend({
   /** What else the user should know. It needs no retry. */
   notes: z.array(z.object({ text: z.string(), isBad: z.boolean() })).readonly(),
   retry: ruleIntent.nullable(),
-  /** Set if only an undelivered alert, or a failed clear, is in the way. */
+  /** Set if the user can go on in spite of the failures. It loses a page only with `givesUpAlerts`. */
   force: ruleIntent.nullable(),
   undo: ruleIntent.nullable(),
 });
 
 /** The `text` for a member on which a new task has started. */
 export const definedAndEnabled = 'Saved and enabled';
+
+/** What the user is told if a change was made, and its record could not be written. The cause follows. */
+export const notRecorded = 'This change was not recorded on your computer.';
+
+/** Why a new task or template can't have this name, or null. A URL's path reads one or two dots as a folder. */
+export function unreachableName(id: string): string | null {
+  return id === '.' || id === '..' ? `Choose another name, because no request can reach one named "${id}".` : null;
+}
 
 export const unfinishedChanges = z.array(unfinishedChange).readonly();
 
@@ -181,6 +222,8 @@ export type RuleHandler = z.infer<typeof ruleHandler>;
 export type RuleIntent = z.infer<typeof ruleIntent>;
 export type IntentOf<Kind extends RuleIntent['kind']> = Extract<RuleIntent, { kind: Kind }>;
 export type RuleTargets = z.infer<typeof targets>;
+export type SeenVersions = z.infer<typeof seenVersions>;
+export type MemberOutcome = z.infer<typeof memberOutcome>;
 export type RuleAlert = z.infer<typeof ruleAlert>;
 export type RuleFailure = z.infer<typeof ruleFailure>;
 export type RuleCommand = z.infer<typeof ruleCommand>;

@@ -15,6 +15,55 @@ type IdTemplate = readonly IdPart[];
 /** An alert that is not OK. An original doesn't say which task has raised it. */
 export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
 
+/**
+ * The topics in which a task has its alerts, including those of its script's own handlers. With `hasGlobals`, the
+ * configuration gives every alert node such a handler.
+ */
+export function alertTopicsOf({ id, outline }: Outlined, hasGlobals = false): readonly string[] {
+  const inScript = alertsIn(outline).filter(({ handlers }) => hasGlobals || handlers.length > 0);
+  return [...topicsIn(outline), ...inScript.map(({ node }) => `main:${id}:${node}`)];
+}
+
+/** The options that say where a handler sends. The others only shape its message. */
+const addressOptions: ReadonlySet<string> = new Set([
+  'url',
+  'channel-url',
+  'endpoint',
+  'address',
+  'addr',
+  'path',
+  'prog',
+  'workspace',
+  'channel',
+  'room',
+  'chat-id',
+  'to',
+  'to-templates',
+  'teams-list',
+  'recipients-list',
+  'routing-key',
+  'service-key',
+  'user-key',
+  'token',
+  'cluster',
+  'broker-name',
+  'topic',
+]);
+
+/** The kind of a handler in the old script whose receiver the new script no longer reaches. Undefined if there is none. */
+export function lostScriptReceiver(before: Outline, after: Outline): string | undefined {
+  const receiversIn = (outline: Outline) =>
+    alertsIn(outline)
+      .flatMap(({ handlers }) => handlers)
+      .map(({ kind, options }) => {
+        const address = Object.entries(options).filter(([name]) => addressOptions.has(name));
+        return { kind, key: JSON.stringify([kind, address]) };
+      });
+
+  const kept = new Set(receiversIn(after).map(({ key }) => key));
+  return after.known === 'nothing' ? undefined : receiversIn(before).find(({ key }) => !kept.has(key))?.kind;
+}
+
 /** Why an alert that a change has left behind is cleared. Its OK says so, because the fault may last. */
 export const clearReasons = {
   edited: (task: string) => `the rule ${task} was changed, and may no longer watch this`,
@@ -69,6 +118,13 @@ export function strandedBy(
 
   const isLeft = ownTopics.some((topic) => strandedBy({ ...alert, topic }, gone, running) !== undefined);
   return isLeft ? raiser.id : undefined;
+}
+
+/** Whether a script may make this alert's ID, in whatever topic. */
+export function mayRaise(outline: Outline, alert: OpenAlert): boolean {
+  return (
+    outline.known === 'nothing' || alertsIn(outline).some(({ id }) => fitsPieces(alert.id, knownPieces(id, alert)))
+  );
 }
 
 /** Returns a function that lists the ID templates with which a task raises alerts in this topic. */

@@ -129,7 +129,7 @@ function sortedEntries<T>(object: Readonly<Record<string, T>>): [string, T][] {
 }
 
 /** A replacer for `JSON.stringify`. A member and a file may have the same options in different orders. */
-function withSortedKeys(_key: string, value: unknown): unknown {
+export function withSortedKeys(_key: string, value: unknown): unknown {
   return isObject(value) ? Object.fromEntries(sortedEntries(value)) : value;
 }
 

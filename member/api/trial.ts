@@ -52,6 +52,8 @@ const trialFinding = z.object({
   history: z.enum(['regression', 'inherited']).optional(),
   /** Whether the recent points have every value that the script reads, so that it can only skip those that lack one. */
   hasItsValues: z.boolean().optional(),
+  /** The fields and tags that only the new version fails on, and that no recent point has. */
+  neverFound: z.array(z.string()).optional(),
   alerts: z.array(alertEvidence).optional(),
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import { databaseChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
+import { databaseChecks, nameChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({
   id: 'cpu',
@@ -44,4 +44,13 @@ test('statistics list the databases and retention policies that received points,
   });
   const kapacitor = { a: ingress('main', 'telegraf'), b: ingress('replay', 'old'), c: { name: 'nodes', tags: {} } };
   expect(receivedPoints({ kapacitor })).toEqual(new Map([['telegraf.autogen', 7]]));
+});
+
+test.each([
+  ['..', null, ['error']],
+  ['.', null, ['error']],
+  ['...', null, []],
+  ['..', {}, []],
+])('a task named %s that was %j gets %j', (id, had, results) => {
+  expect(nameChecks({ kind: 'task', id, steps: [{ had }] }).map(({ result }) => result)).toEqual(results);
 });

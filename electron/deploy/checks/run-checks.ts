@@ -19,13 +19,13 @@ import { withSharedWrites } from '../shared-writes.ts';
 import { createHealthProbe } from '../write/health.ts';
 import type { RolloutMember } from '../write/rollout.ts';
 import { probeReplacement } from '../write/writer.ts';
-import { loadChecks, sharingChecks } from './checks.ts';
+import { loadChecks, nameChecks, sharingChecks } from './checks.ts';
 import { checkGoneSeries } from './gone-checks.ts';
 import { OpenAlerts } from './open-alerts.ts';
 import { checkScripts } from './script-checks.ts';
 import { checkSending } from './sending-checks.ts';
 import { tasksAfter } from './tasks-after.ts';
-import { hasItsValues, runTrials, type TrialOrder } from './trials.ts';
+import { runTrials, trialFindings, type TrialOrder } from './trials.ts';
 
 /** The changes with the results of their checks, and all that a `Rollout` needs to carry them out. */
 export interface CheckedRollout {
@@ -115,19 +115,12 @@ async function readBaseline(
   const newVersions = tasksAfter(before, memberSteps).filter(({ id }) => affected.has(id));
   const outlined = await outlines.compileAll(newVersions);
 
-  const triedSteps = changes.filter(hasItsValues).flatMap((change) => change.steps);
-  const untriedSteps = changes
-    .filter((change) => change.kind === 'task' && !hasItsValues(change))
-    .flatMap((change) => change.steps);
-  const untried = affectedTasks(untriedSteps, before);
-  const tried = new Set([...affectedTasks(triedSteps, before)].filter((id) => !untried.has(id)));
-
   const probe = createHealthProbe(
     name,
     api,
     Date.now,
     new Map(outlined.map(({ id, outline }) => [id, outline])),
-    tried,
+    trialFindings(changes, before),
   );
   const health = skipsFigures ? { ...probe, counts: async () => null } : probe;
 
@@ -184,6 +177,7 @@ async function checkChanges(
   const checked = changes.map((change) =>
     withChecks(change, [
       ...results.flatMap((byChange) => byChange.get(change) ?? []),
+      ...nameChecks(change),
       ...loadChecks(change, loaded.byMember),
       ...sharingChecks(change, members),
     ]),

@@ -25,6 +25,7 @@ import type { TaskDefinition } from '../server/definitions.ts';
 import { chooseInflux, fetchClusterInflux, type InfluxAccess, type InfluxSource } from '../server/influx-access.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import { stepRisk } from '../write/requests.ts';
+import type { TrialFindings } from '../write/skipped-points.ts';
 import { runChecker } from './checker.ts';
 
 export interface TrialOrder extends InfluxAccess, TrialPolicy {
@@ -65,10 +66,22 @@ export async function runTrials(
   return ok(checks);
 }
 
-/** Whether the trial has found every value that the changed scripts read. Points that lack one are then no fault. */
-export function hasItsValues({ checks }: Change): boolean {
-  const findings = checks.flatMap((check) => check.hasItsValues ?? []);
-  return findings.length > 0 && findings.every(Boolean);
+/** What the trial has found out about each of a member's tasks that the changes restart. */
+export function trialFindings(
+  changes: readonly Change[],
+  before: Member['before'],
+): ReadonlyMap<string, TrialFindings> {
+  const findings = new Map<string, TrialFindings>();
+
+  // A task's own change comes last, because its trial counts for more than that of its template's sample.
+  const ordered = ['template', 'task'].flatMap((kind) => changes.filter((change) => change.kind === kind));
+  for (const { checks, steps } of ordered) {
+    const results = checks.flatMap((check) => check.hasItsValues ?? []);
+    const hasItsValues = results.length > 0 && results.every(Boolean);
+    const neverFound = checks.flatMap((check) => check.neverFound ?? []);
+    for (const id of affectedTasks(steps, before)) findings.set(id, { hasItsValues, neverFound });
+  }
+  return findings;
 }
 
 /** What the trial says about a task that doesn't change. None of it blocks. */

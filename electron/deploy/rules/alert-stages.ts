@@ -6,6 +6,7 @@ import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../../member/api/routes/topics.ts';
 import { err, ok } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { operands } from '../../contract/kapacitor-command.ts';
 import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { strandedBy, type OpenAlert } from '../../contract/stranded.ts';
 import { Outlines } from '../routes/outlines.ts';
@@ -52,17 +53,17 @@ export async function fetchRuleAlerts(
   for (const { member, list } of lists) {
     if (!list.ok) unknown ??= { member, message: failureCause(list.error) };
 
-    for (const { topic, id, level, task, tags } of list.ok ? list.value.filter(isOfRule) : []) {
+    for (const { topic, id, level, task, tags, since } of list.ok ? list.value.filter(isOfRule) : []) {
       const key = firingKey({ topic, id });
       const { members = [], canClear = true } = alerts.get(key) ?? {};
       const found = { members: [...members, member], canClear: canClear && task !== undefined };
-      alerts.set(key, { topic, id, level, task, tags, ...found });
+      alerts.set(key, { topic, id, level, task, tags, since, ...found });
     }
   }
   return { alerts: [...alerts.values()], unknown };
 }
 
-type ListedAlert = OpenAlert & Pick<RuleAlert, 'level'>;
+type ListedAlert = OpenAlert & Pick<RuleAlert, 'level' | 'since'>;
 
 /** An original has no list of what is firing. */
 async function fetchOpen(api: ApiClient, topics: readonly string[]): Promise<ApiResult<readonly ListedAlert[]>> {
@@ -172,10 +173,6 @@ export function withRecheck(
   const before = scope.topics.some((topic) => isOfScript({ topic })) && scope.stops ? [stage('before')] : [];
   return [...before, ...change, stage('after')];
 }
-
-/** Keeps a command from taking a name for a flag. */
-const operands = (...names: string[]): readonly string[] =>
-  names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
 
 /**
  * Gives a new destination the alerts that were open before and after its handler was saved. One that has opened in

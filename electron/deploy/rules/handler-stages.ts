@@ -176,36 +176,61 @@ export function retireStages(handlers: readonly MemberHandler[], options: Retire
     const about = ({ handler }: MemberHandler) => findings.value.filter((finding) => concerns(finding, handler));
     const needed = handlers.filter((held) => about(held).some(({ reason }) => reason === stillOpen));
     const unneeded = handlers.filter((held) => !needed.includes(held));
-    const sending = targets.isForced === true ? [] : unneeded.filter((held) => about(held).length > 0);
+    // Going on anyway gives up an OK that a receiver has refused, and never an alert that may still arrive.
+    const obstacles = (held: MemberHandler) =>
+      about(held).filter(({ state }) => targets.isForced !== true || state !== 'stuck');
+    const sending = unneeded.filter((held) => obstacles(held).length > 0);
     stay(current, needed, stillOpen);
 
     const free = unneeded.filter((held) => !sending.includes(held));
-    const failures = await changeHandlers(current.cluster, free, 'deleted');
+    const failures = await deleteIfUnchanged(current, free);
     if (isOptional) return [...failures, ...stay(current, sending, 'it still has an OK to deliver')];
-    return [...failures, ...sending.flatMap(about).map(asFailure)];
+    return [...failures, ...sending.flatMap(obstacles).map(asFailure)];
   };
 
   const when = choice === undefined ? {} : { when: 'unless-kept' as const };
-  const commands = commandsFor(handlers, 'deleted').map((command) => ({ ...command, ...when }));
+  const resends = resendsRefused(options)
+    ? handlers.slice(0, 1).flatMap(({ member }) => resendCommands(member, handlers))
+    : [];
+  const commands = [...resends, ...commandsFor(handlers, 'deleted').map((command) => ({ ...command, ...when }))];
   return [{ left: `These handlers are still there: ${namesOf(handlers)}.`, commands, canForce: true, run }];
+}
+
+/** A rule that somebody has defined during the wait may need these handlers. */
+async function deleteIfUnchanged(run: RuleRun, handlers: readonly MemberHandler[]): Promise<readonly RuleFailure[]> {
+  if (handlers.length === 0) return [];
+
+  const found = await run.verify();
+  const obstacles = found.filter(({ member }) => member === null || handlers.some((held) => held.member === member));
+  return obstacles.length > 0 ? obstacles : changeHandlers(run.cluster, handlers, 'deleted');
+}
+
+const resendsRefused = ({ targets, isOptional = false }: RetireOptions): boolean =>
+  targets.isRetry === true && targets.isForced !== true && !isOptional;
+
+const resendWords = ({ topic, id }: RuleHandler) => [['send-again', '-refused', topic, id]];
+
+function resendCommands(member: string, handlers: readonly MemberHandler[]): readonly StageCommand[] {
+  return distinctHandlers(handlers).map((handler) => ({ member, words: resendWords(handler) }));
 }
 
 async function fetchFindings(
   cluster: RuleCluster,
   handlers: readonly MemberHandler[],
-  { targets, isNeededBy, isOptional = false }: RetireOptions,
+  options: RetireOptions,
 ): Promise<Result<readonly Undelivered[], RuleFailure>> {
+  const { targets, isNeededBy, isOptional = false } = options;
   const [first] = cluster.answering();
   if (first === undefined) return err(nobodyAnswers);
 
   // A refused OK is sent only on request. If this one fails, the refusal is found again below.
   const leaving = distinctHandlers(handlers);
   const isImpatient = isOptional || targets.isForced === true;
-  const resends = targets.isRetry === true && !isImpatient && !cluster.isOriginal(first);
-  for (const { topic, id } of resends ? leaving : [])
-    await cluster
-      .api(first)
-      .send(sendRefusedAgain({ topic, handler: id }), { commands: [['send-again', '-refused', topic, id]] });
+  const resends = resendsRefused(options) && !cluster.isOriginal(first);
+  for (const handler of resends ? leaving : []) {
+    const request = sendRefusedAgain({ topic: handler.topic, handler: handler.id });
+    await cluster.api(first).send(request, { commands: resendWords(handler) });
+  }
 
   // A rule's own handler is in the rule's topic, so no other handler is on the way to it.
   const members = cluster.answering().map((member) => ({ api: cluster.api(member), handlers: [] }));
@@ -213,17 +238,18 @@ async function fetchFindings(
   const question = { leaving, clearedTopics: new Set<string>(), outlets: [], whyNeeded, isImpatient };
 
   const delivery = await awaitDelivery(members, question, cluster.clock);
-  if (!delivery.ok) return err({ member: null, message: `The app ${delivery.error}` });
+  if (!delivery.ok) return err({ member: null, message: `The app ${delivery.error}`, isWaiting: true });
 
   // An original never retries, and can't end an alert whose task has gone.
   return ok(delivery.value === 'hidden' ? [] : delivery.value);
 }
 
-export function asFailure({ handler, topic, reason, answer }: Undelivered): RuleFailure {
+export function asFailure({ handler, topic, state, reason, answer }: Undelivered): RuleFailure {
   const quote = answer === undefined ? '' : `: ${answer}`;
   const subject = handler === '' ? `A handler of ${topic}` : `The handler ${handler}`;
   return {
     member: null,
     message: `${subject} is needed, because ${reason}${quote}`,
+    isWaiting: state !== 'stuck',
   };
 }

@@ -1,30 +1,17 @@
 /** Plans the deletion of a rule, of a template or of earlier destinations, and the undo of a deletion. */
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type {
-  IntentOf,
-  RuleAlert,
-  RuleChoice,
-  RuleFailure,
-  RuleIntent,
-  RuleTargets,
-} from '../../contract/rule-change.ts';
+import type { IntentOf, RuleChoice, RuleFailure, RuleIntent, RuleTargets } from '../../contract/rule-change.ts';
 import { isFormerHandler } from '../../contract/rule-handler.ts';
 import { clearReasons } from '../../contract/stranded.ts';
 import { isSameDefinition, isTask, nameOfDefinition } from '../definition.ts';
 import type { TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
-import { awaitDelivery } from '../write/undelivered.ts';
 import { fetchDefinition } from '../write/writer.ts';
 import { chosenAlerts, clearStages, isOfScript, withRecheck } from './alert-stages.ts';
-import {
-  asFailure,
-  distinctHandlers,
-  fetchHandlers,
-  retireStages,
-  saveStages,
-  type MemberHandler,
-} from './handler-stages.ts';
+import { scriptDeliveryStages } from './delivery-stages.ts';
+import { distinctHandlers, fetchHandlers, retireStages, saveStages, type MemberHandler } from './handler-stages.ts';
 import type { RuleChange, RuleCluster, RuleRun, Stage } from './rule-run.ts';
-import { fetchSavedRule } from './saved-rule.ts';
+import { fetchSavedRule, fetchScriptTopics } from './saved-rule.ts';
+import { onlyVersions } from './seen-versions.ts';
 import { quietStages } from './silence-stages.ts';
 import { awaitSpread, fetchTask, nothingToWrite, planEdit, planWrites, stepWrite, taskStage } from './task-stages.ts';
 
@@ -34,17 +21,24 @@ type Planned = Promise<Result<RuleChange, RuleFailure>>;
 export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'>): Planned {
   const { id } = intent;
   const versions = new Map<string, TaskDefinition>();
+  const scriptTopics: string[] = [];
 
   const { writes, unread } = await planWrites(intent.members, async (member) => {
     const held = await fetchTask(cluster.api(member), id);
     if (!held.ok) return held;
     if (held.value === null) return ok(nothingToWrite(member, 'Done'));
 
+    const own = await fetchScriptTopics(cluster, member, held.value.task);
+    if (!own.ok) return own;
+
+    scriptTopics.push(...own.value);
     versions.set(member, held.value.task);
     return ok(stepWrite(member, [{ member, had: held.value.task, wanted: null }]));
   });
 
-  const rule = await fetchSavedRule(cluster, intent, [...versions.values()]);
+  const rule = await fetchSavedRule(cluster, { ...intent, topics: [...intent.topics, ...scriptTopics] }, [
+    ...versions.values(),
+  ]);
   if (!rule.ok) return rule;
   const { open, handlers, topics } = rule.value;
 
@@ -67,11 +61,15 @@ export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'
     });
 
     const inScript = chosen.filter(isOfScript);
-    if (inScript.length === 0) return [...deletion, ...retirement];
+    const delivery =
+      scriptTopics.length + inScript.length === 0
+        ? []
+        : scriptDeliveryStages(intent, `${id} has not been deleted.`, inScript);
+    if (inScript.length === 0) return [...delivery, ...deletion, ...retirement];
 
     // A script's handlers go with their task, so they must send their OKs while it still runs.
     const quiet = quietStages(id, cluster.answering());
-    const ending = [quiet.begin, ...clearStages(inScript, { reasonFor }), deliveryStage(id, inScript)];
+    const ending = [quiet.begin, ...clearStages(inScript, { reasonFor }), ...delivery];
     return [...ending, ...deletion, quiet.end, ...retirement];
   };
 
@@ -86,23 +84,6 @@ export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'
   });
 }
 
-/** Waits until the handlers in the script have delivered the OKs of these alerts. */
-function deliveryStage(id: string, cleared: readonly RuleAlert[]): Stage {
-  const topics = cleared.map(({ topic }) => topic);
-  const question = { leaving: [], clearedTopics: new Set(topics), outlets: [], whyNeeded: () => null };
-
-  const run: Stage['run'] = async ({ cluster }) => {
-    const members = cluster.answering().map((member) => ({ api: cluster.api(member), handlers: [] }));
-
-    const delivery = await awaitDelivery(members, question, cluster.clock);
-    if (!delivery.ok) return [{ member: null, message: `The app ${delivery.error}` }];
-    if (delivery.value === 'hidden')
-      return [{ member: null, message: 'It is unknown whether the OKs have been delivered' }];
-    return delivery.value.map(asFailure);
-  };
-  return { left: `${id} has not been deleted.`, commands: [], canForce: true, run };
-}
-
 function restoreIntent(
   { id, isShared }: RuleTargets,
   members: readonly string[],
@@ -112,7 +93,9 @@ function restoreIntent(
   const definitions = [...versions]
     .filter(([member]) => members.includes(member))
     .map(([member, definition]) => ({ member, definition }));
-  return { kind: 'restore', id, members: definitions.map(({ member }) => member), isShared, definitions, handlers };
+  const restored = definitions.map(({ member }) => member);
+  const seen = onlyVersions(restored, [...versions.values(), ...handlers.map(({ handler }) => handler)]);
+  return { kind: 'restore', id, members: restored, isShared, definitions, handlers, seen };
 }
 
 /** The handler comes first, or it would miss an alert that fires at once. */

@@ -1,10 +1,18 @@
 /** Plans a rename: the new handler and silences, the task's new ID, the chosen clears, and then the old handler. */
+import { isDeepStrictEqual } from 'node:util';
 import type { ApiClient } from '../../../member/api/client.ts';
 import { updateTask } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { levelsOfMatch, topicsFrom } from '../../../member/handlers/routes/routes.ts';
-import { alertsIn } from '../../../member/health/routes/outline.ts';
-import type { IntentOf, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
+import {
+  unreachableName,
+  type IntentOf,
+  type RuleAlert,
+  type RuleChoice,
+  type RuleFailure,
+  type RuleHandler,
+} from '../../contract/rule-change.ts';
 import { renamedHandler } from '../../contract/rule-handler.ts';
 import { clearReasons, strandedBy, type OpenAlert } from '../../contract/stranded.ts';
 import { isSameDefinition } from '../definition.ts';
@@ -12,10 +20,11 @@ import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { probeReplacement } from '../write/writer.ts';
-import { afterStop, chosenAlerts, clearStages, withRecheck } from './alert-stages.ts';
+import { afterStop, chosenAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';
+import { scriptDeliveryStages } from './delivery-stages.ts';
 import { distinctHandlers, fetchHandlers, retireStages, saveStages } from './handler-stages.ts';
 import type { RuleChange, RuleCluster, RuleRun, Stage } from './rule-run.ts';
-import { fetchSavedRule } from './saved-rule.ts';
+import { fetchSavedRule, fetchScriptTopics } from './saved-rule.ts';
 import { planSilenceCopies } from './silence-stages.ts';
 import {
   awaitSpread,
@@ -33,13 +42,18 @@ type Rename = IntentOf<'rename'>;
 
 export async function planRename(cluster: RuleCluster, intent: Rename): Promise<Result<RuleChange, RuleFailure>> {
   const { id, newName } = intent;
+  const problem = unreachableName(newName);
+  if (problem !== null) return err({ member: null, message: problem });
+
   const outlines = new Outlines();
   const versions: TaskDefinition[] = [];
+  const scriptTopics: string[] = [];
+  const starts: MemberWrite[] = [];
   const { writes, unread } = await planWrites(intent.members, (member) =>
-    planMember(cluster, member, intent, { outlines, versions }),
+    planMember(cluster, member, intent, { versions, scriptTopics, starts }),
   );
 
-  const rule = await fetchSavedRule(cluster, intent, versions);
+  const rule = await fetchSavedRule(cluster, { ...intent, topics: [...intent.topics, ...scriptTopics] }, versions);
   if (!rule.ok) return rule;
   const { handlers, otherHandlers, topics } = rule.value;
 
@@ -64,13 +78,20 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
     const onRefused = intent.isRetry === true ? undefined : added.takeBack;
     const isNeededBy = (alert: OpenAlert): boolean => alert.task === id && isLeftBehind(alert);
 
+    // The new task runs while the old one's handlers deliver, so that no alert is only theirs when they go.
+    const done = `renamed to ${newName}`;
+    const start =
+      starts.length === 0 ? [] : [taskStage({ targets: intent, writes: starts, done, onRefused, isFirstPart: true })];
+    const waits = [inheritedStage(intent), ...scriptDeliveryStages(intent, `${id} may still run beside ${newName}.`)];
+    const overlap = scriptTopics.length === 0 ? [] : [...start, ...waits];
     const renaming = [
-      taskStage({ targets: intent, writes, done: `renamed to ${newName}`, onRefused }),
+      taskStage({ targets: intent, writes, done, onRefused: starts.length === 0 ? onRefused : undefined }),
       ...clearStages(chosen, { reasonFor: () => clearReasons.renamed(id, newName), prepare }),
     ];
     return [
       ...added.stages,
       ...silences.value,
+      ...overlap,
       ...withRecheck(renaming, { tasks: [id], topics, versions, known: rule.value.open, stops: true, isLeftBehind }),
       ...retireStages(handlers, { targets: intent, choice, isNeededBy, isUnknown: unknown !== null }),
     ];
@@ -88,8 +109,49 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
   });
 }
 
+/**
+ * Members that share a script's handlers keep its alerts' levels after the task has gone. A rule that gets an earlier
+ * name back would inherit them, and not page for a host that has recovered meanwhile and fails again.
+ */
+function inheritedStage(intent: Rename): Stage {
+  const { id, newName } = intent;
+
+  const run: Stage['run'] = async (current) => {
+    const { cluster } = current;
+    const [member = ''] = intent.members;
+    if (intent.isForced === true || cluster.isOriginal(member)) return [];
+
+    const old = await fetchTask(cluster.api(member), id);
+    if (!old.ok) return [{ member, message: old.error }];
+
+    await awaitSpread(cluster, { ...intent, id: newName });
+    const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [id, newName], topics: [] }, [member]);
+    if (unknown !== null) return [unknown];
+
+    // An alert from before the old name's time is over, unless the rule has it open anywhere else.
+    const isInherited = ({ topic, since = '' }: RuleAlert): boolean =>
+      taskOfTopic(topic) === newName && Date.parse(since) < Date.parse(old.value?.created ?? '');
+    const others = alerts.filter((alert) => !isInherited(alert));
+    const isOpenElsewhere = (alert: RuleAlert): boolean =>
+      others.some((other) => other.id === alert.id || isDeepStrictEqual(other.tags, alert.tags));
+    const over = alerts.filter((alert) => isInherited(alert) && !isOpenElsewhere(alert));
+
+    const [clear] = clearStages(over, { reasonFor: () => clearReasons.renamed(id, newName) });
+    return clear?.run(current) ?? [];
+  };
+  return {
+    left: `${newName} may have kept alerts from an earlier rule of that name.`,
+    commands: [],
+    canForce: true,
+    run,
+  };
+}
+
 interface Reading {
-  readonly outlines: Outlines;
+  /** Gets the topics of the handlers that go with the old name. */
+  readonly scriptTopics: string[];
+  /** Gets the writes that start the new task beside an old one that has such handlers. */
+  readonly starts: MemberWrite[];
   /** Gets each member's version, under the old name. */
   readonly versions: TaskDefinition[];
 }
@@ -98,7 +160,7 @@ async function planMember(
   cluster: RuleCluster,
   member: string,
   { id, newName }: Rename,
-  { outlines, versions }: Reading,
+  { versions, scriptTopics, starts }: Reading,
 ): Promise<Result<MemberWrite, string>> {
   const api = cluster.api(member);
   const old = await fetchTask(api, id);
@@ -115,6 +177,10 @@ async function planMember(
     return ok(nothingToWrite(member, 'Done'));
   }
 
+  const own = await fetchScriptTopics(cluster, member, had);
+  if (!own.ok) return own;
+
+  scriptTopics.push(...own.value);
   versions.push(had);
   const wanted = { ...had, id: newName };
   const deletion = { member, had, wanted: null };
@@ -128,9 +194,12 @@ async function planMember(
 
   // A PATCH would keep the levels of a script's own handlers under the old name, and a task that takes that name later
   // would not page for them. An original also loses track of a task's template.
-  const hasOwnHandlers = alertsIn(await outlines.compile(had)).some(({ handlers }) => handlers.length > 0);
-  if (probed.value.canReplace !== true || hasOwnHandlers)
-    return ok(stepWrite(member, [taskStep(member, null, wanted), deletion]));
+  const hasOwnHandlers = own.value.length > 0;
+  if (hasOwnHandlers && probed.value.canReplace === true) {
+    starts.push(stepWrite(member, [taskStep(member, null, wanted)]));
+    return ok(stepWrite(member, [deletion]));
+  }
+  if (probed.value.canReplace !== true) return ok(stepWrite(member, [taskStep(member, null, wanted), deletion]));
 
   const words = [...(taskStep(member, null, wanted).words ?? [])];
   const commands = [words, ...(had.status === 'enabled' ? [['enable', newName]] : []), ['delete', 'tasks', id]];

@@ -9,7 +9,7 @@ import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { asFormerHandler, isFormerHandler, isSameReceiver } from '../../contract/rule-handler.ts';
-import { clearReasons } from '../../contract/stranded.ts';
+import { alertTopicsOf, clearReasons } from '../../contract/stranded.ts';
 import { compileOutline } from '../../watch/outlines.ts';
 import { isSameDefinition } from '../definition.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -24,6 +24,7 @@ import {
   withRecheck,
   type RuleAlerts,
 } from './alert-stages.ts';
+import { resendStages } from './delivery-stages.ts';
 import {
   deleteStages,
   fetchHandlers,
@@ -70,6 +71,7 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
   const leaving = isRedirected ? [] : held;
   const enabledOn = [...before].filter(([, { status }]) => status === 'enabled').map(([member]) => member);
   const isNew = before.size === 0 && intent.isRetry !== true;
+  const isMoved = await changesTopics(intent);
 
   const stages = (choice: RuleChoice): readonly Stage[] => {
     const destination = new Destination(cluster, intent, inTopics.value, choice);
@@ -78,8 +80,13 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     const onRefused = intent.isRetry === true ? undefined : added.takeBack;
     const handsOver = !isRedirected && !isNew;
 
-    const clears = planClears(intent, open, choice);
     const keepsOld = (intent.staying?.length ?? 0) > 0;
+    const chosen = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+    const moved =
+      isMoved && !keepsOld
+        ? [...(intent.cleared ?? []), ...chosen.map((alert) => ({ topic: alert.topic, id: alert.id }))]
+        : [];
+    const clears = planClears(intent, chosen, moved);
 
     return [
       ...(handsOver ? destination.withReads(added.stages) : added.stages),
@@ -89,6 +96,7 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
       ...(affected === undefined || keepsOld
         ? clears
         : withRecheck(clears, { ...affected, known: open, stops: false })),
+      ...resendStages(moved, affected?.tasks ?? []),
       ...retireStages(leaving, {
         targets: intent,
         choice,
@@ -116,6 +124,16 @@ async function staysInTopic({ content, oldHandler, newHandler }: Save): Promise<
 
   const outline = await compileOutline({ id: content.id, script: content.script, vars: content.vars ?? {} });
   return topicsIn(outline).includes(oldHandler.topic);
+}
+
+/** Whether the new version has its alerts in other topics than the old one. */
+async function changesTopics({ content, affected }: Save): Promise<boolean> {
+  if (affected === undefined) return false;
+
+  const { id, script, vars, isTemplate = false } = content;
+  const outline = await compileOutline({ id, script, vars: vars ?? {}, isTemplate });
+  const topics = new Set(affected.tasks.flatMap((task) => alertTopicsOf({ id: task, outline })));
+  return topics.size !== affected.topics.length || affected.topics.some((topic) => !topics.has(topic));
 }
 
 async function planTemplate(
@@ -171,9 +189,8 @@ function wantedTask(
 }
 
 /** Runs once every member has the new script, so that none raises the ended alerts again. */
-function planClears(intent: Save, open: RuleAlerts, choice: RuleChoice): readonly Stage[] {
+function planClears(intent: Save, chosen: readonly RuleAlert[], moved: Save['cleared']): readonly Stage[] {
   const { id, content, affected, staying = [] } = intent;
-  const chosen = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
 
   const prepare = async (run: RuleRun): Promise<readonly RuleAlert[]> => {
     if (staying.length > 0) {
@@ -183,6 +200,9 @@ function planClears(intent: Save, open: RuleAlerts, choice: RuleChoice): readonl
       });
       return [];
     }
+
+    // A retry no longer finds these alerts, and must still send the new topic's again.
+    if (run.retry.kind === 'save') run.retry = { ...run.retry, cleared: moved };
 
     await awaitSpread(run.cluster, intent, content.isTemplate === true ? 'template' : 'task');
     if (affected === undefined || !chosen.some(isOfScript)) return chosen;
@@ -262,7 +282,9 @@ class Destination {
     if (oldHandler === undefined) return [];
 
     const formers = this.#inTopics.filter(({ handler }) => isFormerHandler(handler, id));
-    const kept = this.#keptCopies(oldHandler, formers);
+    // Somebody else may have saved another destination since the page has read it.
+    const present = held.find(({ handler }) => !isSameReceiver(handler, newHandler))?.handler;
+    const kept = this.#keptCopies(present ?? oldHandler, formers);
     // A destination that is chosen again would otherwise get each OK twice.
     const chosenAgain = formers.filter(({ handler }) => isSameReceiver(handler, newHandler));
     const replacement =

@@ -1,8 +1,10 @@
 /** The one engine behind the app's changes of a rule. It keeps each plan until the user has answered its questions. */
 import { randomUUID } from 'node:crypto';
 import { firingKey } from '../../../member/api/firing-account.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { errorText } from '../../../member/base/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import {
+  notRecorded,
   plainIntent,
   type RuleChoice,
   type RuleFailure,
@@ -15,13 +17,18 @@ import { planDelete, planRestore, planRetirement, planTemplateDeletion } from '.
 import { planRename } from './plan-rename.ts';
 import { planSave } from './plan-save.ts';
 import { planDisable, planEnable, planReload } from './plan-switch.ts';
-import { runRuleChange, type RuleChange, type RuleCluster, type StageCommand } from './rule-run.ts';
+import { runRuleChange, type RuleChange, type RuleCluster, type StageCommand, type Verification } from './rule-run.ts';
+import { fetchVersions, findUnseen, withVersions } from './seen-versions.ts';
 
-/** Keeps what is left of each running change, in case the app quits. */
+/** Keeps what is left of each running change, in case the app quits. A write that fails rejects. */
 export interface UnfinishedRecord {
   readonly list: () => readonly UnfinishedChange[];
   readonly note: (change: UnfinishedChange) => Promise<void>;
   readonly forget: (id: string) => Promise<void>;
+}
+
+interface PlannedChange extends RuleChange {
+  readonly verify: (cluster: RuleCluster, hasWritten: boolean) => Promise<Verification>;
 }
 
 /** A plan whose question was cancelled is never run. */
@@ -29,7 +36,7 @@ const mostKeptPlans = 20;
 
 export class RuleChanges {
   readonly #record: UnfinishedRecord;
-  readonly #plans = new Map<string, RuleChange>();
+  readonly #plans = new Map<string, PlannedChange>();
   readonly #running = new Set<Promise<unknown>>();
 
   constructor(record: UnfinishedRecord) {
@@ -42,7 +49,7 @@ export class RuleChanges {
     intent: RuleIntent,
     lineOf: (member: string, words: StageCommand['words']) => string,
   ): Promise<Result<RulePlan, RuleFailure>> {
-    const planned = await planRuleChange(cluster, intent);
+    const planned = await planOnSeenVersions(cluster, intent);
     if (!planned.ok) return planned;
 
     const fingerprint = randomUUID();
@@ -75,15 +82,61 @@ export class RuleChanges {
   }
 
   /** What is left stays on record until the page has shown it, because the page may be gone by now. */
-  async #runRecorded(cluster: RuleCluster, change: RuleChange, choice: RuleChoice): Promise<RuleOutcome> {
+  async #runRecorded(cluster: RuleCluster, change: PlannedChange, choice: RuleChoice): Promise<RuleOutcome> {
     const { title, retry } = change;
-    const storable = plainIntent.safeParse(retry).data ?? null;
-    const note = (left: readonly string[]) => this.#record.note({ id: retry.id, title, left, retry: storable });
+    // *Finish* asks again before it gives anything up.
+    const storable = plainIntent.safeParse({ ...retry, isForced: undefined, givesUpAlerts: undefined }).data ?? null;
 
-    const outcome = await runRuleChange(change, choice, cluster, note);
-    await (outcome.left.length === 0 ? this.#record.forget(retry.id) : note(outcome.left));
-    return outcome;
+    const troubles = new Set<string>();
+    const onTrouble = (error: unknown): void => void troubles.add(errorText(error));
+    const note = (left: readonly string[]) =>
+      this.#record.note({ id: retry.id, title, left, retry: storable }).catch(onTrouble);
+
+    const verify = (hasWritten: boolean) => change.verify(cluster, hasWritten);
+    const outcome = await runRuleChange(change, choice, cluster, { onProgress: note, verify });
+    await (outcome.left.length === 0 ? this.#record.forget(retry.id).catch(onTrouble) : note(outcome.left));
+
+    const [trouble] = troubles;
+    return trouble === undefined ? outcome : withUnrecorded(outcome, trouble);
   }
+}
+
+/** Adds the note that a record of the change could not be written, unless the outcome has one. */
+function withUnrecorded(outcome: RuleOutcome, cause: string): RuleOutcome {
+  if (outcome.notes.some(({ text }) => text.startsWith(notRecorded))) return outcome;
+  return { ...outcome, notes: [...outcome.notes, { text: `${notRecorded} ${cause}`, isBad: true }] };
+}
+
+/** Plans a change that, with its retries and its undo, acts only on the versions that the members have now. */
+async function planOnSeenVersions(
+  cluster: RuleCluster,
+  intent: RuleIntent,
+): Promise<Result<PlannedChange, RuleFailure>> {
+  const planned = await planRuleChange(cluster, intent);
+  if (!planned.ok) return planned;
+
+  // The plan may have found more topics than the intent names.
+  const { retry, undo } = planned.value;
+  const present = await fetchVersions(cluster, retry);
+  const isRetry = intent.isRetry === true;
+  const unseen = intent.seen === undefined ? null : findUnseen(present, intent.seen, isRetry);
+  if (unseen !== null) return err(unseen);
+
+  // Whoever switches a rule on or off means the version that it has by then.
+  const takesAnyVersion = intent.seen === undefined && (intent.kind === 'enable' || intent.kind === 'disable');
+  const seen = withVersions(intent, present);
+
+  return ok({
+    ...planned.value,
+    retry: { ...retry, seen },
+    ...(undo !== undefined && { undo: (members) => ({ seen, ...undo(members) }) }),
+    async verify(running, hasWritten) {
+      if (takesAnyVersion) return { unseen: null, unread: [] };
+
+      const current = await fetchVersions(running, retry);
+      return { unseen: findUnseen(current, seen, isRetry || hasWritten), unread: current.unread };
+    },
+  });
 }
 
 function planRuleChange(cluster: RuleCluster, intent: RuleIntent): Promise<Result<RuleChange, RuleFailure>> {

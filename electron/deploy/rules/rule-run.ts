@@ -4,6 +4,7 @@
  */
 import type { ApiClient } from '../../../member/api/client.ts';
 import type {
+  MemberOutcome,
   RuleChoice,
   RuleCommand,
   RuleFailure,
@@ -37,6 +38,8 @@ export interface Stage {
   readonly needs?: 'some-task' | 'nothing';
   /** True if *Delete anyway* gets past a failure of this stage. */
   readonly canForce?: boolean;
+  /** True if the user may also give up the alerts that a handler has yet to send. */
+  readonly canGiveUp?: boolean;
   /** Returns what has failed. */
   readonly run: (run: RuleRun) => Promise<readonly RuleFailure[]>;
 }
@@ -54,31 +57,60 @@ export interface RuleChange extends Partial<Omit<RulePlan, 'fingerprint' | 'comm
 /** One run of a change, in which the stages note what they have done. */
 export interface RuleRun {
   readonly cluster: RuleCluster;
-  readonly members: RuleOutcome['members'][number][];
+  readonly members: MemberOutcome[];
   readonly notes: RuleOutcome['notes'][number][];
   readonly opened: RuleOutcome['opened'][number][];
+  /** The members whose version of the rule could not be checked. They get no task. */
+  readonly unverified: readonly RuleFailure[];
+  /** Fails if somebody else has changed the rule. A stage that has waited calls it before anything is deleted. */
+  readonly verify: () => Promise<readonly RuleFailure[]>;
   /** A stage replaces it once a retry must not repeat that stage. */
   retry: RuleIntent;
 }
 
-/** `onProgress` gets what would be left, before each stage. */
+/** What a check of the rule's versions has found. */
+export interface Verification {
+  /** What somebody else has changed. */
+  readonly unseen: RuleFailure | null;
+  readonly unread: readonly RuleFailure[];
+}
+
+interface RunHooks {
+  /** Gets what would be left, before each stage. */
+  readonly onProgress: (left: readonly string[]) => Promise<void>;
+  /** `hasWritten` is true once this run has sent the task. */
+  readonly verify: (hasWritten: boolean) => Promise<Verification>;
+}
+
 export async function runRuleChange(
   change: RuleChange,
   choice: RuleChoice,
   cluster: RuleCluster,
-  onProgress: (left: readonly string[]) => Promise<void>,
+  { onProgress, verify }: RunHooks,
 ): Promise<RuleOutcome> {
-  const run: RuleRun = { cluster, members: [], notes: [], opened: [], retry: change.retry };
-  const stages = change.stages(choice);
+  const { unseen, unread } = await verify(false);
+  const run: RuleRun = {
+    cluster,
+    members: [],
+    notes: [],
+    opened: [],
+    retry: { ...change.retry, givesUpAlerts: undefined },
+    unverified: unread,
+    async verify() {
+      const found = await verify(run.members.length > 0);
+      return found.unseen === null ? found.unread : [found.unseen];
+    },
+  };
+
+  const stages = unseen === null ? change.stages(choice) : [];
   const undone = new Set(stages);
   const left = (): string[] => [...new Set(Array.from(undone, (stage) => stage.left))];
 
-  const failures: RuleFailure[] = [];
+  const failures: RuleFailure[] = unseen === null ? [] : [unseen];
   const failed: Stage[] = [];
 
   for (const stage of stages) {
-    const hasSomeTask =
-      failed.length === 1 && run.members.some(({ isOk }) => isOk) && run.members.some(({ isOk }) => !isOk);
+    const hasSomeTask = failed.length === 1 && run.members.some(isDone) && !run.members.every(isDone);
     const mayRun = failed.length === 0 || stage.needs === 'nothing' || (stage.needs === 'some-task' && hasSomeTask);
     if (!mayRun) continue;
 
@@ -89,8 +121,8 @@ export async function runRuleChange(
     else undone.delete(stage);
   }
 
-  const changed = run.members.filter(({ isOk }) => isOk).map(({ member }) => member);
-  const retry = failed.length === 0 ? null : run.retry;
+  const changed = run.members.filter(isDone).map(({ member }) => member);
+  const canRetry = failed.length > 0 && !failures.some(({ isOutdated }) => isOutdated === true);
 
   return {
     id: change.retry.id,
@@ -100,10 +132,23 @@ export async function runRuleChange(
     opened: run.opened,
     failures,
     left: left(),
-    retry,
-    force: retry !== null && failed[0]?.canForce === true ? { ...retry, isForced: true } : null,
+    retry: canRetry ? run.retry : null,
+    force: canRetry ? forcedIntent(run.retry, failed[0], failures) : null,
     undo: change.undo !== undefined && changed.length > 0 ? change.undo(changed) : null,
   };
+}
+
+const isDone = ({ result }: MemberOutcome): boolean => result === 'done';
+
+/** The intent that gets past the failures of this stage. Null if there is none. */
+function forcedIntent(
+  retry: RuleIntent,
+  stage: Stage | undefined,
+  failures: readonly RuleFailure[],
+): RuleIntent | null {
+  const givesUpAlerts = failures.some(({ isWaiting }) => isWaiting === true);
+  const isPossible = givesUpAlerts ? stage?.canGiveUp : stage?.canForce;
+  return isPossible === true ? { ...retry, isForced: true, givesUpAlerts } : null;
 }
 
 /** Names a few things in a sentence. */

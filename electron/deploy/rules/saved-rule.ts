@@ -1,12 +1,31 @@
 /** Reads a rule as the members have it before it is deleted or renamed. */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import type { RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { isHandlerOf } from '../../contract/rule-handler.ts';
+import { alertTopicsOf } from '../../contract/stranded.ts';
+import { Outlines } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
+import { fetchGlobalKinds } from '../server/member-services.ts';
+import { failureCause } from '../server/read-failure.ts';
 import { fetchRuleAlerts, type RuleAlerts } from './alert-stages.ts';
 import { fetchHandlers, type MemberHandler } from './handler-stages.ts';
 import type { RuleCluster } from './rule-run.ts';
+
+/** The topics of the handlers that go with this version of a task. A global service counts as a handler in the script. */
+export async function fetchScriptTopics(
+  cluster: RuleCluster,
+  member: string,
+  task: TaskDefinition,
+): Promise<Result<readonly string[], string>> {
+  const globals = await fetchGlobalKinds(cluster.api(member));
+  if (!globals.ok) return err(failureCause(globals.error));
+
+  // A member that doesn't say may have one.
+  const hasGlobals = globals.value?.length !== 0;
+  const outline = await new Outlines().compile(task);
+  return ok(alertTopicsOf({ id: task.id, outline }, hasGlobals).filter((topic) => taskOfTopic(topic) !== undefined));
+}
 
 export interface SavedRule {
   readonly open: RuleAlerts;

@@ -19,6 +19,8 @@ import { fewOf, type RuleCluster, type RuleRun, type Stage, type StageCommand } 
 /** A member's version of a task. */
 interface HeldTask {
   readonly task: TaskDefinition;
+  /** When it was first defined. */
+  readonly created: string;
   /** Why it doesn't run. */
   readonly error: string;
   /** False if it is enabled, and may run an earlier version or none. A PATCH stores a script without starting it. */
@@ -37,15 +39,24 @@ export async function fetchTask(api: ApiClient, id: string): Promise<Result<Held
       'status',
       'members',
       'error',
+      'created',
       'modified',
       'last-enabled',
     ]),
   );
   if (!answer.ok) return answer.error.code === 'not-found' ? ok(null) : err(failureCause(answer.error));
 
-  const { error, modified, 'last-enabled': started, vars, 'template-id': template = '', ...rest } = answer.value;
+  const {
+    error,
+    created,
+    modified,
+    'last-enabled': started,
+    vars,
+    'template-id': template = '',
+    ...rest
+  } = answer.value;
   const isInForce = rest.status === 'disabled' || (error === '' && Date.parse(started) >= Date.parse(modified));
-  return ok({ task: { id, ...rest, 'template-id': template, vars: vars ?? {} }, error, isInForce });
+  return ok({ task: { id, ...rest, 'template-id': template, vars: vars ?? {} }, created, error, isInForce });
 }
 
 export interface WriteFailure {
@@ -104,7 +115,11 @@ export function requestWrite(
     commands: [[words]],
     async send(api) {
       const answer = await api.send(request, { commands: [words] });
-      return answer.ok ? ok(text) : err({ message: failureCause(answer.error), isRefused: false });
+      if (answer.ok) return ok(text);
+
+      // A higher status comes from a proxy, which may have passed the request on.
+      const { status } = answer.error;
+      return err({ message: failureCause(answer.error), isRefused: status !== null && status <= 500 });
     },
   };
 }
@@ -161,7 +176,9 @@ export async function planEdit(
     const written = await new Writer(() => api).write([step.value], { readsBack: false });
     if (written.ok) return ok(text);
 
-    const { text: message, refused, isOutage, isNotCreated } = written.error;
+    const { text: message, refused, isOutage, isNotCreated, status } = written.error;
+    // A member refuses a save with 503 if it reaches too few others. So may a proxy that has passed the request on.
+    if (status === 503) return err({ message, isRefused: await isUnchanged(api, step.value) });
     if (refused === undefined || isOutage === true) return err({ message, isRefused: false });
     if (isNotCreated === true || (await takeBack(api, step.value, message))) return refusal(message);
 
@@ -179,6 +196,11 @@ async function withReplacement(cluster: RuleCluster, step: Step): Promise<Result
 
   // A disabled task has no gap to fear. A member that lacks the route gets the requests that an original gets.
   return ok({ ...step, canReplace: wanted.status === 'enabled' });
+}
+
+async function isUnchanged(api: ApiClient, step: Step): Promise<boolean> {
+  const current = await fetchTask(api, nameOfStep(step).id);
+  return current.ok && isSameDefinition(current.value?.task ?? null, step.had);
 }
 
 /** Puts back what a member had before a step that it has refused with this error. Returns whether it has that now. */
@@ -204,12 +226,14 @@ interface TaskStageOptions {
   readonly writes: readonly MemberWrite[];
   /** Continues "It might not have been", as in `saved`. */
   readonly done: string;
+  /** True if a later stage completes these writes. Only a failure is then the member's outcome. */
+  readonly isFirstPart?: boolean;
   /** Runs if every member has refused its write. */
   readonly onRefused?: ((run: RuleRun) => Promise<void>) | undefined;
 }
 
 /** Sends each member its write, all at the same time. */
-export function taskStage({ targets, writes, done, onRefused }: TaskStageOptions): Stage {
+export function taskStage({ targets, writes, done, onRefused, isFirstPart = false }: TaskStageOptions): Stage {
   const commands = writes.flatMap(({ member, commands: requests }) =>
     requests.map((words): StageCommand => ({ member, words, isDefinition: true })),
   );
@@ -223,13 +247,22 @@ export function taskStage({ targets, writes, done, onRefused }: TaskStageOptions
       const startMs = clock.now();
 
       const sending = writes.map(async ({ member, send }) => {
-        const sent = await send(api(member));
+        const unread = run.unverified.find((failure) => failure.member === member);
+        const sent = unread === undefined ? await send(api(member)) : refusal(unread.message);
         return { member, sent, ms: clock.now() - startMs };
       });
       const outcomes = await Promise.all(sending);
 
-      for (const { member, sent, ms } of outcomes)
-        run.members.push({ member, isOk: sent.ok, text: sent.ok ? sent.value : sent.error.message, ms });
+      for (const { member, sent, ms } of outcomes) {
+        if (!sent.ok)
+          run.members.push({
+            member,
+            result: sent.error.isRefused ? 'refused' : 'unknown',
+            text: sent.error.message,
+            ms,
+          });
+        else if (!isFirstPart) run.members.push({ member, result: 'done', text: sent.value, ms });
+      }
 
       if (outcomes.every(({ sent }) => !sent.ok && sent.error.isRefused)) await onRefused?.(run);
       return outcomes.flatMap(({ member, sent }) => (sent.ok ? [] : { member, message: sent.error.message }));

@@ -42,11 +42,16 @@ export function unfinishedFile(fileOf: () => string, onTrouble: (message: string
   };
 
   const replace = (id: string, added: readonly UnfinishedChange[]): Promise<void> => {
-    writing = writing
-      .then(() => write(id, added))
-      .catch((error: unknown) => onTrouble(`The change of ${id} could not be recorded: ${errorText(error)}`));
-    return writing;
+    const written = writing.then(() => write(id, added));
+    writing = written.catch((error: unknown) =>
+      onTrouble(`The change of ${id} could not be recorded: ${errorText(error)}`),
+    );
+    return written;
   };
 
-  return { list: () => read() ?? [], note: (change) => replace(change.id, [change]), forget: (id) => replace(id, []) };
+  // An earlier release has not noted which versions a change has seen, so its changes can't be finished safely.
+  const list = (): readonly UnfinishedChange[] =>
+    (read() ?? []).map((change) => (change.retry?.seen === undefined ? { ...change, retry: null } : change));
+
+  return { list, note: (change) => replace(change.id, [change]), forget: (id) => replace(id, []) };
 }

@@ -128,7 +128,7 @@ export class MemberServices {
 }
 
 /** The kinds of handlers that every alert node gets. Null if the member doesn't tell this caller. */
-async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readonly string[] | null>> {
+export async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readonly string[] | null>> {
   const check = await api.send(checkHandler('log'));
   if (check.ok && check.value.globals !== undefined) return ok(check.value.globals);
   if (!check.ok && !isUnavailable(check.error)) return check;

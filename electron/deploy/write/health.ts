@@ -25,7 +25,7 @@ import {
   type TaskReading,
   type Traffic,
 } from './judge.ts';
-import { findSkips } from './skipped-points.ts';
+import { findSkips, noTrial, type TrialFindings } from './skipped-points.ts';
 
 /** The counters of some tasks at one moment, by their IDs. */
 export type Readings = ReadonlyMap<string, TaskReading>;
@@ -61,8 +61,8 @@ interface Probed {
   readonly now: () => number;
   /** The new versions of the tasks, by their IDs. */
   readonly outlines: ReadonlyMap<string, Outline>;
-  /** The IDs of the new versions for which the plan has found every value that they read. */
-  readonly tried: ReadonlySet<string>;
+  /** What the plan's trial has found out about them. */
+  readonly tried: ReadonlyMap<string, TrialFindings>;
 }
 
 /** How many points each database of a member has received so far. */
@@ -86,7 +86,7 @@ export function createHealthProbe(
   api: ApiClient,
   now: Probed['now'],
   outlines: Probed['outlines'] = new Map(),
-  tried: Probed['tried'] = new Set(),
+  tried: Probed['tried'] = new Map(),
 ): HealthProbe {
   const readTasks: HealthProbe['tasks'] = async (ids) => {
     const tasks = await fetchTaskStates(api, ids);
@@ -178,7 +178,7 @@ class HealthWatch {
       const past = this.tasks.pasts.get(id) ?? noPast;
       const traffic = first?.ok && last?.ok ? trafficBetween(first.value, last.value, reading.places) : null;
 
-      const problem = findRegression(id, past, reading, { ms, traffic });
+      const problem = findRegression(id, past, reading, { ms, traffic, isOver });
       if (problem !== null) return ok({ kind: 'problem', text: `${name} ${problem}.` });
 
       if (isUnproven(reading)) unproven.push(id);
@@ -203,9 +203,13 @@ class HealthWatch {
       // A plan has warned of a rule whose output fails. That undoes only a change that has broken a working one.
       const hasWorked = (this.tasks.pasts.get(task.id)?.inputPerMs ?? 0) > 0;
       const outline = outlines.get(task.id);
-      const skips = findSkips(task, outline, tried.has(task.id));
+      const skips = findSkips(task, outline, tried.get(task.id) ?? noTrial);
       const excused = [...skips.nodes, ...(hasWorked ? [] : nodesBesideAlerts(outline))];
-      readings.set(task.id, { ...toReading(task, now(), excused), skipsAll: skips.isAll });
+      readings.set(task.id, {
+        ...toReading(task, now(), excused),
+        skipsAll: skips.isAll,
+        neverFound: skips.neverFound,
+      });
     }
     return ok(readings);
   }
@@ -229,7 +233,10 @@ async function fetchTaskStates(
 ): Promise<ApiResult<TaskState[]>> {
   const fetchFromList = async (): Promise<ApiResult<TaskState[]>> => {
     const list = await api.send(listTasks({ fields: listedFields }), options);
-    return list.ok ? ok(list.value.tasks.filter(({ id }) => ids.has(id))) : list;
+    if (!list.ok) return list;
+
+    const tasks = list.value.tasks.filter(({ id }) => ids.has(id));
+    return ok(tasks.some(hasErrors) ? await withLastErrors(api, tasks, options) : tasks);
   };
   if (ids.size > mostSingleReads) return fetchFromList();
 
@@ -247,6 +254,17 @@ async function fetchTaskStates(
     else if (answer.error.code !== 'not-found') return answer;
   }
   return ok(tasks);
+}
+
+const hasErrors = ({ stats }: TaskState): boolean => (taskCounts(stats)?.errors ?? 0) > 0;
+
+/** An original refuses this list, and so does a member to some logins. The tasks are then judged by their counters. */
+async function withLastErrors(api: ApiClient, tasks: TaskState[], options?: SendOptions): Promise<TaskState[]> {
+  const list = await api.send(listTasks({ fields: ['last-errors'] }), options);
+  if (!list.ok) return tasks;
+
+  const byId = new Map(list.value.tasks.map((task) => [task.id, task['last-errors']]));
+  return tasks.map((task) => ({ ...task, 'last-errors': byId.get(task.id) }));
 }
 
 async function fetchCounts(api: ApiClient, now: () => number): Promise<MemberCounts | null> {
@@ -283,5 +301,6 @@ function toReading(task: TaskState, at: number, excused: readonly string[] = [])
   const counts = taskCounts({ 'node-stats': nodes });
   const lastError = task['last-errors']?.[counts?.worstNode ?? '']?.error ?? null;
   const enabledAt = Date.parse(task['last-enabled']) || 0;
-  return { at, places: databaseNames(task), error: task.error, enabledAt, counts, lastError };
+  const neverFound = Object.values(task['last-errors'] ?? {}).flatMap((last) => last['never-found'] ?? []);
+  return { at, places: databaseNames(task), error: task.error, enabledAt, counts, lastError, neverFound };
 }

@@ -41,3 +41,13 @@ it('objects to a node that fails for every window, although that is few errors p
     /more errors .* in alert3/,
   );
 });
+
+it('objects at the end of the watch to a name that no point has had, unless the old version lacked it too', () => {
+  const lacking = (name: string) => ({ ...reading(600, 400, 0), neverFound: [name] });
+  const past = summarizePast(undefined, lacking('rare'));
+  const end = { ...minute, isOver: true };
+
+  expect(findRegression('cpu', past, lacking('vv'), end)).toMatch(/no point has had the field or tag "vv"/);
+  expect(findRegression('cpu', past, lacking('vv'), minute)).toBeNull();
+  expect(findRegression('cpu', past, lacking('rare'), end)).toBeNull();
+});

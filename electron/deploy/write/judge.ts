@@ -15,6 +15,8 @@ export interface TaskReading {
   readonly places: readonly string[];
   /** True if a node may have skipped all its points, because they lack a value that is rare. */
   readonly skipsAll?: boolean;
+  /** The fields and tags that it fails on, and that no point has had. */
+  readonly neverFound?: readonly string[];
 }
 
 /** How a task usually did before its change. */
@@ -23,6 +25,7 @@ export interface TaskPast {
   readonly errorShare: number;
   readonly inputPerMs: number;
   readonly alertsPerMs: number;
+  readonly neverFound?: readonly string[];
 }
 
 /** A new or disabled task has no past. */
@@ -30,7 +33,7 @@ export const noPast: TaskPast = { hadError: false, errorShare: 0, inputPerMs: 0,
 
 /** Works out a task's usual rates. `earlier` was read when the lab was compared, and `last` just before the change. */
 export function summarizePast(earlier: TaskReading | undefined, last: TaskReading): TaskPast {
-  const { counts, at, enabledAt, error } = last;
+  const { counts, at, enabledAt, error, neverFound = [] } = last;
   if (counts === null) return { ...noPast, hadError: error !== '' };
 
   // The average since the task was enabled is too low if the member has restarted since, or if a flood began recently.
@@ -43,7 +46,7 @@ export function summarizePast(earlier: TaskReading | undefined, last: TaskReadin
   };
 
   const errorShare = counts.errors / Math.max(1, counts.input);
-  return { hadError: error !== '', errorShare, inputPerMs: rate('input'), alertsPerMs: rate('alerts') };
+  return { hadError: error !== '', errorShare, inputPerMs: rate('input'), alertsPerMs: rate('alerts'), neverFound };
 }
 
 /** What a task's databases have received while the changed task was running, and in how much time. */
@@ -55,12 +58,15 @@ export interface Traffic {
 interface Watch {
   /** How long the changed task has been running. */
   readonly ms: number;
+  /** Until the watch is over, the point that has a missing field may still come. */
+  readonly isOver?: boolean;
   /** Null until the watch is over, or if it is unknown. Without it, a lack of input proves nothing. */
   readonly traffic: Traffic | null;
 }
 
 /** What has gone wrong with the task, as the end of a sentence that starts with the member's name. Null if nothing. */
-export function findRegression(id: string, past: TaskPast, now: TaskReading, { ms, traffic }: Watch): string | null {
+export function findRegression(id: string, past: TaskPast, now: TaskReading, watch: Watch): string | null {
+  const { ms, traffic, isOver = false } = watch;
   if (now.error !== '') return past.hadError ? null : `reports an error in the task ${id}: ${now.error}`;
   if (now.counts === null) return null;
 
@@ -69,6 +75,10 @@ export function findRegression(id: string, past: TaskPast, now: TaskReading, { m
     const cause = now.lastError === null ? '' : `: ${now.lastError}`;
     return `reports more errors in the task ${id} than before (${errors} for ${input} points, in ${worstNode})${cause}`;
   }
+
+  const misspelt = now.neverFound?.find((name) => past.neverFound?.includes(name) !== true);
+  if (isOver && misspelt !== undefined)
+    return `reports errors in the task ${id}, because no point has had the field or tag "${misspelt}"`;
 
   const usualAlerts = past.alertsPerMs * Math.max(ms, 60_000);
   const allowedAlerts = 20 * Math.max(1, ms / 60_000) + 3 * usualAlerts;

@@ -6,20 +6,32 @@ import type { TaskBody } from '../../../member/api/routes/tasks.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
 import { alertsIn, type Outline } from '../../../member/health/routes/outline.ts';
 
+/** What the plan's trial has found out about one task. */
+export interface TrialFindings {
+  /** True if it has found every value that the script reads. */
+  readonly hasItsValues: boolean;
+  /** The fields and tags that no recent point has. */
+  readonly neverFound: readonly string[];
+}
+
+export const noTrial: TrialFindings = { hasItsValues: false, neverFound: [] };
+
 interface Skips {
   /** The nodes whose errors are only skipped points. */
   readonly nodes: readonly string[];
   /** True if one of them may not have had a single point with its values yet. */
   readonly isAll: boolean;
+  /** The names that an alert depends on, and that the member or the trial has found in no point. */
+  readonly neverFound: readonly string[];
 }
 
-/** `isTried` is true if the plan's trial has found every value that the script reads. */
 export function findSkips(
   task: Pick<TaskBody, 'stats' | 'last-errors'>,
   outline: Outline | undefined,
-  isTried: boolean,
+  { hasItsValues, neverFound: unknownToTrial }: TrialFindings,
 ): Skips {
   const nodes: string[] = [];
+  const neverFound: string[] = [];
   let isAll = false;
 
   for (const [name, { errors = 0, collected = 0 }] of Object.entries(task.stats?.['node-stats'] ?? {})) {
@@ -27,19 +39,34 @@ export function findSkips(
 
     // An alert node has one error for each of its conditions.
     const failsAlways = errors >= collected * conditionCount(name, outline);
-    const hasWholePoints = errors < collected;
+    const { error: cause, 'never-found': unknownToMember } = task['last-errors']?.[name] ?? {};
 
     // An original doesn't say what has failed, so only the trial can vouch for it.
-    const cause = task['last-errors']?.[name]?.error;
-    const isSkip =
-      cause === undefined ? isTried && !failsAlways : isErrorOf('missing-value', cause) && (isTried || hasWholePoints);
+    if (cause === undefined) {
+      if (hasItsValues && !failsAlways) nodes.push(name);
+      continue;
+    }
+    if (!isErrorOf('missing-value', cause)) continue;
+
+    // Counters can't tell a misspelt name from a rare one, because `AND` spares some points.
+    const isFound = unknownToMember?.length === 0;
+    const unknown = unknownToMember ?? unknownToTrial.filter((field) => cause.includes(`"${field}"`));
+    if (!hasItsValues && feedsAlert(name, outline)) neverFound.push(...unknown);
+
+    const isSkip = hasItsValues || errors < collected || (isFound && !failsAlways);
     if (!isSkip) continue;
 
     nodes.push(name);
-    isAll ||= failsAlways;
+    isAll ||= failsAlways || (!isFound && !hasItsValues);
   }
 
-  return { nodes, isAll };
+  return { nodes, isAll, neverFound };
+}
+
+/** A script without alerts exists for its other nodes. */
+function feedsAlert(node: string, outline: Outline | undefined): boolean {
+  if (outline === undefined || outline.known === 'nothing' || outline.alerts.length === 0) return true;
+  return outline.nodes.some(({ name, feedsAlert: feeds }) => name === node && feeds);
 }
 
 function conditionCount(node: string, outline: Outline | undefined): number {

@@ -59,6 +59,8 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
       const plan = await changes.plan(clusterFor(), intent, lineOf);
       if (plan.ok) return plan.value;
 
+      if (plan.error.isOutdated === true) throw new HostFailure('wrong-state', plan.error.message);
+
       // The page names the member, which it finds in the details.
       throw new HostFailure('unreachable', plan.error.message, plan.error.member);
     },

@@ -6,6 +6,7 @@ import { Check, KeyRound, TriangleAlert } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { HostError, RequestOutput } from '../../../electron/contract/requests.ts';
+import { moveClusterDrafts } from '../../shared/app/drafts.ts';
 import { useTabs, type ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -172,6 +173,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
   const save = async (): Promise<void> => {
     const saved = await tabs.window.request('connections.save', { ...draft, before: edited?.name ?? null });
     if (!saved.ok) return fail(saved.error);
+    if (edited !== null) moveClusterDrafts(edited.name, draft.settings.name);
     onClose();
     if (edited === null) tabs.open(draft.settings.name);
   };

@@ -1,6 +1,7 @@
 /** The dialogs that create, edit, copy or forget a connection. They open above any screen. */
 import { CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { moveClusterDrafts } from '../../shared/app/drafts.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { goHome, session, useSession } from '../../shared/app/session.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -36,8 +37,8 @@ function ForgetDialog({ name, onClose }: { readonly name: string; readonly onClo
     goHome();
 
     const removed = await tabs.window.request('connections.remove', { name });
-    if (!removed.ok)
-      showNote({ title: `Could not forget ${name}.`, original: removed.error.message, icon: CircleX, tone: 'bad' });
+    if (removed.ok) moveClusterDrafts(name, null);
+    else showNote({ title: `Could not forget ${name}.`, original: removed.error.message, icon: CircleX, tone: 'bad' });
   };
 
   return (
@@ -50,7 +51,7 @@ function ForgetDialog({ name, onClose }: { readonly name: string; readonly onClo
       confirm={{ children: `Forget ${name}`, look: 'danger', onClick: forget }}
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
-        Its saved secrets are deleted too. The cluster itself doesn’t change.
+        Its saved secrets and your drafts for it are deleted too. The cluster itself doesn’t change.
       </p>
     </Dialog>
   );

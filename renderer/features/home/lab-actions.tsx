@@ -7,9 +7,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
-import { textDrafts } from '../../shared/app/drafts.ts';
-import { moveDrafts } from '../../shared/app/persist-drafts.ts';
-import { newTaskDrafts } from '../../shared/rules/new-task.ts';
+import { moveClusterDrafts } from '../../shared/app/drafts.ts';
 
 export type Deed = 'Rename' | 'Delete';
 
@@ -55,8 +53,7 @@ export function LabQuestion({
     const to = deed === 'Rename' ? typed.trim() : null;
     const reason = to === name ? null : await tabs.move(name, to);
     if (reason !== null) return setRefusal(capital(reason));
-    moveDrafts(textDrafts, name, to);
-    moveDrafts(newTaskDrafts, name, to);
+    moveClusterDrafts(name, to);
     onClose();
   };
   return (

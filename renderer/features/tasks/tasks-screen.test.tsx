@@ -4,6 +4,7 @@ import { present } from '../../../member/base/assert.ts';
 import { ok } from '../../../member/base/result.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
+import { FakeApiError } from '../../testing/fake-api.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import './tasks-screen.tsx';
@@ -32,13 +33,15 @@ const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.stat
 async function act(lab: RenderedLab, id: string, action: string): Promise<void> {
   await open(lab, id);
   fireEvent.keyDown(screen.getByLabelText(`Actions for ${id}`), { key: 'Enter' });
+  // A deletion first waits until the handlers in the script have delivered.
+  const ms = action === 'Delete' ? 700 : 200;
   click(action);
-  await lab.pass(200);
+  await lab.pass(ms);
   if (screen.queryByLabelText(/^(Open alerts|Alerts that may stay open)$/) === null) return;
 
   for (const keep of screen.queryAllByText(/^Keep (it|them) open/)) fireEvent.click(keep);
   click(action);
-  await lab.pass(200);
+  await lab.pass(ms);
 }
 
 test('lists the tasks of all members, who has them and where they differ', async () => {
@@ -108,6 +111,43 @@ test('says so if the only member does not accept a script', async () => {
   click('Save');
   await lab.pass(200);
   expect(screen.getByText(/This member did not accept the script/)).toBeTruthy();
+  click('Close');
+});
+
+test('says that it is unknown whether a member has saved, if a proxy has lost its answer', async () => {
+  const lab = await tasks();
+  await open(lab, 'disk_forecast');
+  const lose = () => {
+    throw new FakeApiError(502, 'Bad Gateway');
+  };
+  Object.assign(lab.host.options.api, { 'PUT /cluster/tasks/disk_forecast': lose, 'PATCH /tasks/disk_forecast': lose });
+  click('Save');
+  await lab.pass(200);
+  expect(screen.getByText(/It is unknown whether kapacitor-1 saved it\.$/)).toBeTruthy();
+  click('Close');
+});
+
+test('asks again if a colleague saves while the confirmation is open', async () => {
+  const lab = await tasks('remote-well');
+  const confirm = async (): Promise<void> => {
+    fireEvent.change(screen.getByLabelText('Type prod-eu to continue'), { target: { value: 'prod-eu' } });
+    click('Change 3 members');
+    await lab.pass(200);
+  };
+  await open(lab, 'cpu_high');
+  click('Save');
+  await lab.pass(200);
+
+  const json = { script: "stream|from().measurement('theirs')" };
+  lab.host.options.api['PATCH /tasks/*']({ member: 'kapacitor-2', path: '/tasks/cpu_high', json });
+  await confirm();
+  expect(lab.asked()).not.toContain('api.change');
+  expect(screen.getByLabelText('The other changes').textContent).toContain('theirs');
+
+  click('Overwrite them');
+  await lab.pass(200);
+  await confirm();
+  expect(screen.getByText(/^cpu_high is saved on/)).toBeTruthy();
 });
 
 test('a deleted task can be restored as it was on each member', async () => {

@@ -7,8 +7,9 @@ import { useEffect, useMemo } from 'react';
 import { z } from 'zod';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { countTypedAddresses, newTaskDrafts } from '../rules/new-task.ts';
 import { useServiceDrafts } from '../services/service-drafts.ts';
-import type { DraftStore } from './persist-drafts.ts';
+import { moveDrafts as moveStoreDrafts, type DraftStore } from './persist-drafts.ts';
 import { session, useSession } from './session.ts';
 
 export interface Draft {
@@ -50,16 +51,23 @@ export const textDrafts: DraftStore<Draft> = {
   isKept: ({ text, base, isKept }) => isKept && text !== base,
 };
 
+/** Gives the drafts of a lab or a connection to its new name, or drops them if `to` is null. */
+export function moveClusterDrafts(cluster: string, to: string | null): void {
+  moveStoreDrafts(textDrafts, cluster, to);
+  moveStoreDrafts(newTaskDrafts, cluster, to);
+}
+
 /** Reports how many drafts would be lost with the page, whenever a draft changes. */
 export function followUnsaved(report: (count: number) => void): void {
   const count = (): void => {
     const texts = Object.values(drafts.getState()).filter(({ text, base, isKept }) => !isKept && text !== base);
     const services = Object.values(useServiceDrafts.getState()).filter((entered) => entered !== undefined);
-    report(texts.length + services.length);
+    report(texts.length + services.length + countTypedAddresses());
   };
 
   drafts.subscribe(count);
   useServiceDrafts.subscribe(count);
+  newTaskDrafts.store.subscribe(count);
 }
 
 /** All drafts of the cluster on screen, by name. */

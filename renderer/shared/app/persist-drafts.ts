@@ -10,9 +10,11 @@ export interface DraftStore<D> {
   /** Checks what the file has. Undefined drops it. */
   readonly read: (stored: unknown) => D | undefined;
   readonly isKept: (draft: D) => boolean;
+  /** Leaves out what must not be written to disk. */
+  readonly toStored?: (draft: D) => D;
 }
 
-/** Gives a lab's drafts to its new name, or drops them if `to` is null. Each key begins with a line that names the lab. */
+/** Gives the drafts of a lab or a connection to its new name, or drops them if `to` is null. A key's first line names it. */
 export function moveDrafts<D>({ store }: DraftStore<D>, lab: string, to: string | null): void {
   const moved = Object.entries(store.getState()).flatMap(([key, draft]) => {
     if (key.split('\n')[0] !== lab) return [[key, draft] as const];
@@ -24,7 +26,7 @@ export function moveDrafts<D>({ store }: DraftStore<D>, lab: string, to: string 
 /** Restores the drafts, and then saves every change. Returns a function that stops saving. */
 export async function persistDrafts<D>(
   bridge: Pick<LabBridge, 'request'>,
-  { prefix, store, read, isKept }: DraftStore<D>,
+  { prefix, store, read, isKept, toStored = (draft) => draft }: DraftStore<D>,
 ): Promise<() => void> {
   let hasFailed = false;
   const complain = (original: string): void => {
@@ -37,14 +39,19 @@ export async function persistDrafts<D>(
     const draft = key.startsWith(prefix) ? read(value) : undefined;
     return draft === undefined ? [] : [[key.slice(prefix.length), draft] as const];
   });
+  const write = (key: string, draft: D | null): void =>
+    void bridge
+      .request('drafts.write', { key: prefix + key, draft: draft && toStored(draft) })
+      .then((answer) => answer.ok || complain(answer.error.message));
+
+  // An earlier release has stored typed addresses too.
+  for (const [key, draft] of restored) if (JSON.stringify(toStored(draft)) !== JSON.stringify(draft)) write(key, draft);
+
   store.setState({ ...Object.fromEntries(restored), ...store.getState() });
   const kept = (draft: D | undefined): D | null => (draft !== undefined && isKept(draft) ? draft : null);
   return store.subscribe((now, before) => {
     for (const key of new Set([...Object.keys(now), ...Object.keys(before)])) {
-      if (kept(now[key]) === kept(before[key])) continue;
-      void bridge
-        .request('drafts.write', { key: prefix + key, draft: kept(now[key]) })
-        .then((answer) => answer.ok || complain(answer.error.message));
+      if (kept(now[key]) !== kept(before[key])) write(key, kept(now[key]));
     }
   });
 }

@@ -19,6 +19,22 @@ export interface Destination {
   /** A kind of handler, `inbox` for a lab's inbox, or empty if the rule has no handler of its own. */
   readonly kind: string;
   readonly options: NonNullable<HandlerSpec['options']>;
+  /** The origin to which the user has chosen to send the saved handler's credentials too. */
+  readonly credentialsFor?: string | undefined;
+  /** True if it was stored without the options that may hold a secret. */
+  readonly isPartial?: true;
+}
+
+const plainOptions: readonly string[] = ['channel', 'workspace', 'chat-id', 'to'];
+
+/** Whether a handler's option may be written to disk. Any other one may hold an address, a header or a key. */
+export const isStorableOption = (name: string, value: unknown): boolean => value === '' || plainOptions.includes(name);
+
+function storedDestination({ kind, options, isPartial }: Destination): Destination {
+  const entries = Object.entries(options);
+  const storable = entries.filter(([name, value]) => isStorableOption(name, value));
+  const lacksSome = isPartial === true || storable.length < entries.length;
+  return { kind, options: Object.fromEntries(storable), ...(lacksSome && { isPartial: true }) };
 }
 
 export interface NewTask {
@@ -95,7 +111,14 @@ export const newTaskDrafts: DraftStore<NewTask> = {
         }
       : undefined,
   isKept: ({ isSaved }) => !isSaved,
+  toStored: (draft) => ({ ...draft, destination: draft.destination && storedDestination(draft.destination) }),
 };
+
+/** How many drafts have an address that is lost with the page. */
+export function countTypedAddresses(): number {
+  const isTyped = ({ isSaved, destination }: NewTask): boolean => !isSaved && destination?.options['url'] !== undefined;
+  return Object.values(drafts.getState()).filter(isTyped).length;
+}
 
 /** Null if the user is not creating a task. */
 export function useNewTask(): NewTask | null {

@@ -34,7 +34,8 @@ export async function tryStream(
   if ('cause' in result) return { result, runs };
 
   const hasItsValues = fresh.onlySkips && !fresh.isBroken && !fresh.isCutOff && result.isWarning !== true;
-  return { result: { ...result, hasItsValues }, runs };
+  const neverFound = fresh.neverFound.filter((name) => before?.neverFound.includes(name) !== true);
+  return { result: { ...result, hasItsValues, ...(neverFound.length > 0 && { neverFound }) }, runs };
 }
 
 async function judgeStream(
@@ -145,6 +146,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     onlySkips: erring.every(
       ({ missing, errors }) => names.some((name) => name === missing) && (isWhole || isRare || errors < offered),
     ),
+    neverFound: erring.flatMap(({ missing }) => (missing === undefined || names.includes(missing) ? [] : missing)),
     errors: erring.reduce((sum, { errors }) => sum + errors, shown.taskError === null ? 0 : 1),
     lastError: shown.taskError ?? (failing ?? erring[0])?.lastError,
   };

@@ -12,10 +12,17 @@ import type { ServiceInput } from '../../../shared/services/use-service-input.ts
 import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
-import { SelectField, TextField } from '../../../ui/fields.tsx';
+import { CheckField, SelectField, TextField } from '../../../ui/fields.tsx';
 import { useRefusal } from '../../../ui/refusals.ts';
 import { freeName, handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
-import { addressProblem, destinationFields, type DestinationField } from './destination.ts';
+import {
+  addressProblem,
+  destinationFields,
+  foreignCredentials,
+  keepsCredentials,
+  withCredentialsKept,
+  type DestinationField,
+} from './destination.ts';
 import { describeReceiver, type Sending, type TaskReceiver } from '../health/task-receivers.ts';
 import { useDraftSending } from '../health/use-sending.ts';
 import { RedirectionNote } from './redirection.tsx';
@@ -88,6 +95,7 @@ export function DestinationFields({ of, task }: DestinationProps): ReactElement 
           />
         );
       })}
+      <KeepCredentials of={of} />
       {service.lacking.length > 0 && service.lacking.length < members.length && (
         <p className="col-span-full text-xs text-suspect">
           {titleOf(chosen.kind)} is not set up on {listed(service.lacking)}. Fill it in to save it on all members.
@@ -95,6 +103,26 @@ export function DestinationFields({ of, task }: DestinationProps): ReactElement 
       )}
       <DestinationNotes of={of} task={task} receivers={receivers} />
     </>
+  );
+}
+
+/** Offers to give the saved handler's credentials to the host that the user has typed. */
+function KeepCredentials({ of }: Pick<DestinationProps, 'of'>): ReactElement | null {
+  const { chosen, saved } = of;
+  const names = foreignCredentials(chosen, saved);
+  if (names.length === 0) return null;
+
+  const label = `Send the old receiver’s ${listed(names)} ${names.length === 1 ? 'header' : 'headers'} to this host too`;
+  return (
+    <div className="col-span-full">
+      <CheckField
+        label={label}
+        isOn={keepsCredentials(chosen)}
+        onChange={(isOn) => of.choose(withCredentialsKept(chosen, isOn))}
+      >
+        {label}
+      </CheckField>
+    </div>
   );
 }
 

@@ -4,7 +4,9 @@
  */
 import { handlerIdOf, handlerPrefix, isFormerHandler, matchFor } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import type { Destination } from '../../../shared/rules/new-task.ts';
+import { isSecretName } from '../../../../member/base/secret-names.ts';
+import { isObject } from '../../../../member/base/shape.ts';
+import { isStorableOption, type Destination } from '../../../shared/rules/new-task.ts';
 
 export interface DestinationField {
   /** A `service` field is part of the members' configuration, which all handlers of that kind share. */
@@ -85,6 +87,43 @@ export function otherHandlers(handlers: readonly HandlerSpec[], task: string): r
 export function destinationOf({ kind, options, topic }: HandlerSpec, inboxPort: number): Destination {
   const isInbox = kind === 'post' && options?.['url'] === inboxUrl(inboxPort, topic);
   return isInbox ? { kind: 'inbox', options: {} } : { kind, options: options ?? {} };
+}
+
+/** Gives a draft that has come from disk the saved address and headers, which it was stored without. */
+export function completed(entered: Destination, saved: HandlerSpec | undefined): Destination {
+  if (entered.isPartial !== true) return entered;
+
+  const savedOptions = saved?.kind === entered.kind ? Object.entries(saved.options ?? {}) : [];
+  const unstored = savedOptions.filter(([name, value]) => !isStorableOption(name, value));
+  return { kind: entered.kind, options: { ...Object.fromEntries(unstored), ...entered.options } };
+}
+
+const originOf = (url: unknown): string | null =>
+  typeof url === 'string' && URL.canParse(url) ? new URL(url).origin : null;
+
+/** The names of the saved handler's headers that hold credentials, if the user has typed another host. */
+export function foreignCredentials({ options }: Destination, saved: HandlerSpec | undefined): readonly string[] {
+  const headers = options['headers'];
+  if (!isObject(headers) || originOf(options['url']) === originOf(saved?.options?.['url'])) return [];
+  return Object.keys(headers).filter(isSecretName);
+}
+
+/** Credentials stay with their host, unless the user keeps them for this one. */
+export function withoutForeignCredentials(destination: Destination, saved: HandlerSpec | undefined): Destination {
+  const { headers, ...options } = destination.options;
+  const names = keepsCredentials(destination) ? [] : foreignCredentials(destination, saved);
+  if (names.length === 0) return destination;
+
+  const kept = Object.entries(headers ?? {}).filter(([name]) => !names.includes(name));
+  return { ...destination, options: kept.length === 0 ? options : { ...options, headers: Object.fromEntries(kept) } };
+}
+
+export function keepsCredentials({ options, credentialsFor }: Destination): boolean {
+  return credentialsFor !== undefined && credentialsFor === originOf(options['url']);
+}
+
+export function withCredentialsKept(destination: Destination, isKept: boolean): Destination {
+  return { ...destination, credentialsFor: (isKept ? originOf(destination.options['url']) : null) ?? undefined };
 }
 
 interface Place {

@@ -18,6 +18,7 @@ import { useStable } from '../../../ui/use-stable.ts';
 import type { TaskDraft } from '../page/use-task-draft.ts';
 import {
   addressProblem,
+  completed,
   destinationFields,
   destinationOf,
   handlerFor,
@@ -25,6 +26,7 @@ import {
   isOnlyFor,
   otherHandlers,
   topicProblem,
+  withoutForeignCredentials,
   type DestinationField,
 } from './destination.ts';
 
@@ -66,10 +68,11 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   const mayUseInbox = draft.start !== null && isLab && isOffered && !hasOwnHandlers;
 
   const usual = { kind: mayUseInbox && topic !== '' && others?.length === 0 ? 'inbox' : '', options: {} };
-  const entered = isOffered && !isLocked ? draft.form.destination : null;
+  const drafted = isOffered && !isLocked ? draft.form.destination : null;
+  const entered = drafted && completed(drafted, saved);
   const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
 
-  const plain = handlerFor(chosen, { task: id, topic, inboxPort }, saved);
+  const plain = handlerFor(withoutForeignCredentials(chosen, saved), { task: id, topic, inboxPort }, saved);
   const service = useServiceInput(plain, serviceFormName(draft.key), true);
 
   // Teams has no workspaces, so a further address goes into the handler. The stored draft has only an empty text for it.

@@ -4,10 +4,13 @@ import { firingKey } from '../../../../member/api/firing-account.ts';
 import type {
   RuleAlert,
   RuleChoice,
+  RuleFailure,
   RuleIntent,
   RuleOutcome,
   RulePlan,
 } from '../../../../electron/contract/rule-change.ts';
+import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import type { SavedEdit } from '../../../shared/api/confirm-change.ts';
 import { failureSentence, nothingChosen, showNotes } from '../../../shared/tasks/task-changes.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
@@ -23,8 +26,16 @@ export interface Dialogue {
   readonly isDestructive?: (plan: RulePlan) => boolean;
   /** Picks from the alerts that have opened during the change. By default, all are left behind. */
   readonly isLeftBehind?: (alert: RuleAlert) => boolean;
+  /** What a production cluster's confirmation shows the diff of. */
+  readonly saves?: SavedEdit;
+  /** Runs before the first attempt, once the user has confirmed it. If it returns false, nothing is sent. */
+  readonly prepare?: () => Promise<boolean>;
   /** Called after each attempt. */
-  readonly onOutcome?: (outcome: RuleOutcome) => void;
+  readonly onOutcome?: (outcome: RuleOutcome, remark: string | undefined) => void;
+  /** Replaces `askAboutRest`. */
+  readonly askAboutRest?: (outcome: RuleOutcome) => Promise<RuleIntent | null>;
+  /** Replaces the note that says that somebody else has changed the rule. */
+  readonly onOutdated?: (failure: RuleFailure) => void;
 }
 
 /** What all attempts have achieved. */
@@ -49,20 +60,30 @@ export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: 
     const outcome = await attempt(cluster, intent, dialogue);
     if (outcome === null) break;
 
-    for (const { member, isOk } of outcome.members) if (isOk) done.add(member);
+    for (const { member, result } of outcome.members) if (result === 'done') done.add(member);
     if (outcome.undo !== null && outcome.undo.members.length > 0) undo.push(outcome.undo);
-    dialogue.onOutcome?.(outcome);
     remark = showNotes(outcome.notes);
+    dialogue.onOutcome?.(outcome, remark);
     showOpened(outcome.opened.filter(dialogue.isLeftBehind ?? (() => true)));
 
-    intent = await askAboutRest(cluster, outcome);
+    const outdated = outcome.failures.find(({ isOutdated }) => isOutdated === true);
+    if (outdated !== undefined) sayOutdated(dialogue, outdated, outcome.left);
+
+    intent = await (dialogue.askAboutRest?.(outcome) ?? askAboutRest(cluster, outcome));
   }
 
   return { members: [...done], isEverywhere: first.members.every((member) => done.has(member)), undo, remark };
 }
 
+function sayOutdated({ onOutdated }: Dialogue, failure: RuleFailure, left: readonly string[] = []): void {
+  if (onOutdated !== undefined) return onOutdated(failure);
+
+  const text = ['The app has left that version alone.', ...left].join(' ');
+  showNote({ title: failureSentence(failure), text, tone: 'bad', durationMs: 20_000 });
+}
+
 /** Names the alerts that nobody was asked about. */
-export function showOpened(alerts: readonly RuleAlert[]): void {
+function showOpened(alerts: readonly RuleAlert[]): void {
   if (alerts.length === 0) return;
 
   const ids = [...new Set(alerts.map(({ id }) => id))];
@@ -80,17 +101,30 @@ export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Prom
   const { title, failures, left, retry, force } = outcome;
   if (retry === null) return null;
 
-  const skip = force === null ? undefined : forceLabels[force.kind];
-  const warning = skip === undefined ? [] : ['If you go on anyway, a receiver may show an alert as open for good.'];
+  const skip = force === null ? undefined : forceLabel(force);
   const question = {
     title: `${title} is not finished`,
     failures: failures.map(failureSentence),
-    left: [...left, ...warning],
+    left: [...left, ...describeChoices(outcome, skip)],
     skip,
   };
 
   const answer = await askToRetry(cluster.name, question);
   return { retry, skip: force, stop: null }[answer];
+}
+
+function forceLabel({ kind, givesUpAlerts }: RuleIntent): string | undefined {
+  if (givesUpAlerts !== true) return forceLabels[kind];
+  return `${kind === 'rename' ? 'Rename' : 'Delete'}, and lose the waiting alerts`;
+}
+
+function describeChoices({ failures, force }: RuleOutcome, skip: string | undefined): readonly string[] {
+  if (force?.givesUpAlerts === true)
+    return ['The handlers in a script go with their task. If you go on, their waiting alerts are never sent.'];
+  if (skip !== undefined) return ['If you go on anyway, a receiver may show an alert as open for good.'];
+
+  const isWaiting = failures.some((failure) => failure.isWaiting === true);
+  return isWaiting ? ['If you stop here, the handlers stay, and go on trying.'] : [];
 }
 
 const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
@@ -105,7 +139,7 @@ const patienceMs = 2_000;
 
 /** Null if the user has cancelled, or if nothing could be sent. */
 async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue): Promise<RuleOutcome | null> {
-  const planned = await planWithRetries(cluster, wanted);
+  const planned = await planWithRetries(cluster, wanted, dialogue);
   if (planned === null) return null;
   const { intent, plan } = planned;
 
@@ -114,8 +148,9 @@ async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue)
   if (choice === null) return null;
 
   const isDestructive = intent.isRetry !== true && dialogue.isDestructive?.(plan) === true;
-  const run = await cluster.changes.confirm(plan, choice, { isDestructive });
+  const run = await cluster.changes.confirm(plan, choice, { isDestructive, saves: dialogue.saves });
   if (run === null) return null;
+  if (intent.isRetry !== true && (await dialogue.prepare?.()) === false) return null;
 
   const mayWait = choice.alerts === 'end' || plan.leaving.length > 0;
   const sayWaiting = () =>
@@ -124,7 +159,9 @@ async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue)
   const outcome = await run().finally(() => clearTimeout(timer));
   if (outcome.ok) return outcome.value;
 
-  showNote({ title: `Could not change ${intent.id}.`, original: outcome.error.message, tone: 'bad' });
+  // The host may have sent some requests before its answer was lost.
+  const title = `It is unknown whether ${intent.id} was changed.`;
+  showNote({ title, original: outcome.error.message, tone: 'bad', durationMs: 20_000 });
   return null;
 }
 
@@ -132,9 +169,15 @@ async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue)
 async function planWithRetries(
   cluster: Cluster,
   wanted: RuleIntent,
+  dialogue: Dialogue,
 ): Promise<{ readonly intent: RuleIntent; readonly plan: RulePlan } | null> {
   for (let intent = wanted; ;) {
     const plan = await cluster.changes.plan(intent);
+    if (!plan.ok && plan.error.isOutdated === true) {
+      sayOutdated(dialogue, plan.error);
+      return null;
+    }
+
     const failures = plan.ok ? plan.value.unread : [plan.error];
     const needsAll = intent.kind === 'delete' || intent.kind === 'rename';
     if (plan.ok && (failures.length === 0 || !needsAll)) return { intent, plan: plan.value };
@@ -174,6 +217,17 @@ export function keepEffect(handlers: readonly { readonly id: string }[]): string
   const stays =
     handlers.length === 0 ? '' : ` The handler ${handlerNames(handlers)} stays, so that its receiver gets that OK.`;
   return `No OK is sent until you press Clear in Alerts.${stays}`;
+}
+
+/** What keeping these alerts open leads to, if their task is deleted. A handler in the script goes with it. */
+export function keepEffectOfDeletion({ alerts, leaving }: Pick<RulePlan, 'alerts' | 'leaving'>): string {
+  const clearable = alerts.filter(({ canClear }) => canClear);
+  const inScript = clearable.filter(({ topic }) => taskOfTopic(topic) !== undefined);
+  if (inScript.length === 0) return keepEffect(leaving);
+
+  const gone =
+    'The script’s handlers go with the task, and can never send the OK. End the incident at their receivers.';
+  return inScript.length === clearable.length ? gone : `${gone} For the topic’s handlers: ${keepEffect(leaving)}`;
 }
 
 /** The button of a note that takes a change back. */

@@ -14,7 +14,7 @@ import {
   endEffect,
   handlerNames,
   isQuiet,
-  keepEffect,
+  keepEffectOfDeletion,
   undoActions,
   type Dialogue,
 } from './change-rule.ts';
@@ -52,7 +52,7 @@ export function deletionDialogue(
       title: `Delete ${name}?`,
       text: `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)}`,
       action: 'Delete',
-      effects: { end: endEffect, keep: keepEffect(plan.leaving) },
+      effects: { end: endEffect, keep: keepEffectOfDeletion(plan) },
       usual: 'end',
     });
   };

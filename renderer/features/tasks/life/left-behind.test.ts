@@ -31,3 +31,11 @@ test('swapping a handler in the script leaves its alert behind, and adding one d
   expect(judgeEdit(sending('.slack()'), sending('.pagerDuty2()'))(inScript)).toMatchObject({ losesReceiver: true });
   expect(judgeEdit(sending('.slack()'), sending('.slack().pagerDuty2()'))).toBeNull();
 });
+
+test('another address in the script leaves its alert open at the old one, and another look does not', () => {
+  const sending = (handlers) => ({ ...before, script: script.replace(".topic('web')", handlers) });
+  const judge = judgeEdit(sending(".post('http://old')"), sending(".post('http://new')"));
+
+  expect(judge({ ...alert, topic: 'main:slow:alert2' })).toMatchObject({ losesReceiver: true });
+  expect(judgeEdit(sending(".slack().username('a')"), sending(".slack().username('b')"))).toBeNull();
+});

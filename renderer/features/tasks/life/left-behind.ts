@@ -1,5 +1,5 @@
 /** Decides which open alerts an edited task may never end. This module has no side effects. */
-import { strandedBy, type OpenAlert } from '../../../../electron/contract/stranded.ts';
+import { lostScriptReceiver, strandedBy, type OpenAlert } from '../../../../electron/contract/stranded.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { utc } from '../../../../member/base/time-zone.ts';
 import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
@@ -48,7 +48,7 @@ export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJu
 
   const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
   const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
-  const lostKind = old.handlerKinds.find((kind) => !next.handlerKinds.includes(kind));
+  const lostKind = lostScriptReceiver(old.outline, next.outline);
   const hasSameOutlets = old.outlets === next.outlets && lostKind === undefined;
   if (added.length === 0 && old.data === next.data && hasSameOutlets) return null;
 
@@ -63,8 +63,10 @@ export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJu
       };
     }
 
-    if (lostKind !== undefined && taskOfTopic(alert.topic) !== undefined)
-      return { isCertain: true, why: `the script no longer sends to ${lostKind}`, losesReceiver: true };
+    if (lostKind !== undefined && taskOfTopic(alert.topic) !== undefined) {
+      const receiver = next.handlerKinds.includes(lostKind) ? `its old ${lostKind} address` : lostKind;
+      return { isCertain: true, why: `the script no longer sends to ${receiver}`, losesReceiver: true };
+    }
 
     const tags = namingTags(alert.id, alert.tags ?? {});
     const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));

@@ -171,13 +171,14 @@ export function askToRetry(cluster: string, { title, failures, left, skip }: Ret
 interface FinishQuestion {
   readonly title: string;
   readonly left: readonly string[];
-  /** False if the app has not kept enough to repeat the change, as with a script. */
-  readonly canFinish: boolean;
+  /** The commands that finish it. Null if the app can't, and `advice` then says why. */
+  readonly commands: readonly string[] | null;
+  readonly advice: string;
 }
 
 /** Returns whether the user wants the change finished. */
-export function askToFinish(cluster: string, { title, left, canFinish }: FinishQuestion): Promise<boolean> {
-  const advice = canFinish ? 'You can finish it now.' : 'Open the rule to check it, and save it again if needed.';
+export function askToFinish(cluster: string, { title, left, commands, advice }: FinishQuestion): Promise<boolean> {
+  const canFinish = commands !== null;
   return ask(cluster, (answer) => (
     <Question
       label={title}
@@ -195,18 +196,31 @@ export function askToFinish(cluster: string, { title, left, canFinish }: FinishQ
         </span>
       }
     >
-      <Sentences first={left} rest={[advice]} />
+      <Sentences first={left} rest={[advice]} commands={commands ?? []} />
     </Question>
   ));
 }
 
-function Sentences({ first, rest }: Readonly<Record<'first' | 'rest', readonly string[]>>): ReactElement {
+interface SentencesProps {
+  readonly first: readonly string[];
+  readonly rest: readonly string[];
+  readonly commands?: readonly string[];
+}
+
+function Sentences({ first, rest, commands = [] }: SentencesProps): ReactElement {
   return (
     <div className="grid min-h-0 gap-2 overflow-y-auto px-[22px] pb-4">
       {Array.from(new Set(first), (sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
       <p className="text-ink-2">{rest.join(' ')}</p>
+      {commands.length > 0 && (
+        <ul aria-label="Commands" className="mono grid gap-1 rounded-md bg-sunken px-3 py-1.5 text-xs shadow-line-1">
+          {commands.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      )}
     </div>
   );
 }

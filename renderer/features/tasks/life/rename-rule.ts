@@ -19,7 +19,7 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, newName: st
   } as const;
 
   const onOutcome = ({ members }: RuleOutcome): void => {
-    if (members.length > 0 && members.every(({ isOk }) => isOk)) showInstead(cluster, id, newName);
+    if (members.length > 0 && members.every(({ result }) => result === 'done')) showInstead(cluster, id, newName);
   };
   const changed = await changeRule(cluster, intent, { ...renameDialogue(cluster, intent), onOutcome });
   if (!changed.isEverywhere) return;

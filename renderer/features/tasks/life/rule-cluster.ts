@@ -1,6 +1,6 @@
 /** The cluster in which a rule is changed. A rule is its task, its handler `rule-NAME` and its open alerts. */
 import type { RuleTargets } from '../../../../electron/contract/rule-change.ts';
-import { alertsIn, topicsIn } from '../../../../member/health/routes/outline.ts';
+import { alertTopicsOf } from '../../../../electron/contract/stranded.ts';
 import { useSession } from '../../../shared/app/session.ts';
 import { useRuleChanges, type RuleChanges } from '../../../shared/tasks/task-changes.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
@@ -47,10 +47,6 @@ export function placeText({ sharing }: RuleCluster, { isShared }: RuleTargets, m
 
 /** The topics in which these tasks have their alerts, including those of their scripts' own handlers. */
 export function alertTopics(tasks: readonly TaskVersion[]): readonly string[] {
-  const topics = tasks.flatMap((task) => {
-    const { outline } = factsOf(task);
-    const inScript = alertsIn(outline).filter(({ handlers }) => handlers.length > 0);
-    return [...topicsIn(outline), ...inScript.map(({ node }) => `main:${task.id}:${node}`)];
-  });
+  const topics = tasks.flatMap((task) => alertTopicsOf({ id: task.id, outline: factsOf(task).outline }));
   return [...new Set(topics)];
 }

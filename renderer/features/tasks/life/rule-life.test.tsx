@@ -33,6 +33,8 @@ const backlog = {
   'given-up': 0,
 };
 
+const noGlobals = { 'GET /cluster/handler-checks': () => ({ problem: null, gaps: null, globals: [] }) };
+
 const failWith = (status: number) => () => {
   throw new FakeApiError(status, 'no');
 };
@@ -40,9 +42,10 @@ const failWith = (status: number) => () => {
 /** The page of a rule with its own handler and one open alert. */
 async function firingRule(scene = 'topology', answers = {}) {
   const lab = await renderLab(scene, { screen: 'tasks', task: 'cpu_high' });
-  const state = { alerts: [alert], handlers: [handler], backlogs: [] };
+  const state = { alerts: [alert], handlers: [handler], backlogs: [], refusals: [] };
   Object.assign(lab.host.options.api, {
-    'GET /alerts/firing': () => ({ alerts: state.alerts }),
+    'GET /alerts/firing': () => ({ alerts: state.alerts, 'refused-recoveries': state.refusals }),
+    ...noGlobals,
     'GET /cluster/topics': () => ({ topics: [], backlogs: state.backlogs }),
     [`GET ${topic}/handlers`]: () => ({ handlers: state.handlers }),
     [`POST ${topic}/handlers`]: ({ json }) => void state.handlers.push(json),
@@ -53,7 +56,7 @@ async function firingRule(scene = 'topology', answers = {}) {
   act(readAgain);
   await lab.pass(200);
 
-  const press = async (text: string, ms = 700): Promise<void> => {
+  const press = async (text: string, ms = 1_200): Promise<void> => {
     fireEvent.click(screen.getAllByText(text).at(-1));
     await lab.pass(ms);
   };
@@ -95,11 +98,95 @@ test('keeps the handler while the OK is undelivered, and Undo restores task and 
   expect(question()).toContain('The handler rule-cpu_high is needed, because it is still trying to send: status 503.');
   expect(steps()).toEqual(['DELETE tasks', 'DELETE events']);
 
-  await press('Delete anyway');
+  expect(screen.queryByText(/anyway/)).toBeNull();
+
+  state.backlogs = [];
+  await press('Retry');
   expect(state.handlers).toEqual([]);
   await press('Undo');
   expect(state.handlers).toEqual([handler]);
   expect(JSON.parse(changes().at(-1).body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+});
+
+const refusal = { topic: 'cpu-alerts', handler: handler.id, count: 1, ids: [id], error: 'status 400', time: '' };
+
+test('Delete anyway gives up a refused OK, but no alert that has begun to wait since', async () => {
+  const { state, press, askToDelete } = await firingRule();
+  state.refusals = [refusal];
+  await askToDelete();
+  await press('Delete');
+
+  state.backlogs = [backlog];
+  await press('Delete anyway');
+  expect(question()).toContain('If you stop here, the handlers stay, and go on trying.');
+  expect(state.handlers).toEqual([handler]);
+
+  state.backlogs = [];
+  await press('Retry');
+  expect(state.handlers).toEqual([]);
+});
+
+const inScript = { topic: 'main:cpu_high:alert2', handler: 'post' };
+
+/** The page of a rule whose open alert was sent by a global service. */
+async function ruleWithGlobal() {
+  const rule = await firingRule('topology', {
+    'GET /cluster/handler-checks': () => ({ problem: null, gaps: null, globals: ['pagerduty2'] }),
+    'GET /alerts/silences': () => ({ silences: [], warnings: [] }),
+  });
+  Object.assign(rule.state, { alerts: [{ ...alert, topic: inScript.topic }], handlers: [] });
+  return rule;
+}
+
+test('promises no Clear for a handler that goes with its task, and names the button that loses its page', async () => {
+  const { state, press, askToDelete, steps } = await ruleWithGlobal();
+  state.backlogs = [{ ...backlog, ...inScript }];
+  await askToDelete();
+  expect(question()).toContain('can never send the OK');
+  expect(question()).not.toContain('Clear');
+
+  await press('Keep it open');
+  await press('Delete');
+  expect(steps()).toEqual([]);
+  await press('Delete, and lose the waiting alerts');
+  expect(steps()).toEqual(['DELETE tasks']);
+});
+
+test('keeps a rule whose script’s handler has refused an OK, also on a retry', async () => {
+  const { state, press, askToDelete, steps } = await ruleWithGlobal();
+  Object.assign(state, { alerts: [], refusals: [{ ...refusal, ...inScript }] });
+  await askToDelete();
+  await press('Retry');
+  expect(question()).toContain('its receiver has refused an OK: status 400');
+  expect(steps()).toEqual(['POST alerts']);
+  await press('Stop here');
+});
+
+test('a rule with a global service is renamed by creating and deleting, so that its old name keeps no level', async () => {
+  const { press, rename, steps } = await ruleWithGlobal();
+  await rename('busy');
+  await press('Rename');
+  expect(steps()).toEqual(['POST ', 'DELETE tasks']);
+});
+
+test('refuses a name that no request can reach', async () => {
+  const { press, rename, steps } = await firingRule();
+  await rename('..');
+  expect(screen.getByText(/no request can reach one named/)).toBeTruthy();
+  expect(steps()).toEqual([]);
+  await press('Cancel');
+});
+
+test('Undo leaves a handler alone that somebody has defined since', async () => {
+  const { state, press, askToDelete, changes } = await firingRule();
+  await askToDelete();
+  await press('Delete');
+  const count = changes().length;
+
+  state.handlers = [{ ...handler, options: { channel: '#night' } }];
+  await press('Undo');
+  expect(screen.getByText('Somebody else has changed the handler rule-cpu_high meanwhile.')).toBeTruthy();
+  expect(changes()).toHaveLength(count);
 });
 
 test('Undo keeps the members to which a task is limited', async () => {
@@ -248,14 +335,27 @@ test('says what an interrupted rename has left, and finishes it', async () => {
   const lab = await renderLab('topology', {}, undefined, [
     { id: 'cpu_high', title: 'Renaming cpu_high to busy', left, retry: { ...retry, isRetry: true } },
   ]);
-  lab.host.options.api['GET /alerts/firing'] = () => ({ alerts: [] });
+  Object.assign(lab.host.options.api, noGlobals, { 'GET /alerts/firing': () => ({ alerts: [] }) });
   await lab.pass(200);
   expect(question()).toContain('Renaming cpu_high to busy was interrupted');
   expect(question()).toContain(left[0]);
+  expect(screen.getByLabelText('Commands').textContent).toContain('delete tasks cpu_high');
 
   fireEvent.click(screen.getByText('Finish'));
   await lab.pass(700);
   const changes = lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => input);
   expect(changes).toMatchObject([{ method: 'PATCH', path: '/tasks/cpu_high', body: '{"id":"busy"}' }]);
   expect(lab.unfinished.size).toBe(0);
+});
+
+test('offers no Finish for a deletion that has seen another rule of that name', async () => {
+  const targets = { id: 'cpu_high', members: ['kapacitor-1'], isShared: true, topics: [], isRetry: true };
+  const retry = { ...targets, kind: 'delete', seen: { members: ['kapacitor-1'], digests: ['0123abcd'] } };
+  const lab = await renderLab('topology', {}, undefined, [
+    { id: 'cpu_high', title: 'Deleting cpu_high', left: [], retry },
+  ]);
+  await lab.pass(200);
+  expect(question()).toContain('Somebody else has changed the task cpu_high meanwhile.');
+  expect(screen.queryByText('Finish')).toBeNull();
+  fireEvent.click(screen.getByText('Close'));
 });

@@ -5,7 +5,7 @@ import type { UnfinishedChange } from '../../../../electron/contract/rule-change
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useCanChange, useLab } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
-import { useRuleChanges } from '../../../shared/tasks/task-changes.ts';
+import { failureSentence, useRuleChanges } from '../../../shared/tasks/task-changes.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import { changeRule, type Dialogue } from './change-rule.ts';
 import { deletionDialogue } from './delete-rule.ts';
@@ -42,17 +42,31 @@ async function offerUnfinished(cluster: Cluster, bridge: LabBridge): Promise<voi
     return showNote({ title: 'Could not check for unfinished changes of rules.', original: unfinished.error.message });
 
   for (const { id, title, left, retry } of unfinished.value) {
-    const finishes = await askToFinish(cluster.name, {
-      title: `${title} was interrupted`,
-      left,
-      canFinish: retry !== null,
-    });
+    const offer = await describeFinish(cluster, retry);
+    const finishes = await askToFinish(cluster.name, { title: `${title} was interrupted`, left, ...offer });
     await bridge.request('rule.dismiss', { id });
     if (!finishes || retry === null) continue;
 
     const { isEverywhere, remark } = await changeRule(cluster, retry, dialogueFor(cluster, retry));
     if (isEverywhere) showNote({ title: `The change of ${id} is on all its members.`, text: remark });
   }
+}
+
+/** Plans the rest of the change, to list all that *Finish* would send. */
+async function describeFinish({ changes }: Cluster, retry: UnfinishedChange['retry']) {
+  const byHand = 'Open the rule to check it, and repeat the change if needed.';
+  if (retry === null) return { commands: null, advice: byHand };
+
+  const plan = await changes.plan(retry);
+  if (!plan.ok && plan.error.isOutdated === true)
+    return { commands: null, advice: `${failureSentence(plan.error)} ${byHand}` };
+
+  const [unread] = plan.ok ? plan.value.unread : [plan.error];
+  const commands = plan.ok ? [...new Set(plan.value.commands.map(({ line }) => line))] : [];
+  if (unread !== undefined)
+    return { commands, advice: `Finish may have to send more, because a read has failed. ${failureSentence(unread)}` };
+
+  return { commands, advice: commands.length === 0 ? 'Nothing is left to send.' : 'Finish sends these commands:' };
 }
 
 function dialogueFor(cluster: Cluster, intent: NonNullable<UnfinishedChange['retry']>): Dialogue {

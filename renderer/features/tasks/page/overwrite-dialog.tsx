@@ -38,11 +38,20 @@ interface OverwriteDialogProps {
   /** The script that the edit began with. */
   readonly base: string;
   readonly others: OtherScripts;
-  readonly onOverwrite: () => Promise<void>;
+  /** Says what else somebody has changed, such as the rule's handler. */
+  readonly remark: string | undefined;
+  readonly onOverwrite: () => void;
   readonly onClose: () => void;
 }
 
-export function OverwriteDialog({ id, base, others, onOverwrite, onClose }: OverwriteDialogProps): ReactElement {
+export function OverwriteDialog({
+  id,
+  base,
+  others,
+  remark,
+  onOverwrite,
+  onClose,
+}: OverwriteDialogProps): ReactElement {
   return (
     <Dialog
       label={`${id} has other changes`}
@@ -62,6 +71,7 @@ export function OverwriteDialog({ id, base, others, onOverwrite, onClose }: Over
       }
     >
       <div tabIndex={0} role="group" aria-label="The other changes" className="min-h-0 overflow-y-auto pb-4">
+        {remark !== undefined && <p className="px-[22px] py-2">{remark}</p>}
         {Array.from(others, ([script, members]) => (
           <div key={members[0]}>
             <p className="px-[22px] py-2 text-ink-2">

@@ -1,4 +1,5 @@
 /** Works out what Save sends, from what is saved and what the user has entered. This module has no side effects. */
+import { unreachableName } from '../../../../electron/contract/rule-change.ts';
 import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import { withPlace } from '../../../../member/base/dbrp-statement.ts';
 import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
@@ -139,7 +140,7 @@ export function contentProblem({ content, formKind, rule, variables }: EnteredTa
 
 export function nameProblem(name: string, taken: readonly { readonly id: string }[], what = 'task'): string | null {
   if (!/^[\w.-]+$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';
-  return taken.some(({ id }) => id === name) ? `There is already a ${what} named ${name}.` : null;
+  return taken.some(({ id }) => id === name) ? `There is already a ${what} named ${name}.` : unreachableName(name);
 }
 
 /** A name for the task, such as `cpu_usage_idle_low`. It is used until the user types another one. */

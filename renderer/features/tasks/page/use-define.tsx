@@ -9,9 +9,10 @@ import { defineWords } from '../../../../electron/contract/kapacitor-command.ts'
 import {
   definedAndEnabled,
   type IntentOf,
-  type RuleChoice,
+  type MemberOutcome,
+  type RuleFailure,
+  type RuleIntent,
   type RuleOutcome,
-  type RulePlan,
   type TaskContent,
 } from '../../../../electron/contract/rule-change.ts';
 import type { LabMember } from '../../../../electron/contract/state.ts';
@@ -29,150 +30,141 @@ import { plainFailure } from '../../../shared/api/plain-failure.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { useHost, useIsLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useActions } from '../../../shared/app/use-actions.tsx';
-import { otherScripts, OverwriteDialog } from './overwrite-dialog.tsx';
-import { failureSentence, nothingChosen, showNotes, useRuleChanges } from '../../../shared/tasks/task-changes.ts';
-import { useTaskSharing, type TaskSharing } from '../../../shared/tasks/task-sharing.ts';
+import { failureSentence } from '../../../shared/tasks/task-changes.ts';
+import type { TaskSharing } from '../../../shared/tasks/task-sharing.ts';
+import { askAboutRest, changeRule, type Dialogue } from '../life/change-rule.ts';
+import { ask } from '../life/questions.tsx';
+import { useRuleCluster, type RuleCluster } from '../life/rule-cluster.ts';
+import { otherScripts, OverwriteDialog, type OtherScripts } from './overwrite-dialog.tsx';
 
 export interface Order {
   readonly content: TaskContent;
   /** The initial status of a new task. An existing task keeps its current status. */
   readonly status: ListedTask['status'];
   /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
-  readonly base?: string | undefined;
+  readonly base: string | undefined;
   /** What changes beside the task. */
-  readonly rule?: Pick<IntentOf<'save'>, 'affected' | 'oldHandler' | 'newHandler'>;
+  readonly rule: Pick<IntentOf<'save'>, 'affected' | 'oldHandler' | 'newHandler'>;
   /** The members that have the task now. While one of them keeps the old version, its alerts and its handler stay. */
-  readonly holders?: readonly string[];
-  /** Asks what the plan gives reason to ask. If it returns null, nothing is sent. */
-  readonly ask?: (plan: RulePlan) => Promise<RuleChoice | null>;
-  /** Runs before the first attempt, once the user has confirmed it. If it returns false, nothing is sent. */
-  readonly prepare?: () => Promise<boolean>;
-  /** Runs once all the chosen members have the task, even if that takes several attempts. */
-  readonly finish?: (outcome: RuleOutcome) => Promise<void>;
-  /** Called after each attempt. `members` lists those that accepted the task. */
-  readonly onDefined?: (members: readonly string[]) => void;
+  readonly holders: readonly string[];
+  readonly dialogue: Pick<Dialogue, 'ask' | 'prepare' | 'isLeftBehind'>;
+  /** Called after each attempt in which a member has taken the task. */
+  readonly onDefined: () => void;
+  /** Called once all the chosen members have the task, even if that takes several attempts. */
+  readonly onSaved: () => void;
+  /** Runs after that, once the user has dealt with what is left. */
+  readonly next: (() => Promise<void>) | undefined;
 }
 
-interface Outcome {
-  readonly isOk: boolean;
-  readonly text: string;
-  readonly ms: number;
-}
-
-type Outcomes = ReadonlyMap<string, Outcome>;
-
-/** How far the earlier attempts have got. */
-interface Progress {
-  readonly outcomes: Outcomes;
-  readonly last: RuleOutcome | null;
-}
-
-const notBegun: Progress = { outcomes: new Map(), last: null };
-
-interface Shown extends Progress {
-  readonly order: Order;
-  readonly chosen: ReadonlySet<string>;
-}
+/** Each member's latest outcome. */
+type Outcomes = ReadonlyMap<string, MemberOutcome>;
 
 export interface Define {
   /** Defines the task immediately. The dialog opens only if a member rejects it. */
   readonly run: (order: Order, members: readonly string[]) => Promise<void>;
   /** Opens the dialog, with these members ticked. */
-  readonly choose: (order: Order, members: readonly string[]) => void;
+  readonly choose: (order: Order, members: readonly string[]) => Promise<void>;
   /** True if a save reaches all members by itself, so that there is nothing to choose. */
   readonly isSavedOnce: (content: TaskContent) => boolean;
-  /** The caller must render this dialog. */
-  readonly dialog: ReactElement | null;
 }
 
 export function useDefine(): Define {
-  const sharing = useTaskSharing();
-  const attempt = useAttempt(sharing);
+  const cluster = useRuleCluster();
   const all = useMemberNames();
-  const [shown, setShown] = useState<Shown | null>(null);
   const api = useMemberApi();
-  const [question, setQuestion] = useState<ReactElement | null>(null);
-  const run = async (order: Order, members: readonly string[], before = notBegun): Promise<void> => {
-    const { content, base } = order;
-    const others = base === undefined ? new Map() : await otherScripts(api, content, members, [base, content.script]);
-    if (base === undefined || others.size === 0) return send(order, members, before);
-    const close = (): void => setQuestion(null);
-    const overwrite = (): Promise<void> => (close(), send({ ...order, base: undefined }, members, before));
-    setQuestion(
-      <OverwriteDialog id={content.id} base={base} others={others} onOverwrite={overwrite} onClose={close} />,
-    );
+
+  const run = async (order: Order, members: readonly string[]): Promise<void> => {
+    const chosen = members.length > 0 ? members : all;
+    const known = [order.base ?? '', order.content.script];
+    const findOthers = async (remark?: string) =>
+      order.base === undefined && remark === undefined ? new Map() : otherScripts(api, order.content, chosen, known);
+
+    // Somebody may save again while the user is asked, so each answer is followed by another look.
+    for (let remark: string | undefined; ;) {
+      const others: OtherScripts = await findOthers(remark);
+
+      if (others.size === 0 && remark === undefined) {
+        const outdated = await save(cluster, order, chosen);
+        if (outdated === null) return;
+        remark = failureSentence(outdated);
+      } else {
+        if (!(await askToOverwrite(cluster.name, order, others, remark))) return;
+        known.push(...others.keys());
+        remark = undefined;
+      }
+    }
   };
-  const send = async (order: Order, members: readonly string[], before: Progress): Promise<void> => {
-    const { content, onDefined } = order;
-    const last = await attempt(order, members, before);
-    if (last === null) return before.last === null ? setShown(null) : undefined;
 
-    const isShared = sharing.isSavedOnce(content);
-    const answers = last.members.map(({ member, isOk, text, ms }): readonly [string, Outcome] => [
-      member,
-      { isOk, text: isOk ? text : plainFailure(text), ms },
-    ]);
-    const outcomes = new Map([...before.outcomes, ...answers]);
-    const defined = answers.filter(([, { isOk }]) => isOk).map(([member]) => member);
-    const failed = [...outcomes].filter(([, { isOk }]) => !isOk).map(([member]) => member);
-
-    if (defined.length > 0) onDefined?.(isShared ? all : defined);
-    const remark = showNotes(last.notes);
-    setShown(failed.length > 0 && !isShared ? { order, chosen: new Set(failed), outcomes, last } : null);
-
-    const [writer = '', { text = '' } = {}] = answers[0] ?? [];
-    if (answers.length === 0)
-      showUnsaved(`${content.id} was not saved.`, last.failures.map(failureSentence).join('\n'));
-    else if (isShared && failed.length > 0) showUnsaved(`${writer} did not save ${content.id}.`, text);
-    if (answers.length === 0 || failed.length > 0) return;
-
-    const place = outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`;
-    const isEnabled = [...outcomes.values()].every((outcome) => outcome.text === definedAndEnabled);
-    showSaved(content.id, isEnabled, isShared ? sharing.placeOf(writer) : place, remark);
-    await order.finish?.(last);
+  const choose = async (order: Order, ticked: readonly string[]): Promise<void> => {
+    const members = await askForMembers(cluster, { order, ticked, outcomes: new Map(), left: [] });
+    if (members !== null) await run(order, members);
   };
-  return {
-    run,
-    isSavedOnce: sharing.isSavedOnce,
-    choose: (order, members) => setShown({ order, chosen: new Set(members), ...notBegun }),
-    dialog:
-      question ??
-      (shown && (
-        <DefineDialog
-          shown={shown}
-          sharers={sharing.sharers}
-          onChoose={(chosen) => setShown({ ...shown, chosen })}
-          onRun={(members) => run(shown.order, members, shown)}
-          onClose={() => setShown(null)}
-        />
-      )),
-  };
+  return { run, choose, isSavedOnce: cluster.sharing.isSavedOnce };
 }
 
-/** Returns a function that plans a save, asks its questions and runs it. That returns null if nothing was sent. */
-function useAttempt(sharing: TaskSharing) {
-  const changes = useRuleChanges();
-  const all = useMemberNames();
+function askToOverwrite(cluster: string, { content, base = '' }: Order, others: OtherScripts, remark?: string) {
+  return ask<boolean>(cluster, (answer) => (
+    <OverwriteDialog
+      {...{ id: content.id, base, others, remark }}
+      onOverwrite={() => answer(true)}
+      onClose={() => answer(false)}
+    />
+  ));
+}
 
-  return async (order: Order, chosen: readonly string[], { outcomes, last }: Progress): Promise<RuleOutcome | null> => {
-    const { content, status, rule, holders = [] } = order;
-    const isShared = sharing.isSavedOnce(content);
-    const members = isShared ? sharing.writersOf(content, chosen.length > 0 ? chosen : all) : chosen;
-    const keepsOld = (member: string): boolean =>
-      !isShared && !members.includes(member) && outcomes.get(member)?.isOk !== true;
+/** Saves like any other change of a rule. Returns what somebody else has changed meanwhile, if that has stopped it. */
+async function save(cluster: RuleCluster, order: Order, chosen: readonly string[]): Promise<RuleFailure | null> {
+  const { content, status, rule, holders } = order;
+  const { sharing } = cluster;
+  const isShared = sharing.isSavedOnce(content);
+  const outcomes = new Map<string, MemberOutcome>();
+  const state: { isSaved: boolean; outdated: RuleFailure | null } = { isSaved: false, outdated: null };
 
-    const first = { kind: 'save', id: content.id, content, status, ...rule } as const;
-    const intent = { ...(last?.retry ?? first), members, isShared, staying: holders.filter(keepsOld) };
-    const plan = await changes.plan(intent);
-    if (!plan.ok) return showUnsaved(`${content.id} was not saved.`, failureSentence(plan.error));
-
-    const choice = order.ask === undefined ? nothingChosen : await order.ask(plan.value);
-    const run = choice && (await changes.confirm(plan.value, choice, { saves: { ...rule, content } }));
-    if (run === null || (last === null && (await order.prepare?.()) === false)) return null;
-
-    const outcome = await run();
-    return outcome.ok ? outcome.value : showUnsaved(`${content.id} was not saved.`, outcome.error.message);
+  const failed = () => [...outcomes.values()].filter(({ result }) => result !== 'done');
+  const targets = (members: readonly string[]) => {
+    const keepsOld = (member: string): boolean => !members.includes(member) && outcomes.get(member)?.result !== 'done';
+    return { members, isShared, staying: isShared ? [] : holders.filter(keepsOld) };
   };
+
+  const onOutcome = ({ members }: RuleOutcome, remark: string | undefined): void => {
+    for (const outcome of members) outcomes.set(outcome.member, outcome);
+    if (members.some(({ result }) => result === 'done')) order.onDefined();
+    if (state.isSaved || members.length === 0 || failed().length > 0) return;
+
+    state.isSaved = true;
+    showSaved(content.id, outcomes, isShared ? sharing : null, remark);
+    order.onSaved();
+  };
+
+  const askAboutMembers = async (outcome: RuleOutcome): Promise<RuleIntent | null> => {
+    const [first] = failed();
+    if (outcome.retry === null || outcome.members.length === 0 || first === undefined)
+      return askAboutRest(cluster, outcome);
+
+    if (isShared && first.result === 'refused')
+      return showUnsaved(`${first.member} did not save ${content.id}.`, plainFailure(first.text));
+    if (isShared) return askAboutRest(cluster, outcome);
+
+    const ticked = failed().map(({ member }) => member);
+    const members = await askForMembers(cluster, { order, ticked, outcomes, left: outcome.left });
+    return members && { ...outcome.retry, ...targets(members) };
+  };
+
+  const writers = isShared ? sharing.writersOf(content, chosen) : chosen;
+  await changeRule(
+    cluster,
+    { kind: 'save', id: content.id, content, status, ...rule, ...targets(writers) },
+    {
+      ...order.dialogue,
+      saves: { ...rule, content },
+      onOutcome,
+      askAboutRest: askAboutMembers,
+      onOutdated: (failure) => (state.outdated = failure),
+    },
+  );
+
+  if (state.isSaved && state.outdated === null) await order.next?.();
+  return state.outdated;
 }
 
 function showUnsaved(title: string, original: string): null {
@@ -180,7 +172,12 @@ function showUnsaved(title: string, original: string): null {
   return null;
 }
 
-function showSaved(id: string, isEnabled: boolean, place: string, text: string | undefined): void {
+/** `sharing` is given for a shared task. */
+function showSaved(id: string, outcomes: Outcomes, sharing: TaskSharing | null, text: string | undefined): void {
+  const [writer = ''] = outcomes.keys();
+  const isEnabled = [...outcomes.values()].every((outcome) => outcome.text === definedAndEnabled);
+  const place = sharing?.placeOf(writer) ?? (outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`);
+
   showNote({
     title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,
     text,
@@ -189,19 +186,34 @@ function showSaved(id: string, isEnabled: boolean, place: string, text: string |
   });
 }
 
+interface MembersQuestion {
+  readonly order: Order;
+  readonly ticked: readonly string[];
+  readonly outcomes: Outcomes;
+  /** What the last attempt has left undone. */
+  readonly left: readonly string[];
+}
+
+/** Returns the members to save on. Null if the user closes the dialog. */
+function askForMembers({ name, sharing }: RuleCluster, question: MembersQuestion): Promise<readonly string[] | null> {
+  return ask(name, (answer) => (
+    <DefineDialog question={question} sharers={sharing.sharers} onRun={answer} onClose={() => answer(null)} />
+  ));
+}
+
 interface DefineDialogProps {
   /** The members that share their tasks. */
   readonly sharers: readonly string[];
-  readonly shown: Shown;
-  readonly onChoose: (chosen: ReadonlySet<string>) => void;
-  readonly onRun: (members: readonly string[]) => Promise<void>;
+  readonly question: MembersQuestion;
+  readonly onRun: (members: readonly string[]) => void;
   readonly onClose: () => void;
 }
 
-function DefineDialog({ shown, sharers, onChoose, onRun, onClose }: DefineDialogProps): ReactElement {
-  const { order, chosen, outcomes, last } = shown;
+function DefineDialog({ question, sharers, onRun, onClose }: DefineDialogProps): ReactElement {
+  const { order, ticked, outcomes, left } = question;
+  const [chosen, onChoose] = useState<ReadonlySet<string>>(new Set(ticked));
   // The rows say enough about the task itself.
-  const rest = last?.left.filter((text) => !text.startsWith(`${order.content.id} might not have been`)) ?? [];
+  const rest = left.filter((text) => !text.startsWith(`${order.content.id} might not have been`));
   const members = useHost((host) => host.members);
   const actions = useActions();
   const canStart = useIsLab();
@@ -275,17 +287,26 @@ function tasksOf(sharers: readonly string[], count: number): string {
 
 function sentence(outcomes: Outcomes, local: string): string {
   if (outcomes.size === 0) return `${local} Choose where to save this task.`;
-  const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
-  const accepted = outcomes.size - failed;
-  if (accepted === 0)
+
+  const membersWith = (wanted: MemberOutcome['result']): string[] =>
+    [...outcomes.values()].flatMap(({ member, result }) => (result === wanted ? member : []));
+  const accepted = membersWith('done').length;
+  const refusing = membersWith('refused');
+  const unknown = membersWith('unknown');
+  if (refusing.length === outcomes.size)
     return `${local} ${outcomes.size === 1 ? 'This member did not accept' : 'None of the selected members accepted'} the script.`;
-  const others = failed === 1 ? 'The other one was not changed.' : 'The others were not changed.';
-  return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} members accepted the script. ${others}`;
+
+  const sentences = [local];
+  if (accepted > 0)
+    sentences.push(`${capital(inWords(accepted))} of ${inWords(outcomes.size)} members accepted the script.`);
+  if (unknown.length > 0) sentences.push(`It is unknown whether ${listed(unknown)} saved it.`);
+  else sentences.push(refusing.length === 1 ? 'The other one was not changed.' : 'The others were not changed.');
+  return sentences.join(' ');
 }
 
 interface MemberRowProps {
   readonly member: LabMember;
-  readonly outcome: Outcome | undefined;
+  readonly outcome: MemberOutcome | undefined;
   readonly isChosen: boolean;
   readonly onChoose: (isOn: boolean) => void;
 }
@@ -294,9 +315,10 @@ interface MemberRowProps {
 function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): ReactElement {
   const { name, process } = member;
   const isRunning = process === 'running';
+  const isDone = outcome?.result === 'done';
   return (
     <div className="flex min-h-[46px] items-start gap-2 px-3.5 py-[9px] not-first:border-t not-first:border-line-2">
-      <CheckField label={name} isOn={isChosen} isOff={outcome?.isOk === true} onChange={onChoose}>
+      <CheckField label={name} isOn={isChosen} isOff={isDone} onChange={onChoose}>
         <span className="w-24 overflow-hidden font-[550] text-ellipsis text-ink-1">{name}</span>
       </CheckField>
       {outcome === undefined ? (
@@ -307,14 +329,12 @@ function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): Rea
         )
       ) : (
         <>
-          <Icon
-            of={outcome.isOk ? Check : CircleX}
-            size={16}
-            className={outcome.isOk ? 'mt-1 text-alive' : 'mt-1 text-dead'}
-          />
+          <Icon of={isDone ? Check : CircleX} size={16} className={isDone ? 'mt-1 text-alive' : 'mt-1 text-dead'} />
           <span className="min-w-0 flex-1 pt-0.5">
-            <span className={outcome.isOk ? undefined : 'mono break-words'}>{outcome.text}</span>
-            {!outcome.isOk && !isRunning && (
+            <span className={isDone ? undefined : 'mono break-words'}>
+              {isDone ? outcome.text : plainFailure(outcome.text)}
+            </span>
+            {!isDone && !isRunning && (
               <span className="block text-xs text-ink-2">
                 {name} {process === 'crashed' || process === 'failed' ? 'has' : 'is'} {process}.{' '}
                 {process === 'starting'
@@ -323,7 +343,7 @@ function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): Rea
               </span>
             )}
           </span>
-          {outcome.isOk && <span className="num pt-[3px] text-xs text-ink-3">{duration(outcome.ms)}</span>}
+          {isDone && <span className="num pt-[3px] text-xs text-ink-3">{duration(outcome.ms)}</span>}
         </>
       )}
     </div>

@@ -1,6 +1,5 @@
 /** A task's one Save. It asks its questions first, then writes the service, and has the host write the rule. */
 import { useEffect, useRef, useState, type ReactElement } from 'react';
-import type { RuleOutcome } from '../../../../electron/contract/rule-change.ts';
 import { err, ok, type Result } from '../../../../member/base/result.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
@@ -9,7 +8,6 @@ import { useDefine, type Order } from './use-define.tsx';
 import { receiverOf } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
-import { askAboutRest, changeRule, showOpened } from '../life/change-rule.ts';
 import { judgeRuleEdit, type RuleEdit } from '../life/edit-rule.ts';
 import { ask } from '../life/questions.tsx';
 import { useRuleCluster } from '../life/rule-cluster.ts';
@@ -63,15 +61,6 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
       return service.ok;
     };
 
-    const finish = async (outcome: RuleOutcome): Promise<void> => {
-      marks.onFinished();
-      showOpened(outcome.opened.filter(dialogue.isLeftBehind));
-
-      const rest = await askAboutRest(cluster, outcome);
-      if (rest !== null) await changeRule(cluster, rest, dialogue);
-      await next?.();
-    };
-
     const base = draft.start === null ? draft.text.base : undefined;
     const status = draft.saved?.status ?? 'enabled';
     return {
@@ -80,9 +69,9 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
       base,
       rule,
       holders: draft.holders,
-      ask: dialogue.ask,
-      prepare,
-      finish,
+      dialogue: { ...dialogue, prepare },
+      next,
+      onSaved: marks.onFinished,
       onDefined: marks.onDefined,
     };
   };
@@ -99,14 +88,9 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
     isShared,
     error,
     save: (next) => run(orderFor(draft.content, next)),
-    choose: () => define.choose(orderFor(draft.content), members),
+    choose: () => void define.choose(orderFor(draft.content), members),
     saveDatabases: (dbrps) => run(orderFor({ ...draft.content, dbrps })),
-    dialogs: (
-      <>
-        {define.dialog}
-        {destination.service.dialog}
-      </>
-    ),
+    dialogs: <>{destination.service.dialog}</>,
   };
 }
 
