@@ -1,9 +1,16 @@
-/** The app as a client: the host's real engine, with the intents and the answers that the page would give it. */
-import type { RuleAlert, RuleChoice, RuleIntent, UnfinishedChange } from '../../electron/contract/rule-change.ts';
+/** The app as a client: the host's real engine, with the intents that the page would give it, and the user's answers. */
+import type {
+  RuleAlert,
+  RuleChoice,
+  RuleIntent,
+  RuleOutcome,
+  UnfinishedChange,
+} from '../../electron/contract/rule-change.ts';
 import { RuleChanges } from '../../electron/deploy/rules/rule-changes.ts';
 import type { RuleCluster } from '../../electron/deploy/rules/rule-run.ts';
 import { firingKey } from '../../member/api/firing-account.ts';
 import { listHandlers } from '../../member/api/routes/topics.ts';
+import { taskOfTopic } from '../../member/base/script-topic.ts';
 import { judgeEdit } from '../../renderer/features/tasks/life/left-behind.ts';
 import type { Client, Order } from './clients.ts';
 import { ruleHandlerOf, taskOf } from './rules.ts';
@@ -13,61 +20,113 @@ import type { Site } from './site.ts';
 interface Memory {
   /** The intent that undoes the last deletion. */
   undo: RuleIntent | null;
-  /** Null once the change is complete. Undefined if no attempt at it has ended. */
+  /** Null once the change is over. Undefined if no attempt at it has ended. */
   retry: RuleIntent | null | undefined;
+  /** What is on disk. */
+  stored: UnfinishedChange | null;
   to: Order['to'] | null;
 }
 
 const memories = new WeakMap<Site, Memory>();
 
 export const app: Client = {
-  can(change, { route }) {
+  can(change, { route, behindTopics }) {
     if (change === 'template with vars' || change === 'rollback') return false;
 
     // The app changes no handler but the rule's own.
-    if (change === 'topic') return route === 'by task name';
+    if (change === 'topic')
+      return route === 'by task name' || (route === 'direct' && behindTopics !== 'a moved handler');
     return change !== 'destination' || route === 'by task name' || route === 'script';
   },
   clears: true,
   knows: 'filters',
 
   async run(order) {
-    const { site, said, to } = order;
-    const memory = memories.get(site) ?? { undo: null, retry: undefined, to: null };
+    const { site, to, answers, user } = order;
+    const memory = memories.get(site) ?? { undo: null, retry: undefined, stored: null, to: null };
     memories.set(site, memory);
 
     const isRepeat = memory.to === to;
-    if (isRepeat && memory.retry === null) return;
-    const savedUrl = isRepeat ? await fetchSavedUrl(order) : order.from.url;
-    const intent = (isRepeat && memory.retry) || { ...intentOf(order, memory, savedUrl), isRetry: isRepeat };
+    const intent = isRepeat ? await intentToRepeat(order, memory) : intentOf(order, memory, order.from.url);
+    if (intent === null) return;
     Object.assign(memory, { to, retry: undefined });
 
-    // After a restart, the app shows what it had recorded last.
-    const slot = said.push('') - 1;
-    const note = async ({ left }: UnfinishedChange) => void (said[slot] = left.join(' '));
-    const changes = new RuleChanges({ list: () => [], note, forget: async () => void (said[slot] = '') });
-    const cluster = clusterOf(order);
+    const outcome = await attempt(order, memory, intent);
+    if (outcome === null || outcome.retry === null) return;
 
-    const plan = await changes.plan(cluster, intent, () => '');
-    if (!plan.ok) return;
-
-    const shown = shownAlerts(order, intent, plan.value.alerts);
-    said.push(...shown.filter(({ canClear }) => !canClear).map(({ id }) => `End ${id} at its receiver.`));
-    const choice: RuleChoice = { shown: shown.filter(({ canClear }) => canClear).map(firingKey), alerts: 'end' };
-
-    const outcome = await changes.run(cluster, plan.value.fingerprint, choice);
-    said.push(...outcome.notes.map(({ text }) => text));
-    said.push(...shownAlerts(order, intent, outcome.opened).map(({ id }) => `${id} has opened meanwhile.`));
-    memory.retry = outcome.retry;
-    memory.undo ??= outcome.undo;
-
-    // No retry gets past an OK that the pager has refused, so the user then presses *Delete anyway*.
-    if (isRepeat && outcome.force !== null && order.wiring.pager === 'refuses') {
-      const forced = await changes.plan(cluster, outcome.force, () => '');
-      if (forced.ok) await changes.run(cluster, forced.value.fingerprint, choice);
+    // No retry gets past an OK that a pager keeps refusing.
+    const goesOn = answers.unfinished === 'anyway' || (isRepeat && order.wiring.pager === 'refuses');
+    if (goesOn && outcome.force !== null) {
+      user.hasGivenUp ||= outcome.force.givesUpAlerts === true;
+      user.hasGoneOn = true;
+      await attempt(order, memory, outcome.force);
+    } else if (answers.unfinished === 'stop') {
+      user.hasStopped = true;
+      memory.retry = null;
     }
   },
 };
+
+/** *Retry*, *Finish*, or else the same change by hand. Null if the user does none of them. */
+async function intentToRepeat(order: Order, memory: Memory): Promise<RuleIntent | null> {
+  if (memory.retry !== undefined) return memory.retry;
+
+  if (order.answers.interrupted === 'leave' && memory.stored !== null) {
+    order.user.hasStopped = true;
+    return null;
+  }
+  if (memory.stored?.retry) return memory.stored.retry;
+
+  // Nobody repeats a change by hand on a rule that has become another one.
+  return order.user.isOvertaken ? null : { ...intentOf(order, memory, await fetchSavedUrl(order)), isRetry: true };
+}
+
+/** Plans, asks and runs. Null if nothing was sent. */
+async function attempt(order: Order, memory: Memory, intent: RuleIntent): Promise<RuleOutcome | null> {
+  const { said, answers, user } = order;
+  const changes = new RuleChanges(recordFor(order, memory));
+  const cluster = clusterOf(order);
+
+  const plan = await changes.plan(cluster, intent, () => '');
+  if (!plan.ok) return null;
+
+  const shown = intent.isForced === true ? [] : shownAlerts(order, intent, plan.value.alerts);
+  if (shown.length > 0 && answers.alerts === 'cancel') {
+    user.hasStopped = true;
+    memory.retry = null;
+    return null;
+  }
+
+  // A script's handler goes with its task, so no later Clear reaches it.
+  const isKept = answers.alerts === 'keep';
+  const isGone = ({ topic, canClear }: RuleAlert): boolean =>
+    !canClear || (isKept && intent.kind === 'delete' && taskOfTopic(topic) !== undefined);
+  said.push(...shown.filter(isGone).map(({ id }) => `End ${id} at its receiver.`));
+  if (isKept) user.kept.push(...shown.filter((alert) => !isGone(alert)));
+
+  const clearable = shown.filter(({ canClear }) => canClear).map(firingKey);
+  const choice: RuleChoice = { shown: clearable, alerts: isKept ? 'keep' : 'end' };
+  await order.whileAsked();
+
+  const outcome = await changes.run(cluster, plan.value.fingerprint, choice);
+  said.push(...outcome.notes.map(({ text }) => text));
+  said.push(...shownAlerts(order, intent, outcome.opened).map(({ id }) => `${id} has opened meanwhile.`));
+  memory.retry = outcome.retry;
+  memory.undo ??= outcome.undo;
+  return outcome;
+}
+
+/** After a restart, the app shows what it had recorded last. */
+function recordFor({ said, isDiskFull }: Order, memory: Memory) {
+  const slot = said.push('') - 1;
+
+  const write = async (change: UnfinishedChange | null): Promise<void> => {
+    said[slot] = change?.left.join(' ') ?? '';
+    if (isDiskFull) throw new Error('ENOSPC: no space left on device');
+    memory.stored = change;
+  };
+  return { list: () => [], note: write, forget: () => write(null) };
+}
 
 function clusterOf({ site, members }: Order): RuleCluster {
   return {
@@ -115,5 +174,8 @@ function shownAlerts(
   if (intent.kind !== 'save') return alerts;
 
   const judge = judgeEdit(taskOf(from, wiring), taskOf(to, wiring));
-  return alerts.filter((alert) => judge?.(alert));
+  return alerts.flatMap((alert) => {
+    const found = judge?.(alert);
+    return found ? { ...alert, canClear: alert.canClear && found.losesReceiver !== true } : [];
+  });
 }

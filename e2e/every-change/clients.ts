@@ -21,10 +21,28 @@ import { Connection, type Call } from '../../member/cli/client/connection.ts';
 import { failed, Failure } from '../../member/cli/client/failure.ts';
 import { define } from '../../member/cli/kapacitor-commands/define.ts';
 import { app } from './app-client.ts';
+import type { Draws } from './draws.ts';
 import { definitionsOf, taskOf, type ChangeName, type Version, type Wiring } from './rules.ts';
 import type { Site } from './site.ts';
 
-export interface Order {
+/** What the user has chosen so far. */
+export interface User {
+  /** The open alerts for which the user was promised that a later *Clear* sends the OK. */
+  readonly kept: { readonly topic: string; readonly id: string }[];
+  /** The user has cancelled, or has left an unfinished change as it is. */
+  hasStopped: boolean;
+  /** The user has gone on, although told that a receiver may show an alert as open for good. */
+  hasGoneOn: boolean;
+  /** The user has pressed a button that says that waiting alerts are lost. */
+  hasGivenUp: boolean;
+  /** Somebody else has defined another rule under the first name. */
+  isOvertaken: boolean;
+}
+
+export interface Order extends Pick<Draws, 'answers' | 'isDiskFull'> {
+  readonly user: User;
+  /** What happens between a plan and its confirmation. */
+  readonly whileAsked: () => Promise<void>;
   readonly site: Site;
   readonly wiring: Wiring;
   readonly from: Version;
@@ -47,13 +65,13 @@ export interface Client {
   readonly run: (order: Order) => Promise<void>;
 }
 
-/** `kapacitor-lab apply --prune --clear-alerts` */
+/** `kapacitor-lab apply --prune`, with `--clear-alerts` if that is the answer. */
 const apply: Client = {
   can: () => true,
   clears: true,
   knows: 'IDs and topics',
   run: (order) =>
-    rollOut(order, true, (members) => {
+    rollOut(order, order.answers.alerts === 'end', (members) => {
       const wanted = flattenDefinitions(definitionsOf(order.to, order.wiring));
       const keys = new Set(wanted.map(definitionKey));
       const held = members.flatMap(({ before }) => flattenDefinitions(before));

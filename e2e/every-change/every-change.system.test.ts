@@ -1,15 +1,8 @@
 /** A few cells of the table, each of which needs one of the safeguards. The nightly test plays all rows. */
 import { expect, test } from 'vitest';
+import { usualDraws } from './draws.ts';
 import { play } from './play.ts';
-
-const plain = {
-  route: 'by task name',
-  isShared: true,
-  isSilenced: false,
-  hasWindow: false,
-  hasTwin: false,
-  pager: 'accepts',
-};
+import { plainWiring } from './table.ts';
 
 test.each(
   [
@@ -51,9 +44,22 @@ test.each(
     ['limit', 'apply', { route: 'publish' }],
     ['alert ID', 'apply', { route: 'aggregate' }],
     ['undo', 'rollout', { route: 'script' }, 'kill the client', 1],
-  ].map(([change, client, wiring, kind, at]) => ({ change, client, wiring, interruption: kind && { kind, at } })),
-)('no page is lost in $change by $client, with $wiring and $interruption', async (cell) => {
-  const { violations, requestCount } = await play({ ...cell, wiring: { ...plain, ...cell.wiring } });
+    // No answer loses a page.
+    ['rename', 'intent', { pager: 'is down', unfinished: 'anyway' }],
+    ['rename', 'intent', { route: 'script', pager: 'is down' }],
+    ['delete', 'intent', { alerts: 'keep', isDiskFull: true }],
+    ['topic', 'apply', { route: 'direct', behindTopics: 'one receiver', isDiskFull: true }],
+    ['rename back', 'intent', { hasGlobal: true, isShared: false }],
+    ['destination', 'apply', { route: 'script', isShared: false }],
+    // Somebody else's rule stays.
+    ['delete', 'intent', { overtaken: 'before the repeat' }, 'kill the client', 2],
+    ['limit', 'intent', { overtaken: 'while asked' }],
+  ].map(([change, client, choices, kind, at]) => ({ change, client, choices, interruption: kind && { kind, at } })),
+)('no page is lost in $change by $client, with $choices and $interruption', async ({ choices, ...cell }) => {
+  const { alerts = 'end', unfinished = 'retry', overtaken = 'never', isDiskFull = false, ...wiring } = choices;
+  const draws = { answers: { ...usualDraws.answers, alerts, unfinished }, overtaken, isDiskFull };
+
+  const { violations, requestCount } = await play({ ...cell, ...draws, wiring: { ...plainWiring, ...wiring } });
   expect(violations).toEqual([]);
-  expect(requestCount).toBeGreaterThan(cell.interruption?.at ?? 0);
+  expect(requestCount).toBeGreaterThan(cell.interruption?.at ?? (overtaken === 'while asked' ? -1 : 0));
 });

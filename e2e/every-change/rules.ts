@@ -47,6 +47,9 @@ export const changes = {
   rollback: [first, { ...first, limit: 20 }],
 } as const satisfies Record<string, readonly Version[]>;
 
+/** What somebody else defines under the first name. */
+export const overtaking: Version = { ...first, limit: 30 };
+
 export type ChangeName = keyof typeof changes;
 
 /** What each part of the wiring may be. */
@@ -57,12 +60,26 @@ export const wiringChoices = {
   hasWindow: [false, true],
   /** A second rule makes the same alert ID for one host, in the same topic, and has a pager of its own. */
   hasTwin: [false, true],
+  /** The configuration gives every alert node a handler, which has a pager of its own. */
+  hasGlobal: [false, true],
+  /** Where the two topics lead, if the rule changes its topic. A `direct` route then has a handler in each from the start. */
+  behindTopics: ['a moved handler', 'one receiver', 'two receivers'],
   /** How the pagers behave during the first attempt. */
   pager: ['accepts', 'refuses', 'is down'],
 } as const;
 
 export type Wiring = { readonly [Part in keyof typeof wiringChoices]: (typeof wiringChoices)[Part][number] };
 
+/** The versions of a change in this wiring. */
+export function versionsOf(change: ChangeName, { behindTopics }: Wiring): readonly Version[] {
+  return changes[change].map((version) => (version.topic === first.topic ? version : inNight(version, behindTopics)));
+}
+
+function inNight(version: Version, behindTopics: Wiring['behindTopics']): Version {
+  return { ...version, topic: 'night', url: behindTopics === 'two receivers' ? 'http://pager/night' : first.url };
+}
+
+export const globalUrl = 'http://pager/global';
 export const twinUrl = 'http://pager/twin';
 /** The topic of a pager that is behind another handler. */
 export const lastTopic = 'paging';
@@ -100,13 +117,17 @@ export function ruleHandlerOf({ id, topic, url }: Version): HandlerDefinition {
   return pagerOf(topic, `rule-${id}`, url, `taskName() == '${id}'`);
 }
 
-function handlersOf(version: Version, { route, hasTwin }: Wiring): readonly HandlerDefinition[] {
+function handlersOf(version: Version, { route, hasTwin, behindTopics }: Wiring): readonly HandlerDefinition[] {
   const { topic, url } = version;
   if (route === 'script') return [];
   if (route === 'by task name') return [ruleHandlerOf(version)];
 
   const match = hasTwin ? `taskName() != 'twin'` : '';
-  if (route === 'direct') return [pagerOf(topic, 'pager', url, match)];
+  if (route === 'direct') {
+    const other = topic === first.topic ? inNight(version, behindTopics) : first;
+    const served = behindTopics === 'a moved handler' ? [version] : [version, other];
+    return served.map((one) => pagerOf(one.topic, 'pager', one.url, match));
+  }
 
   const options = {
     publish: { topics: [lastTopic] },

@@ -14,6 +14,7 @@ import { LineProtocolParser } from '../../member/influx/line-protocol/parse.ts';
 import { failure, type Exchange, type Reply } from '../../member/shell/http/exchange.ts';
 import { createRouter, type Router } from '../../member/shell/http/router.ts';
 import { clusterRoutes } from '../../member/shell/http/routes/cluster.ts';
+import { handlerTestRoutes } from '../../member/shell/http/routes/handler-tests.ts';
 import { historyRoutes } from '../../member/shell/http/routes/history.ts';
 import { silenceRoutes } from '../../member/shell/http/routes/silences.ts';
 import { taskRoutes } from '../../member/shell/http/routes/tasks.ts';
@@ -26,6 +27,7 @@ import { simSendLimits } from '../../member/sim/sim-receiver.ts';
 import { source } from '../../member/sim/sim-tasks.ts';
 import type { SimMember } from '../../member/sim/sim-world.ts';
 import type { Task } from '../../member/tasks/task.ts';
+import type { SiteOptions } from './site.ts';
 
 const deadman = { isGlobal: false, threshold: 0, intervalNs: 10_000_000_000n, id: '', message: '' };
 const language = createLanguage(deadman, new Map(), utc);
@@ -46,12 +48,13 @@ export class ServedMember {
   noteCrash = (): void => undefined;
   readonly crashed = new Promise<null>((resolve) => (this.noteCrash = () => resolve(null)));
   readonly #member: Member;
+  readonly #globalKinds: readonly string[];
   readonly #tasks: VirtualTasks;
   readonly #sharing: TaskSharing;
   readonly #router: Router;
   readonly #parser = new LineProtocolParser();
 
-  constructor(target: SimMember, sharesTasks: boolean) {
+  constructor(target: SimMember, { sharesTasks, hasGlobal }: SiteOptions) {
     const member = present(target.member, 'a running member');
     const port = target.store.port(target.process);
     const store = {
@@ -61,12 +64,13 @@ export class ServedMember {
     };
 
     this.#member = member;
+    this.#globalKinds = hasGlobal ? ['pagerduty2'] : [];
     this.#tasks = new VirtualTasks({
       member,
       process: target.process,
       hostname: target.name,
       zone: utc,
-      alerts: alertPortOf(member),
+      alerts: alertPortOf(member, this.#globalKinds),
       onFailure: ({ task, error }) => logger.error(task, error),
     });
     this.service = this.#createService(target, store, sharesTasks);
@@ -120,7 +124,7 @@ export class ServedMember {
     const member = this.#member;
     const tasks = this.#tasks;
     const clock = target.process.clock();
-    const alerts = alertPortOf(member);
+    const alerts = alertPortOf(member, this.#globalKinds);
     let idCount = 0;
 
     return new TaskService({
@@ -171,6 +175,7 @@ export class ServedMember {
         () => new Map(),
       ),
       ...topicRoutes({ topics: member.topics, handlers: member.handlers, prepareHandler: () => prepared }),
+      ...handlerTestRoutes({ kindObstacle: () => null, serviceGaps: () => ({}), globalKinds: () => this.#globalKinds }),
       ...silenceRoutes(member.silences, member.topics, () => []),
       ...historyRoutes(member.history, member.status, () => []),
       ...clusterRoutes(cluster),
@@ -178,11 +183,11 @@ export class ServedMember {
   }
 }
 
-function alertPortOf(member: Member) {
+function alertPortOf(member: Member, globalKinds: readonly string[]) {
   return createAlertPort(
     member,
     () => prepared,
-    () => [],
+    () => globalKinds.map((kind) => ({ kind, isStateChangesOnly: false })),
   );
 }
 

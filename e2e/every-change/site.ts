@@ -2,11 +2,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { AlertEvent } from '../../member/alerts/model/event.ts';
 import type { HandlerPort } from '../../member/alerts/model/handler-port.ts';
-import { ApiClient, type RawResponse, type Transport } from '../../member/api/client.ts';
+import { ApiClient, type Audit, type RawResponse, type Transport } from '../../member/api/client.ts';
 import type { ApiRequest } from '../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { SimProcess } from '../../member/daemon/compose/virtual/sim-process.ts';
 import { SimWorld, type SimMember } from '../../member/sim/sim-world.ts';
+import { globalUrl } from './rules.ts';
 import { ServedMember } from './served-member.ts';
 
 export interface Fault {
@@ -24,6 +25,7 @@ export interface Page {
 export interface SiteOptions {
   readonly count: number;
   readonly sharesTasks: boolean;
+  readonly hasGlobal: boolean;
 }
 
 /** The time that a request takes each way. */
@@ -36,11 +38,14 @@ export class Site {
   readonly pages: Page[] = [];
   pager: 'accepts' | 'refuses' | 'is down' = 'accepts';
   readonly #served = new Map<string, ServedMember>();
-  readonly #sharesTasks: boolean;
+  readonly #options: SiteOptions;
+  /** The hosts that send no points. */
+  readonly #silent = new Set<string>();
   /** Only its clock is used. */
   readonly #outside: SimProcess;
 
-  private constructor({ count, sharesTasks }: SiteOptions) {
+  private constructor(options: SiteOptions) {
+    const { count } = options;
     const settings = { redundancy: count, delayPerMemberMs: 1_000, fullSyncIntervalMs: 20_000 };
     this.world = new SimWorld(1, settings, {
       onDelivery: () => undefined,
@@ -50,7 +55,7 @@ export class Site {
       },
     });
     this.world.receiver.port = (_member, process) => this.#pagerPort(process);
-    this.#sharesTasks = sharesTasks;
+    this.#options = options;
     this.#outside = new SimProcess(this.world.scheduler, { rate: 1, wallOffsetMs: 0 });
 
     for (let number = 1; number <= count; number++) this.world.create(`kapacitor-${number}`);
@@ -99,12 +104,18 @@ export class Site {
 
   /** The host fails from now on, and says so at once. */
   fail(host: string, forMs = Infinity): void {
+    this.#silent.delete(host);
     this.faults.push({ host, fromMs: this.now(), untilMs: this.now() + forMs });
     this.#write([host]);
   }
 
   recover(host: string): void {
     for (const fault of this.faults) if (fault.host === host) fault.untilMs = Math.min(fault.untilMs, this.now());
+  }
+
+  /** The host sends nothing until it fails again. */
+  mute(host: string): void {
+    this.#silent.add(host);
   }
 
   isFailing(host: string, atMs = this.now()): boolean {
@@ -132,18 +143,19 @@ export class Site {
     return response === null ? err(`${name}: socket hang up`) : ok(response);
   }
 
-  client(name: string, transport: Transport = (request) => this.exchange(name, request)): ApiClient {
-    return new ApiClient(`http://${name}:9092`, transport);
+  client(name: string, transport: Transport = (request) => this.exchange(name, request), audit?: Audit): ApiClient {
+    return new ApiClient(`http://${name}:9092`, transport, { audit });
   }
 
   async #serve(target: SimMember): Promise<void> {
-    const served = new ServedMember(target, this.#sharesTasks);
+    const served = new ServedMember(target, this.#options);
     await served.start();
     this.#served.set(target.name, served);
   }
 
   #writeEachSecond(): void {
-    this.#write([...new Set(this.faults.map(({ host }) => host))]);
+    const hosts = new Set(this.faults.map(({ host }) => host));
+    this.#write([...hosts].filter((host) => !this.#silent.has(host)));
     this.world.scheduler.after(1_000, () => this.#writeEachSecond());
   }
 
@@ -162,9 +174,9 @@ export class Site {
     } as const;
 
     return {
-      attempt: ({ options }, event, done) =>
+      attempt: ({ kind, options }, event, done) =>
         process.later(10, () => {
-          const url = options?.['url'];
+          const url = kind === 'post' ? options?.['url'] : globalUrl;
           if (typeof url !== 'string') throw new Error('a handler of the site has no URL');
 
           const failure = failures[this.pager];

@@ -1,5 +1,6 @@
-/** The cells of the table. Changes, clients and interruptions are crossed fully, and the parts of the wiring in pairs. */
+/** The cells of the table. Changes, clients and interruptions are crossed fully, and the parts of the wiring in pairs. The rest is drawn. */
 import { clients } from './clients.ts';
+import { draw, questions, usualDraws } from './draws.ts';
 import { interruptions, play, type Cell } from './play.ts';
 import { changes, wiringChoices, type Wiring } from './rules.ts';
 
@@ -28,17 +29,51 @@ function pairwiseWirings(): readonly Wiring[] {
 
 const wirings = pairwiseWirings();
 
-/** Each change by each client that can make it, in each wiring, without an interruption. */
-export const rows: readonly Cell[] = Object.keys(changes).flatMap((change) =>
-  Object.entries(clients).flatMap(([client, { can }]) =>
-    wirings.filter((wiring) => can(change, wiring)).map((wiring) => ({ change, client, wiring })),
-  ),
+export const plainWiring: Wiring = Object.fromEntries(
+  Object.entries(wiringChoices).map(([part, [first]]) => [part, first]),
 );
 
-export function rowName({ change, client, wiring }: Cell): string {
-  const { route, pager, ...flags } = wiring;
-  const set = Object.keys(flags).filter((flag) => flags[flag]);
-  return `${change} by ${client}: ${[route, ...set, `pager ${pager}`].join(', ')}`;
+/** Each change by each client that can make it, in each wiring, with what the seed draws. */
+function drawnRows(seed: number): readonly Cell[] {
+  const cells = Object.keys(changes).flatMap((change) =>
+    Object.entries(clients).flatMap(([client, { can }]) =>
+      wirings.filter((wiring) => can(change, wiring)).map((wiring) => ({ change, client, wiring })),
+    ),
+  );
+  return cells.map((cell, index) => ({ ...cell, ...draw(seed * 100_000 + index, cell.change, cell.client) }));
+}
+
+/** Every answer with every other one, where a pager gives the app reason to ask twice. */
+function answeredRows(): readonly Cell[] {
+  const troubled = ['by task name', 'script'].flatMap((route) =>
+    ['refuses', 'is down'].map((pager) => ({ ...plainWiring, route, pager })),
+  );
+  const allAnswers = questions.alerts.flatMap((alerts) =>
+    questions.unfinished.map((unfinished, index) => ({
+      alerts,
+      unfinished,
+      interrupted: questions.interrupted[index % 2],
+    })),
+  );
+  const answers = allAnswers.filter(({ alerts, unfinished }) => alerts !== 'cancel' || unfinished === 'retry');
+
+  return ['topic', 'rename', 'delete'].flatMap((change) =>
+    troubled
+      .filter((wiring) => clients.intent.can(change, wiring))
+      .flatMap((wiring) => answers.map((one) => ({ ...usualDraws, change, client: 'intent', wiring, answers: one }))),
+  );
+}
+
+/** The rows have no interruption. */
+export const rowsFor = (seed: number): readonly Cell[] => [...drawnRows(seed), ...answeredRows()];
+
+export function rowName({ change, client, wiring, answers, overtaken, isDiskFull }: Cell): string {
+  const { route, pager, behindTopics, ...flags } = { ...wiring, isDiskFull };
+  const parts = [route, ...Object.keys(flags).filter((flag) => flags[flag]), `pager ${pager}`];
+  if (change === 'topic') parts.push(behindTopics);
+  if (overtaken !== 'never') parts.push(`overtaken ${overtaken}`);
+
+  return `${change} by ${client}: ${parts.join(', ')}; answers ${Object.values(answers).join(', ')}`;
 }
 
 /** Plays a row whole, and then with the chosen ones of its `count` interruptions. Returns the violations. */
