@@ -3,7 +3,11 @@ import type { Setup, SetupAnswer, SetupTask } from './setup.ts';
 
 const isSame = (a: SetupTask, b: SetupTask | undefined): boolean =>
   a === b ||
-  (a.digest === b?.digest && a.savedMs === b.savedMs && a.name === b.name && a.members.join() === b.members.join());
+  (a.digest === b?.digest &&
+    a.savedMs === b.savedMs &&
+    a.name === b.name &&
+    a.file === b.file &&
+    a.members.join() === b.members.join());
 
 function without(all: readonly string[] = [], others: readonly string[] = []): readonly string[] {
   const known = new Set(others);

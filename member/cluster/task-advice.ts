@@ -1,4 +1,6 @@
 /** Says how to end a difference in tasks. The latest change is most likely the one that was meant (rule D41). */
+import { fewNames } from '../base/few-names.ts';
+import { changingRules } from '../base/loaded-rule.ts';
 
 export interface TaskChange {
   readonly api: string;
@@ -23,6 +25,13 @@ export function adviceForVersions(tasks: readonly string[], latest: TaskChange |
   const advice =
     latest === null ? `run the same version everywhere with ${alignCommand('MEMBER', tasks)}` : repeat(latest, tasks);
   return `${advice}, or give each version a list of members`;
+}
+
+/** For tasks that come from `[load]` files. Aligning them would last only until the next restart. */
+export function adviceForFiles(files: readonly string[]): string {
+  const distinct = [...new Set(files)].sort();
+  const [cause, them] = distinct.length === 1 ? ['file', 'that file'] : ['files', 'those files'];
+  return `a restart or a reload brings back the [load] ${cause} ${fewNames(distinct)}, so change or remove ${them} on every member; see ${changingRules}`;
 }
 
 export function adviceForMissing(

@@ -1,5 +1,6 @@
 /** What the confirmation of a rule's save shows: the diff, what it would have done, and a plan's evidence. */
 import type { ReactElement } from 'react';
+import { useLoaded } from '../features/tasks/loaded-definitions.ts';
 import type { SavedEdit } from '../shared/api/confirm-change.ts';
 import { openBacktest } from '../shared/backtest/backtest-run.ts';
 import { versionOf } from '../shared/sight/use-sight.ts';
@@ -12,6 +13,7 @@ import {
 } from '../shared/tasks/edit-diff.tsx';
 import { EditEffect } from '../shared/tasks/edit-effect.tsx';
 import { EditEvidence } from '../shared/tasks/edit-evidence.tsx';
+import { LoadedNote } from '../shared/tasks/loaded-note.tsx';
 import { changesReceivers } from '../shared/tasks/task-facts.ts';
 import { capital, inWords, listed } from '../state/selectors/words.ts';
 
@@ -28,6 +30,8 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
   const { content } = edit;
   const versions = useEditVersions(content, members);
   const handler = handlerChanges(edit);
+  const kind = content.isTemplate === true ? 'template' : 'task';
+  const loaded = useLoaded(kind, content.id, members);
   const [first] = versions;
   const lines = countChangedLines([...definitionChanges(first?.before, content), ...handler]);
 
@@ -52,6 +56,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
   return (
     <>
       <p className="-mt-2 text-ink-2">{summary()}</p>
+      {loaded !== undefined && <LoadedNote kind={kind} file={loaded.file} onLeave={onLeave} />}
       {versions.map(({ members: own, before }) => (
         <EditDiff
           key={own.join()}

@@ -7,13 +7,14 @@ import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
 import { ChangeDiff } from '../../shared/review/change-diff.tsx';
 import { ChangeDetail } from '../../shared/review/change-list.tsx';
+import { LoadedNote } from '../../shared/tasks/loaded-note.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { languageOf } from '../../shared/text/definition-language.ts';
 import { LinkButton } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { consequences, secretsOf, sideEffect, tellingLine } from './row-words.ts';
-import { newestVersion, targetsOf, type Row, type Version } from './rows.ts';
+import { isFromFile, newestVersion, targetsOf, type Row, type Version } from './rows.ts';
 import type { Finding } from './use-findings.ts';
 
 interface DifferenceDetailProps {
@@ -46,6 +47,7 @@ export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: Diff
       sentence={consequences[kind]}
       link={kind === 'task' && <LinkButton onClick={() => openTask(id)}>Open the rule</LinkButton>}
     >
+      {item.loaded !== undefined && <LoadedNote kind="task" file={item.loaded.file} />}
       <fieldset className="min-w-0">
         <legend className="mb-2 text-xs font-medium text-ink-3">
           {canSync ? 'Which version should all members run?' : 'Versions'}
@@ -67,7 +69,8 @@ export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: Diff
               />
               <span className="min-w-0">
                 <b className="font-[550] break-words">{inList(version.members)}</b>{' '}
-                {version === newest && <Chip tone="focus">newest</Chip>}{' '}
+                {version === newest && <Chip tone="focus">newest</Chip>}
+                {isFromFile(row, version) && <Chip tone="line">from the file</Chip>}{' '}
                 <span className="mono line-clamp-3 text-xs break-words text-ink-2">{tellingLine(row, version)}</span>
               </span>
             </label>

@@ -27,6 +27,7 @@ export function tellingLine({ item, versions }: Row, { text }: Version): string 
 export function rowNote(row: Row): string {
   const { item, cells, versions } = row;
   if (item.isShared) return 'The cluster syncs it by itself';
+  if (item.loaded?.unedited.length && versions.length === 1) return `From a file on ${inList(item.loaded.unedited)}`;
   if (item.newest !== undefined) return `${versions.length === 1 ? 'New' : 'Last changed'} on ${item.newest.member}`;
 
   const missing = Object.keys(cells).filter((member) => cells[member] === 'missing');

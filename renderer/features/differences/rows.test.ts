@@ -24,6 +24,12 @@ test.each([
     false,
   ],
   ['the newest edit on an original', { ...item('task', 'a', 'x', 'x', 'y'), lastSavedOn: 'k3' }, 'y', false],
+  [
+    "the edit, although the majority has restarted with a file's version",
+    { ...item('task', 'a', 'x', 'x', 'y'), lastSavedOn: 'k1', loaded: { unedited: ['k1', 'k2'] } },
+    'y',
+    false,
+  ],
 ])('preselects %s', (_what, compared, text, isTicked) => {
   const all = rows(compared);
   expect([suggestedVersion(all[0])?.text, startsTicked(all[0], oddMember(all))]).toEqual([text, isTicked]);

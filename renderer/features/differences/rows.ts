@@ -61,13 +61,20 @@ export function versionOn({ versions }: Row, member: string | undefined): Versio
   return versions.find(({ members }) => member !== undefined && members.includes(member));
 }
 
-export function newestVersion(row: Row): Version | undefined {
-  return versionOn(row, row.item.newest?.member ?? row.item.lastSavedOn);
+/** Whether a member runs this version because its `[load]` file has it. */
+export function isFromFile({ item }: Row, { members }: Version): boolean {
+  return members.some((member) => item.loaded?.unedited.includes(member));
 }
 
-/** The newest edit if it is known, or else the majority's version. Undefined in a tie. */
+/** A file's version is never the newest edit, although each restart saves it again. */
+export function newestVersion(row: Row): Version | undefined {
+  const version = versionOn(row, row.item.newest?.member ?? row.item.lastSavedOn);
+  return version === undefined || isFromFile(row, version) ? undefined : version;
+}
+
+/** The newest edit if it is known, or else the majority's version, unless that is a file's. Undefined in a tie. */
 export function suggestedVersion(row: Row): Version | undefined {
-  const [first, second] = row.versions;
+  const [first, second] = row.versions.filter((version) => !isFromFile(row, version));
   const majority = first?.members.length === second?.members.length ? undefined : first;
   return newestVersion(row) ?? majority;
 }
@@ -92,6 +99,8 @@ export function oddMember(rows: readonly Row[]): string | undefined {
 export function startsTicked(row: Row, odd: string | undefined): boolean {
   const version = suggestedVersion(row);
   if (version === undefined || row.item.isShared || row.item.newest !== undefined) return false;
+  // Syncing would last only until the next restart.
+  if (row.item.loaded !== undefined) return false;
 
   const targets = targetsOf(row, version);
   return targets.length === 1 && targets[0] === odd;
