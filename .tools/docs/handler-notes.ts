@@ -51,7 +51,8 @@ The program runs for recoveries too. Its output is logged only if it exits with 
     'Members that disconnect each other twice in a minute make their IDs unique. Messages with QoS 0 can be lost until then.',
   opsgenie2:
     'A recovery only adds a note, unless you set `recovery_action: close`. The level sets the priority: P1 for CRITICAL, ' +
-    'P3 for WARNING and P5 for INFO.',
+    'P3 for WARNING and P5 for INFO. Opsgenie ends on 5 April 2027, so ' +
+    '[move to another pager](../guides/receivers.md#services-that-have-changed).',
   pagerduty2:
     "The routing key is that of an Events API v2 integration. The alert's ID is the incident's deduplication key, its level the " +
     'severity, and its tag `host` the source. An OK resolves the incident, so keep the level and the time out of the ID, ' +

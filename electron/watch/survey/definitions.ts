@@ -13,6 +13,8 @@ import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import type { Route } from '../../../member/health/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { retiredHandlerNotes, retiredSectionNotes } from '../../../member/handlers/retired-services.ts';
+import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
 import { isTransientError } from '../api-transport.ts';
 import { loadCompiler, inTurns, loadRouting } from '../outlines.ts';
@@ -57,13 +59,19 @@ export class DefinitionCache {
   readonly #routed = new Map<string, { readonly routes: readonly Route[]; readonly topics: ReadonlySet<string> }>();
   /** The topics whose handlers have changed since the last routing, and the tasks whose scripts or services have. */
   readonly #changed = { topics: new Set<string>(), tasks: new Set<string>() };
-  #config: { readonly sections: unknown; readonly services: Services } | null = null;
+  #config: { readonly sections: unknown; readonly services: Services; readonly retired: readonly Warning[] } | null =
+    null;
   #rounds = 0;
   #servicesDoubt: string | null = null;
   #handlersDoubt: string | null = null;
 
   get(id: string): SurveyedScript | undefined {
     return this.#tasks.get(id);
+  }
+
+  /** The notes about services and topic handlers that their vendors have retired, as far as the server shows their URLs. */
+  retiredNotes(): readonly Warning[] {
+    return [...(this.#config?.retired ?? []), ...retiredHandlerNotes([...this.#handlers.values()].flat())];
   }
 
   routesOf(id: string): readonly Route[] {
@@ -163,7 +171,8 @@ export class DefinitionCache {
     const options = Object.entries(sections ?? {}).map(
       ([name, { elements }]) => [name, elements.map((element) => element.options)] as const,
     );
-    this.#config = sections === undefined ? null : { sections, services: listedServices(new Map(options)) };
+    const retired = retiredSectionNotes(options);
+    this.#config = sections === undefined ? null : { sections, services: listedServices(new Map(options)), retired };
     for (const id of this.#tasks.keys()) this.#changed.tasks.add(id);
   }
 

@@ -147,7 +147,7 @@ export class Surveyor {
 
     const growing = growthWarnings(judged, (id) => this.#tasks.get(id)?.counted.growth());
     const warnings = [...taskWarnings(judged), ...growing];
-    if (report === null) warnings.push(...originalWarnings(this.#runningTasks()));
+    if (report === null) warnings.push(...originalWarnings(this.#runningTasks()), ...this.#definitions.retiredNotes());
 
     return { tasks: results.map(({ shown }) => shown), warnings };
   }

@@ -254,7 +254,9 @@ describe('a check for an original', () => {
     [`${cpu}|alert().details('text').opsGenie2()`, [], []],
   ])('judges %s', (script, in15, in18) => {
     const severities = (original) =>
-      findProblems(`// check-ignore: no-condition\n${script}`, { original }).map(({ severity }) => severity);
+      findProblems(`// check-ignore: no-condition, retired-service\n${script}`, { original }).map(
+        ({ severity }) => severity,
+      );
     expect([severities('1.5'), severities('1.8')]).toEqual([in15, in18]);
   });
 

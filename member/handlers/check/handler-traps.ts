@@ -9,6 +9,7 @@ import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
+import { retirementNote } from '../retired-services.ts';
 import { isUntilOk } from '../until-ok.ts';
 import { optionObstacle, type Obstacle } from './cannot-send.ts';
 import type { AlertSource } from '../../health/routes/outline.ts';
@@ -17,7 +18,7 @@ import { fedTopics, optionOf } from './routes.ts';
 
 export interface HandlerTrap extends Pick<Obstacle, 'lacksAddress'> {
   readonly severity: 'warning' | 'note';
-  readonly rule: 'cannot-send' | 'never-matches' | 'missing-tag' | 'level-name' | 'no-recovery';
+  readonly rule: 'cannot-send' | 'never-matches' | 'missing-tag' | 'level-name' | 'no-recovery' | 'retired-service';
   /** `match`, `kind`, or the name of an option. */
   readonly key: string;
   readonly message: string;
@@ -55,6 +56,7 @@ export function handlerTraps(spec: HandlerSpec, known: readonly AlertSource[] = 
   return [
     ...(obstacle === undefined ? shortTimeout(spec) : [cannotSend(obstacle)]),
     ...levelNames(spec),
+    ...retiredService(spec),
     ...ofMatch,
     ...groupTraps(spec, passing(spec, outcome, sources)),
     ...(ofMatch.some(({ severity }) => severity === 'warning') ? [] : recoveryTraps(spec, outcome, sources)),
@@ -171,6 +173,11 @@ function shortTimeout(spec: HandlerSpec): readonly HandlerTrap[] {
   const ms = Number(typeof given === 'string' ? (parseOptionDuration(given) ?? 0) : (given ?? 0)) / 1e6;
   const message = `Hardly any receiver answers within ${ms} ms. Give the timeout in seconds, as in 10s.`;
   return ms > 0 && ms < 100 ? [warning('cannot-send', 'timeout', message)] : [];
+}
+
+function retiredService({ kind, options }: HandlerSpec): readonly HandlerTrap[] {
+  const message = retirementNote(kind, options);
+  return message === undefined ? [] : [{ severity: 'note', rule: 'retired-service', key: 'kind', message }];
 }
 
 function levelNames({ options }: HandlerSpec): readonly HandlerTrap[] {

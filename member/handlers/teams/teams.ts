@@ -28,7 +28,7 @@ export const teams = alertService({
   address: ['channel-url'],
   // A webhook takes only a few messages a second.
   concurrency: 1,
-  example: { 'channel-url': 'https://example.webhook.office.com/webhookb2/example' },
+  example: { 'channel-url': 'https://example.environment.api.powerplatform.com/powerautomate/example' },
   options: { 'channel-url': option.secret() },
   needs: [{ what: 'URL', options: ['channel-url'], setting: 'channel-url', form: 'url' }],
   form: {

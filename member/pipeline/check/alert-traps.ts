@@ -2,6 +2,7 @@
 import { perMemberKinds, sharingOption } from '../../base/script-topic.ts';
 import { isErrorOf } from '../../base/error-words.ts';
 import { hasInOrder, templateAction } from '../../base/text-search.ts';
+import { retirementNote } from '../../handlers/retired-services.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';
 import { anyMap, goStruct } from '../../template/value.ts';
@@ -19,6 +20,7 @@ export function* alertTraps(checked: Checked): Generator<Finding> {
     yield* sharedId(node, checked);
     yield* ungroupedIdTags(node, checked);
     yield* handlerTraps(node, checked);
+    yield* retiredServices(node, checked);
     yield* levelTraps(node, checked);
     yield* textTraps(node, checked);
     for (const key of ['message', 'details'] as const) {
@@ -87,6 +89,13 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
     `${effect}, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
   );
   yield node.handlers.length === 0 ? unhandled : later(unhandled);
+}
+
+function* retiredServices(node: AlertNode, { spanOf }: Checked): Generator<Finding> {
+  for (const { kind, options } of node.handlers) {
+    const message = retirementNote(kind, options);
+    if (message !== undefined) yield { ...warning('retired-service', spanOf(node), message), severity: 'note' };
+  }
 }
 
 const examples: Readonly<Record<string, TemplateValue>> = { int: 1n, float: 1.5, string: 'text', bool: true };
