@@ -90,6 +90,50 @@ export async function resolveOwnTarget(
   return ok(withSkipVerify(saved, skipVerify));
 }
 
+/**
+ * Like `resolveOwnTarget`, for a command that names two clusters. The login in `environment` only fills what the address
+ * or the connection lacks, so give it only for the cluster that may get it.
+ */
+export async function resolveOneOfTwo(
+  { cluster, skipVerify, isConfirmed }: TargetOrder,
+  environment: Variables,
+  home: string,
+): Promise<Result<ClusterTarget, string>> {
+  if ('addresses' in cluster) {
+    const addresses = cluster.addresses.some(({ user }) => user !== null)
+      ? cluster.addresses.map((address) => (address.user === null ? address : withLogin(address, environment)))
+      : cluster.addresses.map((address) => withLogin(address, environment));
+    return resolveOwnTarget({ addresses }, skipVerify, home);
+  }
+
+  const opened = await loadConnection(cluster, home);
+  if (!opened.ok) return opened;
+
+  const { settings, secrets } = withSkipVerify(await loadSecrets(opened.value), skipVerify);
+  const { login, name, certificate } = settings;
+  if (certificate !== null && typeof secrets.clientKey !== 'string') return err(lacksClientKey(name));
+  if (login === 'none' || typeof secrets[login] === 'string') return ok({ settings, secrets });
+
+  const variable = `KAPACITOR_${login.toUpperCase()}`;
+  const given = environment[variable] || null;
+  if (given === null && isConfirmed)
+    return err(
+      `${name} needs a ${login}, and --yes asks for none; set ${variable} for --to, or give an address with its login`,
+    );
+
+  return ok({ settings, secrets: { ...secrets, [login]: given ?? (await askForSecret(settings)) } });
+}
+
+/** Completes an address's login from the variables. A password without any user is left out. */
+export function withLogin(address: Address, environment: Variables): Address {
+  const password = environment['KAPACITOR_PASSWORD'] || null;
+  const user = address.user ?? (environment['KAPACITOR_USERNAME'] || null);
+  return address.password || password === null || user === null ? address : { ...address, user, password };
+}
+
+const lacksClientKey = (name: string): string =>
+  `the client certificate key for ${name} is not in this computer's key store`;
+
 function withSkipVerify({ settings, secrets }: ClusterTarget, skipVerify: boolean): ClusterTarget {
   return { settings: { ...settings, skipVerify: settings.skipVerify || skipVerify }, secrets };
 }
@@ -107,8 +151,7 @@ export async function openConnection(cluster: NamedCluster, home: string): Promi
 
   const { name, login, certificate } = opened.value.settings;
   const secrets = await opened.value.book.loadSecrets(name);
-  if (certificate !== null && typeof secrets.clientKey !== 'string')
-    return err(`the client certificate key for ${name} is not in this computer's key store`);
+  if (certificate !== null && typeof secrets.clientKey !== 'string') return err(lacksClientKey(name));
 
   if (login !== 'none' && typeof secrets[login] !== 'string') {
     const answer = await askForSecret(opened.value.settings);

@@ -7,6 +7,7 @@ import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { parseCommand } from '../testing/parse-command.ts';
 import type { EventLine } from './event-lines.ts';
+import { resolveOneOfTwo } from './cluster-target.ts';
 import { runImport } from './import-command.ts';
 
 // Keeps the tests away from this computer's key store.
@@ -64,15 +65,16 @@ async function run(
   line: string,
   interrupted = new Promise<void>(() => undefined),
   home = '/nonexistent',
+  variables = {},
 ): Promise<Ran> {
-  const command = parseCommand(['import', ...line.split(' ')]);
+  const command = parseCommand(['import', ...line.split(' ')], variables);
   if (!command.ok || command.value.kind !== 'import') throw new Error(line);
   const events: EventLine[] = [];
   const texts: string[] = [];
   const trouble: string[] = [];
   const code = await runImport(command.value, {
     home,
-    variables: {},
+    variables,
     interrupted,
     output: {
       event: (event) => void events.push(event),
@@ -248,6 +250,32 @@ describe("a source that can't be used", () => {
     const basic = (login: string) => new Set([`Basic ${Buffer.from(login).toString('base64')}`]);
     expect(new Set(source.asked.map(({ credentials }) => credentials))).toEqual(basic('joe:secret'));
     expect(new Set(target.asked.map(({ credentials }) => credentials))).toEqual(basic('ann:word'));
+  });
+
+  test('gives KAPACITOR_PASSWORD only to the target, and with --yes asks nothing', async () => {
+    const home = mkdtempSync(join(tmpdir(), 'import-'));
+    onTestFinished(() => rmSync(home, { recursive: true }));
+    const prod = aConnection({
+      name: 'prod',
+      urls: [target.url],
+      login: 'password',
+      user: 'ann',
+      isReadOnly: false,
+      isProduction: true,
+    });
+    writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections: [prod] }));
+    expect((await run(`--from ${source.url} --to prod --yes`, undefined, home)).trouble[0]).toContain(
+      'KAPACITOR_PASSWORD',
+    );
+
+    const variables = { KAPACITOR_USERNAME: 'ann', KAPACITOR_PASSWORD: 'word' };
+    const saved = await resolveOneOfTwo({ cluster: { connection: 'prod' }, isConfirmed: true }, variables, home);
+    expect(saved.value.secrets).toEqual({ password: 'word' });
+
+    const ran = await run(`--from ${source.url} --to ${target.url} --yes`, undefined, home, variables);
+    expect([ran.code, ran.trouble]).toEqual([0, []]);
+    expect(source.asked.filter(({ credentials }) => credentials)).toEqual([]);
+    expect(target.asked.at(-1).credentials).toBe(`Basic ${btoa('ann:word')}`);
   });
 
   test('reads a saved connection through its first address that answers', async () => {

@@ -18,13 +18,13 @@ import { checkTerminalRules } from '../connections/terminal-rules.ts';
 import { readInfluxSections } from '../connections/used-influx.ts';
 import { carriedText, carryAlerts, fetchInlineTasks } from '../deploy/write/import-alerts.ts';
 import { namedCluster, type NamedCluster } from './cluster-argument.ts';
-import { resolveOwnTarget } from './cluster-target.ts';
+import { resolveOneOfTwo, withLogin } from './cluster-target.ts';
 import { command, longWork, defineSyntax, type Context, type OrderOf } from './command.ts';
 import { clusterHelp, inLab, skipVerifyFlag } from './common-options.ts';
 import { printList, printCopySummary, type SummaryItem } from './copy-summary.ts';
 import { importServices, type ImportedServices } from './import-services.ts';
 import { findLabDir } from './lab-client.ts';
-import { flag, orNull, valued } from './options.ts';
+import { flag, orNull, valued, type Variables } from './options.ts';
 import { refuse, type Output } from './output.ts';
 import { askToConfirm, openCluster } from './whole-cluster.ts';
 
@@ -35,6 +35,7 @@ const syntax = defineSyntax({
   more: [
     clusterHelp,
     'An address may have a login, as in http://user:password@host:9092.',
+    'If --to lacks a login, it gets KAPACITOR_PASSWORD, and an address also KAPACITOR_USERNAME. --from never gets them.',
     'From then on, the lab sends all its alerts to its own inbox, whatever their handlers say.',
     'Lists what could not be copied and why, and then exits with status 1.',
     'Names the configuration that it leaves behind and, with --to, the secrets that you must enter again.',
@@ -54,17 +55,18 @@ const syntax = defineSyntax({
     fillsAll: flag('all-members', 'also fill the other members of the one that --to names'),
     skipsUnreachable: flag('skip-unreachable', 'fill a cluster without the members that do not answer'),
     replaces: flag('replace', 'replace existing definitions with the same name'),
+    isConfirmed: flag('yes', 'ask nothing, not even for a production cluster'),
     skipVerify: skipVerifyFlag,
     ...inLab,
   },
   mostWords: 0,
-  read(_words, { from, to, dir, skipVerify, fillsAll }) {
+  read(_words, { from, to, dir, skipVerify, fillsAll }, variables) {
     if (from === null) return err('import needs a cluster, as in kapacitor-lab import --from http://localhost:9092');
     if (to !== null && dir !== null)
       return err('import takes --dir DIR (into that lab) or --to ADDRESS (into that member), not both');
     if (to === null && fillsAll) return err('--all-members needs --to, with the address of one member');
 
-    const target = to === null ? ok(null) : parseTarget(to, skipVerify, fillsAll);
+    const target = to === null ? ok(null) : parseTarget(to, { skipVerify, fillsAll }, variables);
     return target.ok ? ok({ from, to: target.value }) : target;
   },
 });
@@ -90,15 +92,15 @@ async function importIntoMember(api: ApiClient, order: ImportOrder, context: Con
   const productionName = await checkTerminalRules(api, variables);
   if (!productionName.ok) return refuse(productionName.error, output);
 
-  const hasAgreed = await confirmImport(productionName.value, context);
+  const hasAgreed = await confirmImport(productionName.value, order, context);
   if (!hasAgreed) return refuse('nothing was copied', output);
 
   return importInto([{ name: api.shown, api }], order, context);
 }
 
 async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: Context): Promise<number> {
-  const { home, output } = context;
-  const target = await resolveOwnTarget(to, order.skipVerify, home);
+  const { home, output, variables } = context;
+  const target = await resolveOneOfTwo({ ...order, cluster: to }, variables, home);
   if (!target.ok) return refuse(target.error, output);
 
   const cluster = await openCluster(target.value, { ...order, changes: true }, context);
@@ -110,7 +112,7 @@ async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: 
     if (first === undefined || (others.length > 0 && !isCluster))
       return refuse('the servers in --to are not one cluster, so each would page; join them first', output);
 
-    const hasAgreed = await confirmImport(productionName, context);
+    const hasAgreed = await confirmImport(productionName, order, context);
     if (!hasAgreed) return refuse('nothing was copied', output);
 
     const code = await importInto([first, ...others], order, context);
@@ -122,8 +124,12 @@ async function importIntoCluster(to: NamedCluster, order: ImportOrder, context: 
 }
 
 /** Returns whether the import may go on. Only a production cluster needs the user's confirmation. */
-async function confirmImport(productionName: string | null, { interrupted }: Context): Promise<boolean> {
-  if (productionName === null) return true;
+async function confirmImport(
+  productionName: string | null,
+  { isConfirmed }: ImportOrder,
+  { interrupted }: Context,
+): Promise<boolean> {
+  if (productionName === null || isConfirmed) return true;
 
   const hasAgreed = await Promise.race([askToConfirm(productionName, 'import'), interrupted]);
   return hasAgreed === true;
@@ -132,7 +138,7 @@ async function confirmImport(productionName: string | null, { interrupted }: Con
 /** Reads the definitions from the first member of the source that answers, and imports them. */
 async function importInto(to: Import['to'], order: ImportOrder, context: Context): Promise<number> {
   const { home, output } = context;
-  const source = await resolveOwnTarget(order.from, order.skipVerify, home);
+  const source = await resolveOneOfTwo({ ...order, cluster: order.from }, {}, home);
   if (!source.ok) return refuse(source.error, output);
 
   const { signal, onProgress } = longWork(context);
@@ -306,14 +312,18 @@ async function prepareTakeover(
 }
 
 /** Parses `--to` into a client for one member, or into a cluster whose members are yet to be found. */
-function parseTarget(text: string, skipVerify: boolean, fillsAll: boolean): Result<ApiClient | NamedCluster, string> {
+function parseTarget(
+  text: string,
+  { skipVerify, fillsAll }: Readonly<Record<'skipVerify' | 'fillsAll', boolean>>,
+  variables: Variables,
+): Result<ApiClient | NamedCluster, string> {
   const named = namedCluster('--to', [text]);
   if (!named.ok) return named;
 
   const [address, other] = 'addresses' in named.value ? named.value.addresses : [];
   if (address === undefined || other !== undefined || fillsAll) return named;
 
-  const { url, user, password } = address;
+  const { url, user, password } = withLogin(address, variables);
   const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
   return retryingClient(url, { skipVerify, headers });
 }
