@@ -16,6 +16,7 @@ import { root, run } from './fixtures/lab-process.ts';
 import { startMember, type MemberOptions, type MemberProcess } from './fixtures/member-process.ts';
 import {
   adminPassword,
+  changeInstalledRules,
   followByHand,
   followSetup,
   hasPrometheus,
@@ -261,6 +262,7 @@ test('moving.md prints what it shows', async ({ shell, member, atEnd }) => {
   await expect.poll(deliveries).toEqual(['delivered', 'delivered']);
   const answers = { 'Password of admin for prod: ': adminPassword, 'to import: ': 'prod' };
   await shell.converse('moving.md#2-import', answers, { 'http://localhost:9092': old.api });
+  await shell.prepare(`KAPACITOR_PASSWORD='${adminPassword}' kapacitor-lab import --from ${old.api} --to prod --yes`);
   expect(site.pages()).toEqual(['trigger', 'resolve']);
 });
 
@@ -338,7 +340,37 @@ test('operating.md and monitoring.md set up three servers that page once, and ra
       expect.stringMatching(/Accepted by: chat.\npager was refused: .*status 400/),
     ]);
   });
+
+  await repairAndChange(site, answers);
 });
+
+/** What follows a test that has failed, and the guide's way to change the installed rules. */
+async function repairAndChange(site, answers) {
+  const { shell, pages } = site;
+
+  await test.step('with the right key, the next test supersedes that refusal', async () => {
+    await shell.prepare(
+      `curl -f ${site.apis[0]}/kapacitor/v1/config/pagerduty2/ -d '{"set": {"routing-key": "${pagerKey}"}}'`,
+    );
+    const { screen, exitCode } = await shell.type('kapacitor-lab setup prod --test', answers);
+    expect([exitCode, screen]).toEqual([0, expect.stringContaining('Sent the OKs that were refused')]);
+    for (const api of site.apis)
+      expect(await shell.prepare(`curl -f ${api}/kapacitor/v1/alerts/firing`)).not.toContain('test_page');
+  });
+
+  await test.step('an installed rule is changed and another removed, without a page', async () => {
+    const pageCount = pages().length;
+    await shell.prepare(`sed -i 's/^var warn = .*/var warn = 61.0/' prod/server/load/tasks/disk_full.tick`);
+    await changeInstalledRules(site);
+
+    for (const api of site.apis) {
+      const task = async (id) => (await shell.run(`curl -f ${api}/kapacitor/v1/tasks/${id}`)).output;
+      await expect.poll(() => task('disk_full')).toContain('var warn = 61.0');
+      await expect.poll(() => task('swap_full')).toContain('error: 404');
+    }
+    expect(pages()).toHaveLength(pageCount);
+  });
+}
 
 test('setup-by-hand.md sets up three servers that page', async ({ shell, atEnd }) => {
   test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');

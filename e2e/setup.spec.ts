@@ -64,7 +64,8 @@ test('the secrets arrive unchanged, unprinted and private, and a second run chan
     url: 'https://switch.invalid/secret-beat?a=%7B%7B.ID%7D%7D&b=",c:#',
   });
 
-  expect(await shell.prepare('find prod -perm /077 ! -name "*.deb"')).toBe('');
+  const readable = await shell.prepare('find prod -perm /077 ! -name "*.deb" | sort');
+  expect(readable).toBe('prod/server/ca.pem\nprod/server/cert.pem\n');
   expect(await shell.prepare('git init -q . && git status --porcelain prod')).toBe('');
   const verify = 'openssl verify -x509_strict -purpose sslserver -CAfile prod/server/ca.pem';
   await shell.prepare(`${verify} -verify_hostname two.localhost -verify_ip 127.0.0.13 prod/server/cert.pem`);
@@ -133,6 +134,58 @@ test('each refusal names its cure, and writes nothing', async ({ shell }) => {
   expect([readdirSync(shell.home), snapshot(shell.home)]).toEqual(before);
 });
 
+test('a repeat makes the public files plain and readable, and restores .gitignore', async ({ shell }) => {
+  await shell.prepare(setup);
+  const [ca, key] = ['ca', 'key'].map((name) => read(shell, `prod/server/${name}.pem`));
+  writeFileSync(join(shell.home, 'prod/server/ca.pem'), `\uFEFF${ca}`, 'utf16le');
+  writeFileSync(join(shell.home, 'prod/server/key.pem'), `\uFEFF${key}`);
+  await shell.prepare('chmod 600 prod/server/*.pem; rm prod/.gitignore');
+
+  expect(await shell.prepare(setup)).toContain('Kept the certificate');
+  expect(['server/ca.pem', 'server/key.pem', '.gitignore'].map((path) => read(shell, `prod/${path}`))).toEqual([
+    ca,
+    key,
+    '*\n',
+  ]);
+  expect(await shell.prepare('cd prod/server; stat -c %a ca.pem cert.pem key.pem')).toBe('644\n644\n600\n');
+});
+
+test('a late --dbrp is not ignored, and the advice to start again works', async ({ shell }) => {
+  await shell.prepare(setup);
+  const ca = read(shell, 'prod/server/ca.pem');
+  const late = `${setup} --dbrp metrics.autogen`;
+  expect(await shell.prepare(late)).toMatch(
+    /warning: --dbrp changes nothing.* telegraf.autogen.* delete the folder prod.server/,
+  );
+  expect((await shell.type(late, {})).exitCode).toBe(1);
+
+  await shell.prepare(`rm -r prod/server; ${late}`);
+  expect(read(shell, 'prod/server/load/tasks/disk_full.tick')).toContain('dbrp "metrics"."autogen"');
+  expect(read(shell, 'prod/server/ca.pem')).toBe(ca);
+  expect(await shell.prepare(late)).not.toContain('warning');
+
+  await shell.prepare('rm -r prod');
+  expect((await shell.run(setup)).output).toContain('there is already a connection named prod');
+  expect((await shell.type(setup, { '(yes or no): ': 'yes' })).exitCode).toBe(0);
+  expect(savedConnections(shell)).toMatchObject([{ ca: read(shell, 'prod/server/ca.pem'), urls: { length: 3 } }]);
+});
+
+test("a server's name in place of the cluster's is questioned, and in a script only warned of", async ({ shell }) => {
+  const nameless = 'kapacitor-lab setup k-1.localhost k-2.localhost k-3.localhost';
+  const { screen, exitCode } = await shell.type(nameless, { '(yes or no): ': '' });
+  expect([exitCode, existsSync(join(shell.home, 'k-1.localhost'))]).toEqual([1, false]);
+  expect(screen).toContain('gets 2 servers: k-2.localhost, k-3.localhost');
+  expect(await shell.prepare(nameless)).toContain('setup prod k-1.localhost k-2.localhost k-3.localhost');
+});
+
+test("install.sh waits for apt's lock", async ({ shell }) => {
+  await shell.prepare(setup);
+  const server = standInServer(join(shell.home, 'one'), 'one.localhost');
+  writeFileSync(join(server.dir, 'apt-lock'), '');
+  const { status, output } = server.install(join(shell.home, 'prod/server'));
+  expect([status, output]).toEqual([0, expect.stringMatching(/waits for .* apt's lock[^]*is running/)]);
+});
+
 test('Ctrl C at a question writes nothing', async ({ shell }) => {
   delete shell.variables['PAGERDUTY_KEY'];
   const { screen, exitCode } = await shell.type(setup, { 'routing key: ': '\u0003' });
@@ -177,7 +230,7 @@ test('install.sh refuses a server that it would spoil, or that could not join', 
 
   expect(refusalOf({ USER_ID: '1000' })).toContain('as root');
   expect(refusalOf({ NAME: 'one' })).toContain('Repeat kapacitor-lab setup with one');
-  expect(refusalOf({ ADDRESS: '127.0.1.1' })).toContain('leads to a loopback address');
+  expect(refusalOf({ ADDRESS: '127.0.1.1' })).toMatch(/leads to a loopback address.*manage_etc_hosts/);
   expect(refusalOf({ ADDRESS: '' })).toContain('has no address');
   expect(refusalOf({}, 'packages/kapacitor', 'installed')).toContain("has InfluxData's Kapacitor");
   expect(refusalOf({}, 'bin/kapacitord')).toContain('has another Kapacitor');
@@ -185,4 +238,7 @@ test('install.sh refuses a server that it would spoil, or that could not join', 
 
   await shell.prepare('rm prod/server/*.deb');
   expect(refusalOf({})).toContain('no package for amd64');
+
+  await shell.prepare('cp -r prod/server later; mv later prod/server/server');
+  expect(refusalOf({})).toContain('holds a later copy of itself');
 });

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DebTree } from './deb-tree.ts';
+import { expiredNodeWarning } from './node-support.ts';
 import { ownNode } from './own-node.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -28,6 +29,10 @@ const packages: Readonly<Record<string, (tree: DebTree, files: string, recipe: s
     const [home, share] = ['/usr/lib/kapacitor-member', '/usr/share/kapacitor-member'];
     const node = ownNode();
     if (!node.ok) throw new Error(node.error);
+
+    const expiry = expiredNodeWarning(process.versions.node, new Date());
+    if (expiry !== null) console.warn(`dist: warning: ${expiry}`);
+
     tree.copy(node.value.program, `${home}/node`);
     tree.copy(node.value.licence, `${home}/LICENSE.node.txt`);
     tree.copy(join(files, 'dist'), `${home}/dist`);

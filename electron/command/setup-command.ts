@@ -21,6 +21,7 @@ const syntax = defineSyntax({
     'Name each SERVER as hostname prints it there. The folder NAME gets the files, and the connection NAME is saved.',
     'Without --test, it changes no server, and only reads from InfluxDB.',
     'If you repeat it, it keeps your files. It renews the certificate if the servers have changed, or under 90 days remain.',
+    'To start again with other answers, --from or --dbrp, delete NAME/server before you install it.',
     'These variables answer its questions: INFLUX_URL, INFLUX_USERNAME, INFLUX_PASSWORD, PAGERDUTY_KEY, SLACK_WEBHOOK, ' +
       "HEARTBEAT_URL, and KAPACITOR_PASSWORD for the cluster's admin.",
   ],

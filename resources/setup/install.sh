@@ -27,8 +27,20 @@ install_certificates() {
   install -C -m 644 cert.pem ca.pem $config/
 }
 
+# A fresh server often runs apt by itself. apt's own timeout doesn't cover the locks of its lists and downloads.
+patient_apt() {
+  tries=0
+  until complaint=$(LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get -qq "$@" 2>&1 >/dev/null); do
+    case $complaint in *'Could not get lock'*) ;; *) return 1 ;; esac
+    tries=$((tries + 1))
+    [ $tries -le 600 ] || refuse "apt has been locked for ten minutes. $complaint"
+    [ $tries -gt 1 ] || echo "$name waits for another program that holds apt's lock."
+    sleep 1
+  done
+}
+
 apt_install() {
-  DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-remove "./$package" >/dev/null
+  patient_apt install --no-remove "./$package"
 }
 
 install_package() {
@@ -39,11 +51,13 @@ install_package() {
     refuse "This folder has no package for $architecture. Build it with 'npm run dist -- server-deb', and copy it here."
 
   # A fresh server's lists may be missing or too old for what the package depends on.
-  apt_install 2>/dev/null || { apt-get update -qq && apt_install; } ||
-    refuse "apt has failed. Install $package yourself, and repeat this."
+  apt_install || { patient_apt update && apt_install; } ||
+    refuse "apt has failed. Install $package yourself, and repeat this. $complaint"
 }
 
 [ "$(id -u)" = 0 ] || refuse 'Run this script as root, for example with sudo.'
+# scp puts a second copy inside the first, and this script would then install the old files.
+[ ! -e server/install.sh ] || refuse "$PWD holds a later copy of itself, in server. Delete the folder, and copy it again."
 # A copy that comes from Windows has lost its permissions.
 chmod go= .
 
@@ -51,7 +65,7 @@ grep -qixF -- "$name" servers.txt ||
   refuse "The certificate is for $(paste -s -d ' ' servers.txt). Repeat kapacitor-lab setup with $name, or rename this server."
 addresses=$(getent ahosts "$name") || refuse "The name $name has no address. Add it to DNS, or to /etc/hosts."
 if printf '%s\n' "$addresses" | grep -qE '^(127\.|::1 )'; then
-  refuse "The name $name leads to a loopback address, where the others can't reach it. Correct its line in /etc/hosts."
+  refuse "The name $name leads to a loopback address, where the others can't reach it. Correct its line in /etc/hosts. With cloud-init, also set manage_etc_hosts to false, or the next boot brings that line back."
 fi
 
 for other in kapacitor kapacitor-enterprise; do

@@ -53,6 +53,24 @@ export function newCertificates(servers: readonly string[], nowMs: number): Cert
   };
 }
 
+/** Makes a certificate under a CA that `setup` has made earlier. Null if the key is not that of such a CA. */
+export function certificatesUnder(
+  { ca, caKey }: Readonly<Record<'ca' | 'caKey', string>>,
+  servers: readonly string[],
+  nowMs: number,
+): Result<Certificates | null, string> {
+  try {
+    const authorityKey = createPrivateKey({ key: caKey, passphrase: '' });
+    if (!isOwnAuthority(new X509Certificate(ca), authorityKey)) return ok(null);
+
+    const key = newKey();
+    const cert = issueForServers({ servers, key }, authorityKey, nowMs);
+    return ok({ caKey, ca, cert, key: pemOf(key), warnings: [] });
+  } catch (error) {
+    return err(`ca-key.pem or the connection's CA can't be read: ${errorText(error)}`);
+  }
+}
+
 /**
  * Checks the files, and returns what they should hold. Only a certificate of our own CA is ever replaced: if the
  * servers have changed, or if it expires soon. It keeps its key, so a renewal changes one file and can't be half done.

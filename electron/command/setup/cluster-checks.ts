@@ -63,7 +63,11 @@ export async function checkMembers(
         'Open the ports 9090 (TCP and UDP) and 9091 between the servers, and install the same folder on each.',
       );
     if (!feed.ok)
-      advice.push('Check that InfluxDB gets data, trusts ca.pem, and reaches each server by its name on port 9092.');
+      advice.push(
+        'Check that InfluxDB gets data, and reaches each server by its name on port 9092.',
+        'In influxdb.conf, [subscriber] enabled must not be false.',
+        "Its ca-certs must name a file that holds ca.pem, and whose permissions let InfluxDB's user read it (chmod 644).",
+      );
 
     const isGood = advice.length === 0;
     const warnings = view?.ok === true && !isGood ? (view.value.warnings ?? []) : [];

@@ -15,11 +15,22 @@ export interface InfluxPlace extends Place {
   readonly hasTelegraf: boolean;
 }
 
-export type InfluxSurvey =
+export interface InfluxPlaces {
   /** The places to which the members will subscribe. Each database's default retention policy comes first. */
-  | { readonly places: readonly InfluxPlace[] }
-  /** Why they are unknown. */
+  readonly places: readonly InfluxPlace[];
+  /** The places that InfluxDB has too, but that the options for subscriptions leave out. */
+  readonly excluded: readonly Place[];
+}
+
+export type InfluxSurvey =
+  | (InfluxPlaces & {
+      /** The `host:port` of each subscriber that gets its points over HTTPS. */
+      readonly httpsSubscribers: readonly string[];
+    })
+  /** Why the places are unknown. */
   | { readonly warning: string };
+
+export const nothingSubscribed: InfluxSurvey = { places: [], excluded: [], httpsSubscribers: [] };
 
 /** Fails only if InfluxDB refuses the login. This computer may well be unable to reach what the servers reach. */
 export async function surveyInflux(influx: InfluxOptions): Promise<Result<InfluxSurvey, string>> {
@@ -39,7 +50,7 @@ export async function surveyInflux(influx: InfluxOptions): Promise<Result<Influx
   const cure = "give an admin's login, for example in INFLUX_USERNAME and INFLUX_PASSWORD";
   if (answer.value.status === 401) return err(`${shown} has refused the login; ${cure}`);
   if (answer.value.status === 403) return err(`${shown} does not let this user manage subscriptions; ${cure}`);
-  if (influx['disable-subscriptions']) return ok({ places: [] });
+  if (influx['disable-subscriptions']) return ok(nothingSubscribed);
 
   const version = String(answer.value.headers['x-influxdb-version']);
   if (/^v?[2-9]\./.test(version))
@@ -47,10 +58,25 @@ export async function surveyInflux(influx: InfluxOptions): Promise<Result<Influx
       warning: `${shown} has no subscriptions, so let Telegraf write to the members; see guides/telegraf.md in the manual`,
     });
 
-  const places = await fetchPlaces(influx, (query) => askInflux(url, query, access));
-  return ok(
-    places.ok ? { places: places.value } : { warning: `the databases of ${shown} are unknown: ${places.error}` },
+  const ask: AskInflux = (query) => askInflux(url, query, access);
+  const places = await fetchPlaces(influx, ask);
+  if (!places.ok) return ok({ warning: `the databases of ${shown} are unknown: ${places.error}` });
+
+  const subscribers = await fetchHttpsSubscribers(ask);
+  if (!subscribers.ok) return ok({ warning: `the subscribers of ${shown} are unknown: ${subscribers.error}` });
+  return ok({ ...places.value, httpsSubscribers: subscribers.value });
+}
+
+/** Returns no whole URL, because that may hold a login. */
+async function fetchHttpsSubscribers(ask: AskInflux): Promise<Result<readonly string[], string>> {
+  const listed = await ask('SHOW SUBSCRIPTIONS');
+  if (!listed.ok) return listed;
+
+  const destinations = listed.value.flatMap(({ columns, values }) =>
+    values.flatMap((row) => [row[columns.indexOf('destinations')]].flat().map(String)),
   );
+  const secure = destinations.filter((url) => url.startsWith('https://') && URL.canParse(url));
+  return ok([...new Set(secure.map((url) => new URL(url).host))]);
 }
 
 function accessFor(url: string, influx: InfluxOptions): Access {
@@ -62,24 +88,30 @@ function accessFor(url: string, influx: InfluxOptions): Access {
   return skipsVerify ? { headers, agent: new Agent({ rejectUnauthorized: false }) } : { headers };
 }
 
-async function fetchPlaces(influx: InfluxOptions, ask: AskInflux): Promise<Result<readonly InfluxPlace[], string>> {
+async function fetchPlaces(influx: InfluxOptions, ask: AskInflux): Promise<Result<InfluxPlaces, string>> {
   const databases = await ask('SHOW DATABASES');
   if (!databases.ok) return databases;
 
   const names = databases.value.flatMap(({ values }) => values.map(([name]) => String(name)));
   const places: InfluxPlace[] = [];
+  const excluded: Place[] = [];
   for (const db of names.filter((name) => !isInternal(name))) {
     const policies = await fetchPolicies(db, ask);
     if (!policies.ok) return policies;
 
-    for (const rp of policies.value.filter((policy) => isSubscribed(influx, { db, rp: policy }))) {
+    for (const rp of policies.value) {
+      if (!isSubscribed(influx, { db, rp })) {
+        excluded.push({ db, rp });
+        continue;
+      }
+
       const source = `${quoteName(db)}.${quoteName(rp)}."system"`;
       const points = await ask(`SELECT * FROM ${source} WHERE time > now() - 10m LIMIT 1`);
       if (!points.ok) return points;
       places.push({ db, rp, hasTelegraf: points.value.length > 0 });
     }
   }
-  return ok(places);
+  return ok({ places, excluded });
 }
 
 /** A database's retention policies, with the default one first. */

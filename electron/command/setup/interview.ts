@@ -46,6 +46,12 @@ export async function answerTo<T>(
   }
 }
 
+/** Asks a question whose answer is no, unless the user types yes. Without a terminal, it is no. */
+export function askYesOrNo(question: string, interview: Interview): Promise<Result<boolean, string>> {
+  const parse = (text: string): Result<boolean, string> => ok(/^y(es)?$/i.test(text.trim()));
+  return answerTo({ prompt: `${question} (yes or no)`, parse }, interview);
+}
+
 /** An address for the members' use, and the login that was written into it. */
 export interface InfluxAddress {
   readonly url: string;

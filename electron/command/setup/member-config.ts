@@ -81,8 +81,11 @@ data_dir = "/var/lib/kapacitor"${policyLine}
 }
 
 /** Reads a configuration as a member would, but without this computer's variables. */
-export function parseConfig(text: string): Result<LoadedConfig, string> {
-  return loadConfig({ file: text, dataDirWithoutFile: '/var/lib/kapacitor', environment: {}, flags: {} });
+export function parseConfig(
+  text: string,
+  environment: Readonly<Record<string, string>> = {},
+): Result<LoadedConfig, string> {
+  return loadConfig({ file: text, dataDirWithoutFile: '/var/lib/kapacitor', environment, flags: {} });
 }
 
 /** Checks a configuration, and makes its `join-addresses` follow a change of the servers. All other edits stay. */

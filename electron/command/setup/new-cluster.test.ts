@@ -39,7 +39,10 @@ async function plan({ from, place, variables, typed, answer = influxWith({ teleg
   };
   const takeover = from === undefined ? null : readTakeover(`data_dir = "/data"\n${from}`).value;
 
-  const planned = await planCluster({ servers: ['127.0.0.11', '127.0.0.12'], takeover, place }, interview);
+  const planned = await planCluster(
+    { name: 'prod', servers: ['127.0.0.11', '127.0.0.12'], takeover, place },
+    interview,
+  );
   await influx.close();
   if (!planned.ok) return { error: planned.error };
 
@@ -75,6 +78,15 @@ describe('a new cluster', () => {
     expect(warnings[0]).toMatch(/are unknown: .*status 502: bad gateway for Basic \*+$/);
   });
 
+  it("warns of InfluxDB's other HTTPS subscribers, without their logins", async () => {
+    const destinations = ['https://joe:secret@old:9092', 'http://plain:9092', 'https://127.0.0.11:9092'];
+    const answer = (request) =>
+      request.path.includes('SUBSCRIPTIONS')
+        ? rows(['name', 'destinations'], [['kapacitor-1', destinations]])
+        : influxWith({ telegraf: true })(request);
+    expect((await plan({ answer })).warnings[0]).toContain('over HTTPS to old:9092. Its option ca-certs replaces');
+  });
+
   it('is refused with a login that may not subscribe', async () => {
     const { error } = await plan({ answer: () => ({ status: 403, body: '{}' }) });
     expect(error).toContain("does not let this user manage subscriptions; give an admin's login");
@@ -106,6 +118,15 @@ describe('a migrated cluster', () => {
     ]);
     expect(files['tasks/data_silent.tick']).toMatch(/var topic = 'no-data'[^]*\.measurement\('system'\)/);
     expect(warnings).toEqual([]);
+  });
+
+  it('takes over a retired service with a warning', async () => {
+    const opsgenie = '[opsgenie2]\nenabled = true\napi-key = "key"\n';
+    const teams = '[teams]\nenabled = true\nchannel-url = "https://ours.webhook.office.com/webhookb2/secret"\n';
+    expect((await plan({ from: opsgenie + teams })).warnings).toEqual([
+      expect.stringMatching(/^\[opsgenie2\] .* 5 April 2027/),
+      expect.stringMatching(/^\[teams\] sends to a connector/),
+    ]);
   });
 
   it('sends a global service neither heartbeats nor duplicates', async () => {
@@ -164,7 +185,14 @@ describe('a migrated cluster', () => {
     it('refuses a database to which the members would not subscribe', async () => {
       const from = `${pager}[[influxdb]]\n[influxdb.subscriptions]\nsensors = ["autogen"]`;
       expect((await plan({ from, answer, place: { db: 'orders', rp: 'autogen' } })).error).toMatch(
-        /InfluxDB has sensors.autogen$/,
+        /^orders.autogen is not among the file's subscriptions.* will subscribe to sensors.autogen$/,
+      );
+    });
+
+    it('names the cause if only the subscribed databases are missing', async () => {
+      const from = `${pager}[[influxdb]]\n[influxdb.subscriptions]\ngone = ["autogen"]`;
+      expect((await plan({ from, answer })).error).toContain(
+        'InfluxDB has sensors.autogen, orders.autogen, but subscriptions',
       );
     });
   });

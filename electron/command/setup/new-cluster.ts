@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { MemberConfig, SectionElement } from '../../../member/config/config.ts';
+import { retiredSections } from '../../../member/config/retired-sections.ts';
 import { rulesTopic } from '../../contract/shipped-rules.ts';
 import { defaultInflux } from '../../deploy/server/influx-access.ts';
 import {
@@ -21,6 +22,8 @@ import { isLoopback } from './server-names.ts';
 import type { Takeover } from './takeover.ts';
 
 export interface ClusterWish {
+  /** The name of the cluster's folder. */
+  readonly name: string;
   readonly servers: readonly string[];
   /** Null without `--from`. */
   readonly takeover: Takeover | null;
@@ -50,7 +53,10 @@ export async function planCluster(wish: ClusterWish, interview: Interview): Prom
   const isMigration = wish.takeover !== null;
 
   const influx = defaultInflux(config.influxdb);
-  const place = await chooseDatabase({ influx, given: wish.place, isMigration, hasSendingDeadman }, interview);
+  const place = await chooseDatabase(
+    { name: wish.name, servers: wish.servers, influx, given: wish.place, isMigration, hasSendingDeadman },
+    interview,
+  );
   if (!place.ok) return place;
 
   const keys = receivers.length === 0 ? await askReceivers(interview) : ok({ pagerDutyKey: '', slackWebhook: '' });
@@ -72,6 +78,7 @@ export async function planCluster(wish: ClusterWish, interview: Interview): Prom
     heartbeatUrl: heartbeatUrl.value,
     watchesItself: !hasSendingDeadman || !wouldReportProblemsTask(config.deadman),
   };
+  for (const { summary, remedy } of retiredSections(whole.value.config)) interview.warn(`${summary}. ${remedy}`);
   for (const gap of gapsOf(load, globals)) interview.warn(gap);
   return ok({ config: whole.value.text, load, adminPassword: adminPassword.value });
 }

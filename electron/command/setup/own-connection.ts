@@ -12,16 +12,20 @@ import { hostOf } from './server-names.ts';
 import { adminName, type SavedFolder } from './setup-folder.ts';
 
 /** Whether a connection leads to the cluster that a folder describes. */
-export function belongsTo({ urls, ca }: ConnectionSettings, { servers, pems }: SavedFolder): boolean {
-  return (ca !== null && ca === pems.ca) || urls.some((url) => servers.includes(hostOf(url)));
+export function belongsTo(connection: ConnectionSettings, { servers, pems }: SavedFolder): boolean {
+  return (connection.ca !== null && connection.ca === pems.ca) || leadsTo(connection, servers);
 }
 
-/** Opens the saved connections. Fails if a lab, or a connection that is not the folder's, has this name. */
-export async function openRegistry(
-  name: string,
-  folder: SavedFolder | null,
-  home: string,
-): Promise<Result<ConnectionRegistry, string>> {
+/** Whether a connection has the address of one of these servers. */
+export function leadsTo({ urls }: ConnectionSettings, servers: readonly string[]): boolean {
+  return urls.some((url) => servers.includes(hostOf(url)));
+}
+
+export const nameIsTaken = (name: string): string =>
+  `there is already a connection named ${name}. Run this beside its folder, choose another name, or remove the connection in the app`;
+
+/** Opens the saved connections. Fails if a lab has this name. */
+export async function openRegistry(name: string, home: string): Promise<Result<ConnectionRegistry, string>> {
   const secrets = (await desktopSecrets()) ?? memorySecrets();
   const registry = await ConnectionRegistry.open(join(home, 'connections.json'), secrets);
   if (registry.trouble !== null) return err(registry.trouble);
@@ -31,11 +35,7 @@ export async function openRegistry(
     return err(
       `${join(home, name)} exists, so ${name} is a lab's name; choose another name, or run this in another folder`,
     );
-  if (saved === undefined || (folder !== null && belongsTo(saved, folder))) return ok(registry);
-
-  return err(
-    `there is already a connection named ${name}. Run this beside its folder, choose another name, or remove the connection in the app`,
-  );
+  return ok(registry);
 }
 
 interface WantedConnection {

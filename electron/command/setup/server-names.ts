@@ -25,6 +25,16 @@ export function parseServers(words: readonly string[]): Result<readonly string[]
   return ok(servers);
 }
 
+/** Whether a cluster's name is made like a server's, as `kapacitor-1` beside `kapacitor-2`. It may have been left out. */
+export function looksLikeServer(name: string, servers: readonly string[]): boolean {
+  const patternOf = (text: string): string => text.replaceAll(/\d+/g, '#').replace(/-[a-z]$/, '-#');
+  const domainOf = (text: string): string => text.split('.').slice(1).join('.');
+
+  const own = name.toLowerCase();
+  const hasSameDomain = (server: string): boolean => domainOf(own) !== '' && domainOf(own) === domainOf(server);
+  return servers.some((server) => patternOf(server) === patternOf(own) || hasSameDomain(server));
+}
+
 /** A URL would read a name such as `10.1` as another address. */
 function isHostName(name: string): boolean {
   const hasValidLabels = name.length <= 253 && name.split('.').every((part) => label.test(part));

@@ -1,10 +1,12 @@
 /** The folder that `setup` writes. Only its owner can read it. Its subfolder `server` is copied to every server. */
 import { execFile } from 'node:child_process';
-import { constants, existsSync, readdirSync } from 'node:fs';
-import { chmod, copyFile, mkdir, mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
+import { constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { chmod, copyFile, mkdir, mkdtemp, rm, rmdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { parsePlace, type Place } from '../../../member/base/dbrp-statement.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { ruleId } from '../../contract/shipped-rules.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import type { Programs } from '../../system/programs.ts';
 import { rename } from '../../system/rename.ts';
@@ -25,6 +27,12 @@ export const folderPaths = {
 
 export const adminName = 'admin';
 
+const ignoreFile = { path: '.gitignore', text: '*\n' } as const;
+
+/** Copies keep a file's mode, and InfluxDB and Telegraf read these as other users. The folders around them are private. */
+const isPublic = (path: string): boolean => path === folderPaths.ca || path === folderPaths.cert;
+const modeOf = (path: string): number => (isPublic(path) ? 0o644 : 0o600);
+
 /** Texts by their paths in the folder. */
 export type FolderFiles = Readonly<Record<string, string>>;
 
@@ -35,12 +43,38 @@ export interface SavedFolder {
   readonly pems: PemFiles;
 }
 
-/** Null if the folder is missing or empty. Fails for a folder that `setup` has not written. */
+/** The CA's key, if the user has deleted the subfolder `server` to start again. Otherwise null. */
+export function leftOverKey(dir: string): Result<string | null, string> {
+  try {
+    return ok(isStartedAgain(dir) ? savedText(join(dir, folderPaths.caKey)) : null);
+  } catch (error) {
+    return err(`${join(dir, folderPaths.caKey)} can't be read: ${errorText(error)}`);
+  }
+}
+
+function isStartedAgain(dir: string): boolean {
+  return existsSync(join(dir, folderPaths.caKey)) && !existsSync(join(dir, 'server'));
+}
+
+/** The databases that the rules in the folder read. */
+export function readRulePlaces(dir: string): Result<readonly Place[], string> {
+  const tasks = join(dir, 'server/load/tasks');
+  const files = ruleId.options.map((id) => join(tasks, `${id}.tick`));
+
+  try {
+    const lines = files.flatMap((file) => /^dbrp[ \t]+(\S.*)$/m.exec(savedText(file) ?? '')?.[1] ?? []);
+    return ok([...new Set(lines)].flatMap((line) => parsePlace(line.trim()) ?? []));
+  } catch (error) {
+    return err(`the rules in ${tasks} can't be read: ${errorText(error)}`);
+  }
+}
+
+/** Null if the folder is missing or empty, or has lost its subfolder `server`. Fails for a folder that `setup` has not written. */
 export function readFolder(dir: string): Result<SavedFolder | null, string> {
   const read = (file: keyof typeof folderPaths): string | null => savedText(join(dir, folderPaths[file]));
 
   try {
-    if (!existsSync(dir) || readdirSync(dir).length === 0) return ok(null);
+    if (!existsSync(dir) || readdirSync(dir).length === 0 || isStartedAgain(dir)) return ok(null);
 
     const list = read('servers');
     if (list === null)
@@ -91,13 +125,21 @@ export async function createFolder(
   let draft: string | undefined;
   try {
     draft = await mkdtemp(join(dirname(resolve(dir)), `.${basename(dir)}-`));
-    for (const [path, text] of Object.entries({ '.gitignore': '*\n', ...files })) {
+    for (const [path, text] of Object.entries({ [ignoreFile.path]: ignoreFile.text, ...files })) {
       await mkdir(dirname(join(draft, path)), { recursive: true, mode: 0o700 });
-      await writeFile(join(draft, path), text, { mode: 0o600, flush: true });
+      await writeWhole(join(draft, path), text, modeOf(path));
     }
 
     const added = await addAdmin(draft, adminPassword, programs);
     if (!added.ok) return added;
+
+    if (isStartedAgain(dir)) {
+      await chmod(dir, 0o700);
+      await restoreIgnoreFile(dir);
+      await rename(join(draft, folderPaths.caKey), join(dir, folderPaths.caKey));
+      await rename(join(draft, 'server'), join(dir, 'server'));
+      return added;
+    }
 
     // Windows can't rename a folder onto an empty one.
     if (existsSync(dir)) await rmdir(dir);
@@ -141,12 +183,32 @@ export async function updateFolder(dir: string, files: FolderFiles): Promise<Res
     await chmod(dir, 0o700);
     await chmod(join(dir, 'server'), 0o700);
 
-    const changed = Object.entries(files).filter(([path, text]) => savedText(join(dir, path)) !== text);
-    for (const [path, text] of changed) await writeWhole(join(dir, path), text);
-    return ok(changed.map(([path]) => path));
+    const restored = await restoreIgnoreFile(dir);
+    const changed = Object.entries(files).filter(([path, text]) => !isUpToDate(dir, path, text));
+    for (const [path, text] of changed) await writeWhole(join(dir, path), text, modeOf(path));
+    return ok([...restored, ...changed.map(([path]) => path)]);
   } catch (error) {
     return err(`the folder ${dir} can't be written: ${errorText(error)}`);
   }
+}
+
+/** Returns the file's path if it was missing. One that the user has edited stays. */
+async function restoreIgnoreFile(dir: string): Promise<readonly string[]> {
+  if (existsSync(join(dir, ignoreFile.path))) return [];
+
+  await writeWhole(join(dir, ignoreFile.path), ignoreFile.text);
+  return [ignoreFile.path];
+}
+
+function isUpToDate(dir: string, path: string, text: string): boolean {
+  const file = join(dir, path);
+  if (savedText(file) !== text) return false;
+  if (!path.endsWith('.pem')) return true;
+
+  // Other programs read these files too, and know neither a BOM nor UTF-16.
+  const isPlain = readFileSync(file, 'utf8') === text;
+  const isHiddenFromOthers = process.platform !== 'win32' && (statSync(file).mode & 0o004) === 0;
+  return isPlain && !(isPublic(path) && isHiddenFromOthers);
 }
 
 /** Copies this release's packages for servers into the folder, from where `npm run dist` puts them or from the current folder. */

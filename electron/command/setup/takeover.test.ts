@@ -101,6 +101,21 @@ describe("taking over another Kapacitor's configuration", () => {
     });
   });
 
+  it('takes a file without data_dir', () => {
+    expect(readTakeover('[slack]\nenabled = true\nurl = "https://chat.invalid"').value.blocks).toHaveLength(1);
+  });
+
+  it('warns only of what the members get, or may have needed', () => {
+    const off =
+      '[smtp]\nenabled = false\nodd = 1\n[[later]]\nenabled = false\n[[influxdb]]\nenabled = false\nodd = 1\n';
+    const leftOut = '[http]\nodd = 1\n[logging]\nlevel = "LOUD"\n';
+    const on = '[slack]\nenabled = true\nurl = "https://chat.invalid"\nodd = 1\n[newpager]\nenabled = true\n';
+    expect(readTakeover(off + leftOut + on).value.warnings).toEqual([
+      expect.stringContaining('"newpager"'),
+      expect.stringContaining('"odd" in [[slack]]'),
+    ]);
+  });
+
   it('refuses an empty file, as a failed copy leaves', () => {
     expect(readTakeover('# nothing\n').error).toContain('it has no settings');
   });

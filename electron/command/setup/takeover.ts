@@ -42,11 +42,14 @@ const subscriberOptions: ReadonlySet<string> = new Set([
   'udp-bind',
 ]);
 
+/** The members have their own folders. The old server may get these options from variables, so its file may lack them. */
+const ownOptions = { KAPACITOR_DATA_DIR: '/var/lib/kapacitor' };
+
 const fileOption = /^(ssl-(ca|cert|key)|ca-path|.+-file)$/;
 const addressOption = /^(url|host|addr|brokers|servers|api-servers)$/;
 
 export function readTakeover(text: string): Result<Takeover, string> {
-  const loaded = parseConfig(text);
+  const loaded = parseConfig(text, ownOptions);
   if (!loaded.ok) return loaded;
   if (tomlEntries(text).length === 0) return err("it has no settings; copy the old server's kapacitor.conf again");
 
@@ -78,8 +81,22 @@ export function readTakeover(text: string): Result<Takeover, string> {
       ]),
     ],
     localOptions: whole.flatMap(localOptionsIn),
-    warnings,
+    warnings: warnings.filter((warning) => isAboutTaken(warning, text, [...taken, 'influxdb'])),
   });
+}
+
+/** Whether a warning concerns the members. An unknown section may be a service, so it counts unless it is switched off. */
+function isAboutTaken(warning: string, text: string, taken: readonly string[]): boolean {
+  const [, section, number] = /(?:^| in )\[\[?([\w-]+)(?:\.[^\] ]*)?\]\]?(?: number (\d+))?/.exec(warning) ?? [];
+  if (section !== undefined && !taken.includes(section)) return false;
+
+  const table = (section ?? /^unknown key "([^"]+)"/.exec(warning)?.[1] ?? '').toLowerCase();
+  const index = number === undefined ? '' : `.${Number(number) - 1}`;
+  const switches = tomlEntries(text).filter(({ path }) => {
+    const own = path.toLowerCase();
+    return own.startsWith(`${table}${index}.`) && own.endsWith('.enabled');
+  });
+  return switches.length === 0 || switches.some(({ valueFrom }) => !text.startsWith('false', valueFrom));
 }
 
 /** The sections that the file has, unless they are switched off. */

@@ -24,7 +24,15 @@ import { noDataTopic } from './load-folder.ts';
 import { belongsTo } from './own-connection.ts';
 import type { Patience } from './patience.ts';
 import { folderPaths, readFolder } from './setup-folder.ts';
-import { awaitDeliveries, cleanUp, defineRule, writeLevel, type Members, type TestAlert } from './test-rule.ts';
+import {
+  awaitDeliveries,
+  cleanUp,
+  defineRule,
+  endEarlierTests,
+  writeLevel,
+  type Members,
+  type TestAlert,
+} from './test-rule.ts';
 
 interface TestOrder {
   readonly name: string;
@@ -140,8 +148,17 @@ async function runTest(test: Test, away: OpenedCluster['away']): Promise<Result<
   if (!isDelivered.ok) return isDelivered;
   if (patience.signal?.aborted) return interruption;
 
+  if (isDelivered.value) await supersedeEarlierTests(test);
+
   if (!isDelivered.value || !heartbeat.isGood) return err(`the test has failed; ${troubleshooting}`);
   return away.length === 0 ? ok(undefined) : err('the page was delivered, but not every member answers');
+}
+
+/** An earlier test may have had another topic, so its failure doesn't fail this one. */
+async function supersedeEarlierTests({ members, output }: Test): Promise<void> {
+  const ended = await endEarlierTests(members);
+  if (!ended.ok) output.trouble(`warning: ${ended.error}. kapacitor-lab status names the handler`);
+  else if (ended.value > 0) output.text('Sent the OKs that were refused in earlier tests.');
 }
 
 /** Returns whether the alert and its OK were delivered. Whatever happens, it tries to leave nothing behind. */

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ApiClient } from '../../../member/api/client.ts';
 import type { FiringAlert } from '../../../member/api/firing.ts';
-import { getHistory, listFiring } from '../../../member/api/routes/alerts.ts';
+import { getHistory, listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { getSharedTasks } from '../../../member/api/routes/cluster.ts';
 import type { ApiRequest } from '../../../member/api/routes/route.ts';
 import { writePoints } from '../../../member/api/routes/server.ts';
@@ -44,6 +44,9 @@ stream
         .stateChangesOnly()
         .topic('${topic}')
 `;
+
+/** Undefined if the alert is not from a test. */
+const runOf = (alertId: string): string | undefined => new RegExp(`^${ruleId} ([\\da-f]{8})$`).exec(alertId)?.[1];
 
 /** Members take a task, and a point, within moments. */
 const promptly = { waitMs: 20_000 };
@@ -191,7 +194,7 @@ async function readOpenAlerts(members: Members): Promise<Result<readonly OpenAle
     if (!firing.ok) return err(`${member.name} does not list its open alerts: ${failureCause(firing.error)}`);
 
     for (const alert of firing.value.alerts) {
-      const [, run] = new RegExp(`^${ruleId} ([\\da-f]{8})$`).exec(alert.id) ?? [];
+      const run = runOf(alert.id);
       if (run !== undefined) open.push({ ...alert, run, member });
     }
   }
@@ -221,4 +224,51 @@ async function clearOpenAlerts(members: Members): Promise<Result<void, string>> 
       return err(`${member.name} did not clear the alert ${id}: ${failureCause(cleared.error)}`);
   }
   return ok(undefined);
+}
+
+/**
+ * Sends again the OKs of earlier tests that a receiver has refused. Until it accepts them, the members report that
+ * alerts don't get through, and its incident may still be open. Returns how many it has sent.
+ */
+export async function endEarlierTests(members: Members): Promise<Result<number, string>> {
+  const sent = new Set<string>();
+
+  // A member lists only a few IDs for each handler, so more may appear.
+  const sendNew = async (): Promise<Result<number, string>> => {
+    const refused = await readRefusedOks(members);
+    if (!refused.ok) return refused;
+
+    for (const { member, ...resend } of refused.value) {
+      const key = JSON.stringify(resend);
+      if (sent.has(key)) continue;
+
+      const queued = await sendToEach([member], sendAgain(resend), `send the OK of ${resend.id} again`);
+      if (!queued.ok) return queued;
+      sent.add(key);
+    }
+    return ok(refused.value.length);
+  };
+
+  const left = await readUntil(sendNew, (count) => !count.ok || count.value === 0, promptly);
+  if (!left.ok) return left;
+  return left.value === 0 ? ok(sent.size) : err('a receiver still refuses the OK of an earlier test');
+}
+
+interface RefusedOk extends Readonly<Record<'topic' | 'handler' | 'id', string>> {
+  readonly member: ReachedMember;
+}
+
+async function readRefusedOks(members: Members): Promise<Result<readonly RefusedOk[], string>> {
+  const refused: RefusedOk[] = [];
+
+  for (const member of members) {
+    const firing = await member.api.send(listFiring);
+    if (!firing.ok) return err(`${member.name} does not list its refused alerts: ${failureCause(firing.error)}`);
+
+    for (const { topic, handler, ids } of firing.value['refused-recoveries'] ?? []) {
+      const ofTests = ids.filter((id) => runOf(id) !== undefined);
+      refused.push(...ofTests.map((id) => ({ topic, handler, id, member })));
+    }
+  }
+  return ok(refused);
 }

@@ -10,12 +10,13 @@ import { longWork, type Context } from '../command.ts';
 import { readGivenFile } from '../given-file.ts';
 import { refuse, type Output } from '../output.ts';
 import { ask } from '../questions.ts';
-import { expiryDay, newCertificates, renewCertificates } from './certificates.ts';
+import { expiryDay, renewCertificates } from './certificates.ts';
 import { cancelled, type Interview } from './interview.ts';
 import { loadFolder } from './load-folder.ts';
 import { withServers } from './member-config.ts';
 import { planCluster } from './new-cluster.ts';
-import { openRegistry, saveConnection } from './own-connection.ts';
+import { belongsTo, nameIsTaken, openRegistry, saveConnection } from './own-connection.ts';
+import { checkRepeatedFlags, confirmName, firstCertificates, newCaAdvice } from './second-thoughts.ts';
 import {
   addPackages,
   createFolder,
@@ -25,7 +26,7 @@ import {
   updateFolder,
   type SavedFolder,
 } from './setup-folder.ts';
-import { isLoopback } from './server-names.ts';
+import { hostOf, isLoopback } from './server-names.ts';
 import { readTakeover, type Takeover } from './takeover.ts';
 
 interface SetupOrder {
@@ -47,7 +48,7 @@ export async function writeSetup(order: SetupOrder, context: Context): Promise<n
   const folder = readFolder(order.name);
   if (!folder.ok) return refuse(folder.error, output);
 
-  const registry = await openRegistry(order.name, folder.value, home);
+  const registry = await openRegistry(order.name, home);
   if (!registry.ok) return refuse(registry.error, output);
 
   const job = { ...order, registry: registry.value };
@@ -66,26 +67,33 @@ async function writeNew(job: SetupJob, context: Context): Promise<Result<void, s
       `there is no folder ${name} here. For a new cluster, name its servers too, as in kapacitor-1 kapacitor-2 kapacitor-3`,
     );
 
+  output.text(`The cluster ${name} gets ${counted(servers.length, 'server')}: ${servers.join(', ')}.`);
+  const interview = openInterview(job, context);
+  const named = await confirmName({ name, servers }, interview);
+  if (!named.ok) return named;
+
+  const former = registry.find(name);
+  const certificates = await firstCertificates({ name, servers }, former, interview);
+  if (!certificates.ok) return certificates;
+
   const takeover = from === undefined ? ok(null) : readOldConfig(from, output);
   if (!takeover.ok) return takeover;
 
-  const interview = openInterview(job, context);
-  const planned = await planCluster({ servers, takeover: takeover.value, place }, interview);
+  const planned = await planCluster({ name, servers, takeover: takeover.value, place }, interview);
   if (!planned.ok) return planned;
   if (signal.aborted) return err(cancelled);
 
   const { config, adminPassword } = planned.value;
   const load = loadFolder(planned.value.load, programs.resources);
-  const certificates = newCertificates(servers, Date.now());
   const files = {
-    ...managedFiles(config, certificates, servers),
+    ...managedFiles(config, certificates.value, servers),
     ...Object.fromEntries(Object.entries(load.files).map(([path, text]) => [`server/load/${path}`, text])),
     'server/install.sh': readTextFile(fs, join(programs.resources, 'setup/install.sh')).text,
   };
 
   const created = await createFolder(name, { files, adminPassword }, programs);
   if (!created.ok) return created;
-  for (const warning of created.value) interview.warn(warning);
+  for (const warning of [...created.value, ...certificates.value.warnings]) interview.warn(warning);
 
   const packages = await addPackages(name, programs);
   if (!packages.ok) return packages;
@@ -98,7 +106,8 @@ async function writeNew(job: SetupJob, context: Context): Promise<Result<void, s
   if (packages.value !== 'missing') contents.push('the package');
   output.text(`Wrote ${join(name, 'server')}, with ${inList(contents)}.`);
 
-  const saved = await saveConnection(registry, { name, ca: certificates.ca, servers, formerServers: [] });
+  const formerServers = former?.urls.map(hostOf) ?? [];
+  const saved = await saveConnection(registry, { name, ca: certificates.value.ca, servers, formerServers });
   if (!saved.ok) return saved;
 
   output.text(`Saved the connection ${name}.`);
@@ -147,12 +156,15 @@ function reportTakeover(takeover: Takeover, servers: readonly string[], output: 
 }
 
 /** Changes only what follows the servers' names and the calendar. It asks nothing, and reads none of the variables. */
-async function bringUpToDate(
-  job: SetupJob,
-  folder: SavedFolder,
-  { output, programs }: Context,
-): Promise<Result<void, string>> {
+async function bringUpToDate(job: SetupJob, folder: SavedFolder, context: Context): Promise<Result<void, string>> {
   const { name, servers = folder.servers, registry } = job;
+  const { output, programs } = context;
+
+  const former = registry.find(name);
+  if (former !== undefined && !belongsTo(former, folder)) return err(nameIsTaken(name));
+
+  const flags = checkRepeatedFlags(job, openInterview(job, context));
+  if (!flags.ok) return flags;
 
   const config = withServers(folder.config, { before: folder.servers, now: servers });
   if (!config.ok) return err(`${join(name, folderPaths.config)}: ${config.error}`);
@@ -161,10 +173,9 @@ async function bringUpToDate(
   if (!certificates.ok) return err(`${name}: ${certificates.error}`);
 
   const { ca, cert, warnings } = certificates.value;
-  const formerCa = registry.find(name)?.ca ?? folder.pems.ca;
+  const formerCa = former?.ca ?? folder.pems.ca;
   for (const warning of warnings) warn(warning, output);
-  if (formerCa !== ca)
-    warn('the CA has changed. Let InfluxDB and your other clients trust the new ca.pem before you install it', output);
+  if (formerCa !== ca) warn(newCaAdvice, output);
 
   // The connection comes first, because only the folder's old list says which servers have gone.
   const saved = await saveConnection(registry, { name, ca, servers, formerServers: folder.servers });
@@ -177,7 +188,7 @@ async function bringUpToDate(
   if (!packages.ok) return packages;
   if (packages.value === 'missing') warn(packageAdvice, output);
 
-  const isRenewed = changedFiles.value.includes(folderPaths.cert);
+  const isRenewed = cert !== folder.pems.cert;
   output.text(`Kept the settings, rules and handlers in ${join(name, 'server')}. To change them, edit those files.`);
   output.text(
     `${isRenewed ? 'Renewed' : 'Kept'} the certificate for ${servers.join(', ')}. It is valid until ${expiryDay(cert)}.`,
