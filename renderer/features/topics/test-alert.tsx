@@ -108,10 +108,9 @@ function useTest(handler: HandlerSpec): {
     const { member, rank } = chosen;
     const at = wallNow();
     const target = { member: member.name, topic: handler.topic, handler: handler.id };
-    const { error, tookMs } = await test(target, level);
     // A paging service keeps its incident open until the OK.
-    const isOpen = error === null && level !== 'OK' && handlerKind(handler.kind)?.role === 'pager';
-    const ending = isOpen ? await test(target, 'OK') : null;
+    const isFollowedByOk = level !== 'OK' && handlerKind(handler.kind)?.role === 'pager';
+    const { error, tookMs, ending } = await test(target, { level, isFollowedByOk });
     setOutcome({ handler: handler.id, member: member.name, rank, level, error, ending, tookMs, at });
   };
   return { outcome, send };

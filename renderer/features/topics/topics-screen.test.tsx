@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { hiddenText } from '../../../member/api/hidden.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
+import { remote } from '../../testing/remote-scenes.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
 // because the test's clock is frozen.
@@ -323,4 +324,24 @@ test("a pager's test alert is followed by its OK, and a chat's is not", async ()
   await send('pagerduty');
   expect(sent).toEqual(['slack-ops CRITICAL', 'pagerduty CRITICAL', 'pagerduty OK']);
   expect(screen.getByRole('status', { name: 'Outcome of the test' }).textContent).toContain('Its OK was sent too');
+});
+
+test('in production, one confirmation covers a test page and its OK', async () => {
+  const lab = await openTopics('topics');
+  lab.host.cluster.set({ part: 'connection', value: remote({ isReadOnly: false }, 'all answer')(0).connection });
+  await lab.pass(100);
+  const sent: string[] = [];
+  lab.host.options.api['POST /cluster/handler-tests'] = ({ json }) => {
+    sent.push(json.level);
+    return { error: null, 'duration-ms': 5 };
+  };
+  await lab.user.click(screen.getAllByLabelText('pagerduty')[0]);
+  await lab.user.click(screen.getByRole('button', { name: 'Send test alert' }));
+  await lab.pass(100);
+
+  const dialog = within(screen.getByRole('alertdialog'));
+  await lab.user.type(dialog.getByRole('textbox'), 'prod-eu');
+  await lab.user.click(dialog.getByRole('button', { name: 'Send the change' }));
+  await lab.pass(100);
+  expect([sent, screen.queryByRole('alertdialog')]).toEqual([['CRITICAL', 'OK'], null]);
 });

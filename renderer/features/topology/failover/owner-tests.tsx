@@ -13,9 +13,9 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
   const run = async (): Promise<void> => {
     setResults([]);
     // Changes that are asked for together are confirmed together.
-    const raised = await Promise.all(tests.map(async (test) => ({ ...test, ...(await send(test, 'CRITICAL')) })));
-    const ended = raised.map(async ({ error, ...test }) => {
-      const { error: ofOk = null } = error === null ? await send(test, 'OK') : {};
+    const ended = tests.map(async (test) => {
+      const { error, ending } = await send(test, { level: 'CRITICAL', isFollowedByOk: true });
+      const ofOk = ending?.error ?? null;
       const outcome = error ?? (ofOk === null ? 'sent.' : `sent, but its OK was not: ${ofOk}`);
       return {
         text: `${test.handler} of ${test.topic}, from ${test.member}: ${outcome}`,
