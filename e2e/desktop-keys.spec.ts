@@ -37,7 +37,7 @@ async function inDialog(app: ElectronApp, open: () => unknown, answer: () => unk
 async function startLab(app: ElectronApp, home: string): Promise<LabWindow> {
   await new FirstStart(app.page).startLab();
   const lab = new LabWindow(app.page, home);
-  await expect(lab.story).toContainText('All three members agree.');
+  await expect(lab.story).toContainText('All three members agree on membership.');
   return lab;
 }
 

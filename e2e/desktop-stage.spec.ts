@@ -12,7 +12,7 @@ const press = ({ screen }: ElectronApp, key: string): string => present(screen, 
 async function startLab({ page }: ElectronApp, home: string): Promise<LabWindow> {
   await new FirstStart(page).startLab();
   const lab = new LabWindow(page, home);
-  await expect(lab.story).toContainText('Alerts can get through. All three members agree.');
+  await expect(lab.story).toContainText('Alerts can get through. All three members agree on membership.');
   return lab;
 }
 
@@ -150,7 +150,7 @@ test('six members are split with one action, and the owners stay marked', async 
   const { page, story } = lab;
   for (const count of ['four', 'five', 'six']) {
     await button(lab, 'Add member').click();
-    await expect(story).toContainText(`All ${count} members agree.`, { timeout: 60_000 });
+    await expect(story).toContainText(`All ${count} members agree on membership.`, { timeout: 60_000 });
   }
   for (const rank of ['1st', '2nd']) await expect(lab.topology.map.getByText(rank)).toBeVisible();
   await lab.runFromPalette('Present', 'Present');

@@ -63,7 +63,7 @@ test('the packed app runs a lab with a failover, a terminal and the command line
     const page = await until(() => browser.contexts()[0]?.pages()[0], 30_000);
     const lab = new LabWindow(page, env.KAPACITOR_LAB_HOME);
     await new FirstStart(page).startLab();
-    await expect(lab.story).toContainText('All three members agree.');
+    await expect(lab.story).toContainText('All three members agree on membership.');
 
     const { inbox, members }: Status = JSON.parse(command('status', '--json'));
     const sendersOf = async (level: string): Promise<(string | undefined)[]> => {

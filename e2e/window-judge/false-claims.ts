@@ -1,5 +1,5 @@
 /** Compares the window's claims with what the simulated receiver has got. It reads kinds of claim, not words. */
-import type { AlertAccount } from '../../electron/contract/alert-account.ts';
+import { isCorrection, type AlertAccount } from '../../electron/contract/alert-account.ts';
 import type { Verdict } from '../../electron/contract/verdict/verdict.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';
 import type { Flow } from '../../renderer/state/selectors/alert-flow.ts';
@@ -69,6 +69,19 @@ export function falseAccount(account: AlertAccount, all: readonly AlertAccount[]
     'waits for the turn of a member that is down':
       wait?.for === 'turn' && wait.turns.some(({ member }) => !runs(truth, member)),
   }).map((text) => `${alert.level} ${alert.event} of ${alert.at} ${text}`);
+}
+
+/** In a calm cluster, a delivery is known to its owners by then. */
+const reportedMs = 2_000;
+
+/** For a connection that has missed a part of the past. It may call a delivered event unknown, but never undelivered. */
+export function falseLoss({ alert, fate, twins }: AlertAccount, truth: Truth): readonly string[] {
+  const { nowMs } = truth.cluster.world;
+  const hasArrived = arrivalsOf(truth, twins).some(({ atMs }) => nowMs - atMs > reportedMs);
+  const isCalledUndelivered = ['waiting', 'lost', 'failed'].includes(fate) && !isCorrection(alert);
+  return hasArrived && isCalledUndelivered
+    ? [`${alert.level} ${alert.event} of ${alert.at} is ${fate}, but the receiver has it`]
+    : [];
 }
 
 /**

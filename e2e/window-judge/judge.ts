@@ -7,6 +7,7 @@ import { randomBelow, seededRandom } from '../../member/base/random.ts';
 import { alertFlow, type Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import { topicScene } from '../../renderer/state/selectors/deliveries.ts';
 import { falseAccount, falseCounts, falseHeadline, falseMap } from './false-claims.ts';
+import { playOutages } from './outages.ts';
 import { endRuleCase, harmlessCases, ruleFaults } from './rule-cases.ts';
 import { topic, type SimulatedCluster } from './simulated-cluster.ts';
 import { troubles } from './troubles.ts';
@@ -81,6 +82,7 @@ export async function judge(seed: number, { headline = alertFlow, verdict = verd
   cluster.endFaults();
   await play(calmSeconds);
   await playTrouble(seed, cluster, verdicts, player(1, lookAtVerdicts));
+  await playOutages(seed, truth, note);
   return { untrue: [...untrue].map(([text, at]) => `seed ${seed} at ${at}: ${text}`), kinds };
 }
 

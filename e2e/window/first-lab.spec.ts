@@ -38,7 +38,7 @@ test('one button starts three members, each initialized and listing three alive;
   await window.topology.show('Details');
   await window.topology.inspector.getByText('Gossip and cluster ID').click();
   await expect(window.topology.inspector).toContainText('initialized');
-  await expect(window.story).toContainText('All three members agree.');
+  await expect(window.story).toContainText('All three members agree on membership.');
 
   const processes = [...descendants(app.pid), app.pid];
   const ports = members.flatMap(({ api, rpc, gossip }) =>

@@ -34,7 +34,7 @@ test('freeze and thaw change the badge, story line, countdown and views', async 
   await topology.expectBelief('kapacitor-2', ['alive', 'self', 'alive'], 30_000);
   await expect(topology.inspector.getByText('frozen', { exact: true })).toBeHidden();
   await expect(lab.page.getByRole('button', { name: 'Heal all faults' })).toBeHidden();
-  await expect(lab.story).toContainText('All three members agree.', { timeout: 20_000 });
+  await expect(lab.story).toContainText('All three members agree on membership.', { timeout: 20_000 });
 
   await lab.openDock('Commands');
   await expect(lab.commands).toContainText('kapacitor-lab fault freeze kapacitor-2');

@@ -53,14 +53,14 @@ test('if the process that runs the lab is killed, the window says so, and shows 
   const supervisor = await upDetached();
   const app = await fresh(home);
   const window = new LabWindow(app.page, home);
-  await expect(window.story).toContainText('All three members agree.');
+  await expect(window.story).toContainText('All three members agree on membership.');
   process.kill(supervisor, 'SIGKILL');
   await expect(window.story).toContainText(/^This lab has stopped\. Its process exited \d+ s ago/);
   const another = await upDetached();
-  await expect(window.story).toContainText('All three members agree.');
+  await expect(window.story).toContainText('All three members agree on membership.');
   process.kill(another, 'SIGKILL');
   await app.page.getByRole('button', { name: 'Start the lab again' }).click();
-  await expect(window.story).toContainText('All three members agree.', { timeout: 30_000 });
+  await expect(window.story).toContainText('All three members agree on membership.', { timeout: 30_000 });
   await app.close();
 });
 
@@ -76,7 +76,7 @@ test('a page in the browser reconnects after its host was killed and restarted @
     await expect(window.story).toContainText('Connection to the lab lost.');
     again = await startHost('browser', home);
     await page.getByRole('button', { name: 'Start the lab again' }).click();
-    await expect(window.story).toContainText('All three members agree.', { timeout: 30_000 });
+    await expect(window.story).toContainText('All three members agree on membership.', { timeout: 30_000 });
   } finally {
     await again?.close();
     await app.close();

@@ -49,6 +49,16 @@ describe('a remote cluster', () => {
     expect(reach?.nextTryAt).toBeGreaterThan(Date.now());
   });
 
+  it('still knows an original for one while it is lost', async () => {
+    const original = await member('a', null);
+    const store = connect(original.url);
+    expect(await store.until(({ connection }) => connection?.lacks.includes('alerts') === true, 20_000)).toBe(true);
+
+    await open.shift().close();
+    expect(await store.until(({ connection }) => connection.reach[0].nextTryAt !== null, 20_000)).toBe(true);
+    expect(store.state.connection.lacks).toEqual(['members', 'alerts']);
+  });
+
   it('drops removed members, whether they are dead or their address was entered', async () => {
     const all: SomeMember[] = [];
     for (const id of ['a', 'b', 'dead']) all.push(await member(id, () => all));

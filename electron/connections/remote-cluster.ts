@@ -576,11 +576,14 @@ export class RemoteCluster {
     });
   }
 
-  /** What the page can't show, because all responding servers are originals. */
+  /** What the page can't show, because all responding servers are originals. While that is unknown, it stays as it was. */
   private lacks(): ConnectionState['lacks'] {
     const shownMembers = this.options.store.state.members;
     const running = [...this.members.values()].filter(({ name }) => this.isRunning(name));
-    if (running.length === 0 || running.some(({ isForeign }) => isForeign !== true)) return [];
+    if (running.some(({ isForeign }) => isForeign === false)) return [];
+
+    const isUnknown = running.length === 0 || running.some(({ isForeign }) => isForeign === null);
+    if (isUnknown) return this.options.store.state.connection?.lacks ?? [];
 
     const hasList = shownMembers.some(({ process, clusterState }) => process === 'running' && clusterState !== null);
     return hasList ? ['alerts'] : ['members', 'alerts'];

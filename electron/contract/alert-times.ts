@@ -13,11 +13,11 @@ const oldDataMs = 60_000;
 /**
  * The reference time for labels such as `2.03 s after`. This is normally the event time. For old data, such as a sample
  * file, the publication time is used instead, because every step would otherwise seem to happen years after the event.
- * The same goes for an event that a wrong clock has dated in the future.
+ * The same goes for an event that a wrong clock has dated in the future, and for the OK of a cleared alert.
  */
 export function startOf(alert: AlertRecord): number {
   const published = publishedAt(alert);
-  return Math.abs(published - alert.at) > oldDataMs ? published : alert.at;
+  return alert.isCleared === true || Math.abs(published - alert.at) > oldDataMs ? published : alert.at;
 }
 
 /** How long after `startOf` the first delivery arrived. Null if nothing was delivered. */

@@ -186,6 +186,8 @@ export const alertRecord = z.object({
   ]),
   /** True in a remote cluster. Nobody counts what its receivers get, so `once` only means that one has accepted it. */
   isRemote: z.boolean().exactOptional(),
+  /** True for the OK of an alert that somebody has cleared. `at` is then the time of the alert's last event. */
+  isCleared: z.boolean().exactOptional(),
   /** Why the alert was delivered twice. Rule D25 lists the permitted causes. Null if there was no duplicate. */
   cause: z.string().nullable(),
 });
@@ -449,6 +451,8 @@ export const clusterList = z.object({
   clusters: z.array(clusterSummary),
   /** The saved film that the user has opened with the app. Null if there is none. */
   film: z.string().nullable(),
+  /** A sentence for each of the app's own files that can't be read. It names the file, and says where that is kept. */
+  damaged: z.array(z.string()).exactOptional(),
 });
 
 export type MemberStatusName = z.infer<typeof memberStatus>;

@@ -15,6 +15,7 @@ import { defaultFolder, newFolder, type LabFolder } from '../lab/storage/lab-fol
 import type { Programs } from '../system/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './transport/channel-server.ts';
+import { findDamagedPlans, keepDamagedFiles, leftAlone } from './damaged-files.ts';
 import { ClusterListWatch, listClusters } from './cluster-list.ts';
 import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { desktopSecrets } from '../connections/secrets/desktop-secrets.ts';
@@ -51,6 +52,7 @@ export class PageHost implements WireServer {
   private readonly options: PageHostOptions;
   private readonly home: string;
   private readonly gateways: LabGateway[];
+  private damagedAtStart: readonly string[] = [];
   private readonly book: ConnectionRegistry;
   private readonly connections = new Map<string, ConnectionGateway>();
   private readonly wire: WireServer;
@@ -78,10 +80,12 @@ export class PageHost implements WireServer {
   /** Opens the most recently used lab, or a new one if there is none. */
   static async open(options: PageHostOptions): Promise<Result<PageHost, string>> {
     const home = labHome();
+    const damagedAtStart = await keepDamagedFiles(home);
     const book = await openBook(options, home);
     const folder = await defaultFolder(home, undefined);
     const first = new LabGateway(folder, gatewayOptions(options, home));
     const host = new PageHost(options, home, book, first, await supervisorOf(folder.dir));
+    host.damagedAtStart = damagedAtStart;
     const own = host.following === null ? await first.openOwn() : ok(null);
     if (own.ok) return ok(host);
     await host.close();
@@ -92,7 +96,9 @@ export class PageHost implements WireServer {
   static async around(opened: OpenedHost, options: PageHostOptions): Promise<PageHost> {
     const home = labHome();
     const first = LabGateway.of(opened, gatewayOptions(options, home));
-    return new PageHost(options, home, await openBook(options, home), first, null);
+    const host = new PageHost(options, home, await openBook(options, home), first, null);
+    host.damagedAtStart = await keepDamagedFiles(home);
+    return host;
   }
 
   /** The labs that stop when this process exits. */
@@ -218,6 +224,12 @@ export class PageHost implements WireServer {
     return gateway;
   }
 
+  private async listDamaged(): Promise<string[]> {
+    const { trouble } = this.book;
+    const plans = await findDamagedPlans(this.home);
+    return [...(trouble === null ? [] : [leftAlone(trouble)]), ...plans, ...this.damagedAtStart];
+  }
+
   private windowHost(): ReturnType<typeof serveContract> {
     const clusters = new ClusterListWatch(async () => ({
       first: this.gateways[0]?.folder.name ?? '',
@@ -226,6 +238,7 @@ export class PageHost implements WireServer {
         ...this.book.all.map((settings) => connectionSummary(settings, this.connections.get(settings.name))),
       ],
       film: this.film,
+      damaged: await this.listDamaged(),
     }));
     const calls: WindowCalls = {
       ...settingsCalls(join(this.home, 'settings.json')),

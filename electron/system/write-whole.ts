@@ -6,7 +6,7 @@ import { rename } from './rename.ts';
  * Replaces a file atomically: readers see either the old contents or the new, never a partial write, even after a
  * crash.
  */
-export async function writeWhole(file: string, text: string, mode = 0o600): Promise<void> {
+export async function writeWhole(file: string, text: string | Uint8Array, mode = 0o600): Promise<void> {
   const part = `${file}.${randomBytes(4).toString('hex')}.part`;
   try {
     await writeFile(part, text, { mode, flush: true });

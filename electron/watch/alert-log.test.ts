@@ -432,3 +432,62 @@ describe('what the judge of the window has found', () => {
     expect(alerts.observe(published('a', 61_000))).toMatchObject([{ outcome: 'pending' }]);
   });
 });
+
+describe('a connection', () => {
+  function connect() {
+    const streams = { areOpen: true };
+    const alerts = new AlertLog({
+      nameOf: (id) => names[id] ?? id,
+      isObserved: () => streams.areOpen,
+      causeOf: () => null,
+      delayPerMemberMs: () => 2_000,
+      hasBacklog: () => true,
+      isRemote: true,
+    });
+    const setOpen = (areOpen, after) => {
+      streams.areOpen = areOpen;
+      alerts.noteStreams(t0 + after);
+    };
+    const observe = (plain) => alerts.observe(noticed(plain));
+    return { setOpen, observe, last: () => alerts.changed()[0] };
+  }
+  const published = { kind: 'published', observer: 'c', after: 10, owners: ['a', 'b'] };
+  const received = { kind: 'publication-received', observer: 'a', after: 12, from: 'c', rank: 0 };
+
+  test('calls an old publication unknown, until an owner shows that it holds the event', () => {
+    const { setOpen, observe, last } = connect();
+    setOpen(true, 60_000);
+    observe(published);
+    expect(last().outcome).toBe('unknown');
+    observe(received);
+    expect(last().outcome).toBe('pending');
+  });
+
+  test('stops saying that an event waits once it is lost, and counts a repeated past once', () => {
+    const { setOpen, observe, last } = connect();
+    const failed = {
+      kind: 'handler-attempt',
+      observer: 'a',
+      after: 20,
+      handler: 'pager',
+      handlerKind: 'post',
+      error: 'status 503',
+      retryInMs: 1_000,
+    };
+    setOpen(true, 0);
+    for (const one of [published, received, failed]) observe(one);
+    const before = last();
+
+    setOpen(false, 100);
+    expect([before.outcome, last().outcome]).toEqual(['pending', 'unknown']);
+    setOpen(true, 5_000);
+    for (const one of [published, received, failed]) observe(one);
+    expect(last()).toEqual(before);
+  });
+});
+
+test("a cleared alert's OK is timed from the clear, and keeps its own time", () => {
+  const alerts = log();
+  alerts.observe(noticed({ kind: 'published', observer: 'a', after: 25_000, owners: ['a'], isCleared: true }));
+  expect(alerts.deliver(delivered('a', 25_300))).toMatchObject([{ at: t0, latencyMs: 300 }]);
+});

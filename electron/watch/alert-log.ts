@@ -5,23 +5,13 @@
  *
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
-import { preciseText } from '../../member/base/duration.ts';
-import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
+import type { StampedObservation } from '../../member/base/observation.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
 import { fateOf, holdOf } from '../contract/alert-account.ts';
-import { latencyOf } from '../contract/alert-times.ts';
+import { latencyOf, publishedAt } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';
-import {
-  askingNote,
-  droppedNote,
-  handlerNote,
-  isOldFailure,
-  publishedNote,
-  readDroppedNote,
-  readHandlerNote,
-  readPublishedNote,
-  toldNote,
-} from '../contract/step-notes.ts';
+import { isOldFailure, readDroppedNote, readPublishedNote, toldNote } from '../contract/step-notes.ts';
+import { addStep, stepOf, type EventObservation } from './alert-steps.ts';
 import { instantMs, instantNs } from './instant.ts';
 import { LateNames } from './late-names.ts';
 import { handlerResults, isRetried, type HandlerResult } from '../contract/handler-results.ts';
@@ -58,8 +48,6 @@ const heldMs = 500;
  * and the handler's run time.
  */
 const lostMarginMs = 10_000;
-const stepLimit = 200;
-const failureTimesLimit = 20;
 const recordLimit = 1_000;
 
 interface Entry {
@@ -79,9 +67,18 @@ interface Entry {
   heldAt?: number;
   /** False while only the inbox knows of the event. */
   isMentioned?: boolean;
+  /** True if a remote cluster may have dealt with the event while we were not watching. It then doesn't count as waiting. */
+  isUnseen?: boolean;
 }
 
-type EventObservation = Extract<StampedObservation, EventRef>;
+/** Only a member that holds an event makes these observations about it. */
+const holdingKinds: ReadonlySet<EventObservation['kind']> = new Set([
+  'publication-received',
+  'owner-waiting',
+  'owner-asking',
+  'owner-took-over',
+  'handler-attempt',
+]);
 
 /** The records of the latest alert events, each with its steps, its deliveries and its outcome. */
 export class AlertLog {
@@ -100,6 +97,8 @@ export class AlertLog {
    * disconnected.
    */
   private wholeSince: number | null = null;
+  /** Since when some member's observations have been arriving without a break. Null while none do. */
+  private watchedSince: number | null = null;
 
   /** `earlierRecords` contains the records from earlier runs, newest first. */
   constructor(options: AlertLogOptions, earlierRecords: readonly AlertRecord[] = []) {
@@ -107,8 +106,9 @@ export class AlertLog {
     this.names = new LateNames(options.nameOf);
 
     for (const record of earlierRecords.toReversed()) {
-      const publishedAt = record.steps.find(({ did }) => did === 'published')?.at ?? null;
-      this.add({ record: copyOf(record), publishedAt, timeNs: undefined, isSettled: false });
+      const published = record.steps.find(({ did }) => did === 'published');
+      const entry = { record: copyOf(record), publishedAt: published?.at ?? null, timeNs: undefined, isSettled: false };
+      this.add(entry);
     }
   }
 
@@ -117,11 +117,14 @@ export class AlertLog {
     if (!isEventObservation(observation)) return;
 
     this.nameMembers();
-    const entry = this.entries.get(observation.key) ?? this.addFirstMention(observation);
+    const known = this.entries.get(observation.key);
+    const entry = known ?? this.addFirstMention(observation);
     const { record } = entry;
+    if (this.options.isRemote === true) this.noteEvidence(entry, observation, known === undefined);
     entry.timeNs ??= instantNs(observation.eventTime);
     entry.isSettled ||= settles(observation);
     if ('isStateOnly' in observation) entry.isStateOnly = true;
+    if ('isCleared' in observation) record.isCleared = true;
 
     // A silence that ends publishes the event that it held.
     if (holdOf(record) !== null) record.outcome = 'pending';
@@ -139,6 +142,40 @@ export class AlertLog {
     if (step !== null) addStep(record.steps, step);
     if (step?.did === 'attempted') this.claimDelivery(entry, step.member);
     this.touched.add(entry);
+  }
+
+  /** Call this whenever a member's stream of observations connects or ends. */
+  noteStreams(now: number): void {
+    if (this.options.isObserved()) {
+      this.watchedSince ??= now;
+      return;
+    }
+
+    this.watchedSince = null;
+    if (this.options.isRemote !== true) return;
+
+    for (const entry of this.entries.values()) {
+      if (entry.record.outcome !== 'pending') continue;
+
+      entry.isUnseen = true;
+      this.touched.add(entry);
+    }
+  }
+
+  /**
+   * A new stream begins with the member's past, and a restarted member has none. So an old publication may be all that is
+   * left of a delivered event. An owner that reports having held the event would also report how that ended.
+   */
+  private noteEvidence(entry: Entry, observation: EventObservation, isFirst: boolean): void {
+    const isEvidence = holdingKinds.has(observation.kind) || this.isWatched(observation.at);
+    if (isEvidence && entry.isUnseen === true && entry.record.outcome === 'unknown') entry.record.outcome = 'pending';
+
+    if (isEvidence) entry.isUnseen = false;
+    else if (isFirst) entry.isUnseen = true;
+  }
+
+  private isWatched(at: number): boolean {
+    return at >= (this.watchedSince ?? 0);
   }
 
   /** Adds a delivery to the record of its event, or holds it back until a member has mentioned that event. */
@@ -355,6 +392,9 @@ export class AlertLog {
     }
     if (closed === undefined || told === undefined || told.at >= at || told.level === level) return false;
 
+    // The owner may have known, and have restarted since.
+    if (told.isRemote === true && !this.isWatched(publishedAt(told))) return false;
+
     // An owner that has only held the alert back does not know that another one has sent it.
     return !told.steps.some(
       (step) => step.member === closed.member && step.did !== 'inhibited' && step.at <= closed.at,
@@ -366,6 +406,7 @@ export class AlertLog {
     record.latencyMs = latencyOf(record);
     record.outcome = outcomeOf(entry);
 
+    if (entry.isUnseen === true && record.outcome === 'pending') record.outcome = 'unknown';
     if (entry.isStateOnly === true && record.outcome === 'unchanged' && this.wasNeeded(record)) record.outcome = 'lost';
     if (record.outcome === 'duplicate') record.cause ??= this.options.causeOf(record);
     return copyOf(record);
@@ -515,39 +556,6 @@ export function levelOf(text: string): LevelName {
   return text === 'INFO' || text === 'WARNING' || text === 'CRITICAL' ? text : 'OK';
 }
 
-/**
- * Inserts a step in the order of time. A day of retries makes thousands of attempts, so a member's failures with one
- * handler share a step.
- */
-function addStep(steps: AlertStep[], step: AlertStep): void {
-  const isSame = (other: AlertStep): boolean =>
-    other.did === step.did &&
-    other.member === step.member &&
-    (step.did === 'asking' || readHandlerNote(other).handler === readHandlerNote(step).handler);
-
-  // While a receiver is down, the owners ask each other again after every delay.
-  if (step.did === 'asking' && steps.some(isSame)) return;
-
-  const earlier = step.failures === undefined ? undefined : steps.find(isSame);
-  if (earlier !== undefined && step.failures !== undefined) {
-    const { count, times } = earlier.failures ?? { count: 1, times: [earlier.at] };
-    const failures = { ...step.failures, count: count + 1, times: [...times, step.at].slice(-failureTimesLimit) };
-    steps[steps.indexOf(earlier)] = { ...step, at: earlier.at, failures };
-    return;
-  }
-
-  if (steps.length >= stepLimit) return;
-  const position = steps.findLastIndex(({ at }) => at <= step.at) + 1;
-  steps.splice(position, 0, step);
-}
-
-const askReasons = {
-  'stale-copy': 'its copy was old',
-  stalled: 'it had stalled',
-  'not-synced': 'it had not synced since it started',
-  'newer-owner': 'it had only just become an owner',
-} as const;
-
 /** The text for each permitted cause of a duplicate delivery (rule D25). */
 const duplicateCauses = {
   'first-owner': 'the first owner handled it as well',
@@ -555,64 +563,3 @@ const duplicateCauses = {
   'owner-failed': 'an owner crashed, froze or was cut off while it was handling the alert',
   'membership-change': 'the membership changed within one delay',
 } as const;
-
-/** Converts an observation to a step in the alert's record. Returns null for observations that are not shown there. */
-function stepOf(observation: EventObservation, nameOf: (id: string) => string): AlertStep | null {
-  const step = (did: AlertStep['did'], note: string, rank: number | null = null): AlertStep => ({
-    at: observation.at,
-    member: nameOf(observation.observer),
-    rank,
-    did,
-    note,
-  });
-  const names = (ids: readonly string[]): string => ids.map(nameOf).join(', ');
-
-  switch (observation.kind) {
-    case 'published': {
-      const rank = observation.owners.indexOf(observation.observer);
-      return step('published', publishedNote(observation.owners.map(nameOf)), rank < 0 ? null : rank);
-    }
-    case 'publication-received':
-      return step('received', `from ${nameOf(observation.from)}`, observation.rank);
-    case 'owner-waiting':
-      return { ...step('waiting', preciseText(observation.waitMs), observation.rank), waitMs: observation.waitMs };
-    case 'owner-asking':
-      return step('asking', askingNote(names(observation.of), askReasons[observation.reason]), observation.rank);
-    case 'owner-took-over': {
-      const { waitedMs, rank, unable = [] } = observation;
-      const silent = observation.silent.length === 0 ? '' : `, ${names(observation.silent)} silent`;
-      const note = `after ${preciseText(waitedMs)}${silent}`;
-      if (unable.length === 0) return step('took-over', note, rank);
-      return {
-        ...step('took-over', `${note}, ${names(unable)} did not get through`, rank),
-        unable: unable.map(nameOf),
-      };
-    }
-    case 'handled':
-      return step('handled', preciseText(observation.latencyMs), observation.rank);
-    case 'handler-attempt': {
-      const { error, handler, handlerKind, durationMs, retryInMs, at } = observation;
-      const note = handlerNote(handler, handlerKind, error ?? preciseText(durationMs));
-      if (error === null) return step('attempted', note);
-      const retryAt = retryInMs === undefined ? null : at + retryInMs;
-      return { ...step('failed', note), failures: { count: 1, times: [at], retryAt } };
-    }
-    case 'delivery-dropped': {
-      const { handler, handlerKind, error, reason } = observation;
-      return { ...step('gave-up', handlerNote(handler, handlerKind, error ?? '')), reason };
-    }
-    case 'change-missed':
-    case 'delivered-twice':
-      return null;
-    case 'completion-received':
-      return step('told', toldNote(nameOf(observation.by)));
-    case 'duplicate-dropped':
-      return step('dropped', droppedNote(nameOf(observation.from), observation.reason));
-    case 'inline-handled':
-      return step('inline', observation.task);
-    case 'inhibited':
-      return step('inhibited', observation.task);
-    case 'held':
-      return { ...step('inhibited', observation.task), hold: { by: observation.by, reason: observation.reason } };
-  }
-}

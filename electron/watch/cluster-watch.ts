@@ -160,6 +160,7 @@ export class ClusterWatch {
       },
       onConnected: (isConnected) => {
         watched.isConnected = isConnected;
+        this.alerts.noteStreams(Date.now());
         if (isConnected) this.readSoon(watched);
       },
     });

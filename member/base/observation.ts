@@ -111,6 +111,8 @@ export interface EventFacts {
   readonly tags: Readonly<Record<string, string>>;
   /** Set if the event is only meant to update the topic, such as the recovery of an alert that a silence held back. */
   readonly isStateOnly?: true;
+  /** Set for the OK of an alert that somebody has cleared. It has the time of the alert's last event. */
+  readonly isCleared?: true;
 }
 
 export type AlertObservation =

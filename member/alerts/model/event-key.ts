@@ -80,8 +80,8 @@ export function eventRef(
 }
 
 /** What an observation says about an event, besides its `eventRef`. */
-export function eventFacts({ name, task, durationNs, tags, isStateOnly }: Publication): EventFacts {
-  const facts = { name, task, duration: durationNs.toString(), tags };
+export function eventFacts({ name, task, durationNs, tags, isStateOnly, isCleared }: Publication): EventFacts {
+  const facts = { name, task, duration: durationNs.toString(), tags, ...(isCleared && { isCleared }) };
   return isStateOnly ? { ...facts, isStateOnly } : facts;
 }
 

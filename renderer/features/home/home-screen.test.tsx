@@ -112,3 +112,13 @@ test.each(['remote', 'one'])(
     expect(asked()).not.toContain('scenario.start');
   },
 );
+
+test('names a damaged file', async () => {
+  const { links, pass } = await renderLab('first-start');
+  vi.spyOn(links, 'list').mockReturnValue({
+    ...links.list(),
+    damaged: ['connections.json: not a list of connections.'],
+  });
+  await pass(200);
+  expect(screen.getByRole('alert').textContent).toMatch(/can’t read 1 file.*connections.json: not a list/);
+});

@@ -17,6 +17,7 @@ import { FileButton } from '../../ui/file-button.tsx';
 import { Marked } from '../../ui/marked.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
 import { ConnectionList, LabList } from './cluster-lists.tsx';
+import { DamagedFiles } from './damaged-files.tsx';
 import { isLabUp } from './lab-actions.tsx';
 import { LabOptions } from './lab-options.tsx';
 import { Transfer } from './transfer.tsx';
@@ -40,6 +41,7 @@ export function HomeScreen(): ReactElement {
       aria-label="Home"
       className="relative col-span-full min-h-0 min-w-0 overflow-y-auto bg-canvas"
     >
+      <DamagedFiles />
       <div
         className={classes(
           'mx-auto grid max-w-[1280px] pt-11 pb-5',

@@ -100,7 +100,9 @@ test('Escape leaves presenter mode when no scenario runs', async () => {
 test("presenter mode shows large text, a list of steps and the trainer's keys", async () => {
   const { user, pass } = await renderLab('topology');
   await user.click(screen.getByRole('button', { name: 'Presenter mode' }));
-  expect(screen.getByRole('main', { name: 'Presenter' }).textContent).toContain('All three members agree.');
+  expect(screen.getByRole('main', { name: 'Presenter' }).textContent).toContain(
+    'All three members agree on membership.',
+  );
   await user.click(screen.getByRole('button', { name: 'Run scenario' }));
   await user.click(screen.getByRole('menuitem', { name: 'Failover' }));
   await pass(300);

@@ -22,7 +22,7 @@ describe('given three members that agree', () => {
       within(screen.getByRole('navigation', { name: 'Main' })).getByRole('link', { name: 'kapacitor-2, alive' }),
     ).toBeTruthy();
     expect(story()).toBe(
-      'Alerts are getting through: OK cpu_high:web-03 was delivered once, by kapacitor-2, in 38 ms. All three members agree.',
+      'Alerts are getting through: OK cpu_high:web-03 was delivered once, by kapacitor-2, in 38 ms. All three members agree on membership.',
     );
     const rows = within(screen.getByRole('table', { name: 'Who believes what' })).getAllByRole('row');
     expect(rows.slice(1).map((row) => row.textContent)).toEqual([

@@ -128,7 +128,7 @@ function disagreement({ host, now }: Scene): Story | null {
 /** For members that all answer, and form one cluster. */
 export function agreementStory({ host, now }: Scene): MembersStory {
   const { length } = host.members;
-  const all = length === 2 ? 'Both members agree.' : `All ${inWords(length)} members agree.`;
+  const all = `${length === 2 ? 'Both' : `All ${inWords(length)}`} members agree on membership.`;
   const story: Story = { tone: 'calm', glyph: 'alive', parts: [length === 1 ? 'Only one member is running.' : all] };
   const [newest] = host.members.toSorted((a, b) => b.processSince - a.processSince);
   const { since } = beliefMatrix(host);

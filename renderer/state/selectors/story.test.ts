@@ -177,7 +177,9 @@ describe('rule 3: an owner waits for a silent one', () => {
 
   test('ignores the normal wait of a few milliseconds', () => {
     const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
-    expect(told({ alerts: [fresh] })).toBe('All three members agree. CRITICAL cpu_high:web-03 is on its way.');
+    expect(told({ alerts: [fresh] })).toBe(
+      'All three members agree on membership. CRITICAL cpu_high:web-03 is on its way.',
+    );
   });
 });
 
@@ -259,7 +261,7 @@ describe('rule 7: just happened', () => {
       steps: [aStep('took-over', three, at + 2_010, { rank: 1 })],
     });
     expect(told({ alerts: [taken] })).toBe(
-      `Alerts are getting through: ${three} took over and delivered CRITICAL cpu_high:web-03 once, 2.03 s after the event. All three members agree.`,
+      `Alerts are getting through: ${three} took over and delivered CRITICAL cpu_high:web-03 once, 2.03 s after the event. All three members agree on membership.`,
     );
   });
 
@@ -268,7 +270,7 @@ describe('rule 7: just happened', () => {
       member.name === three ? { ...member, processSince: now - 12_000 } : { ...member, processSince: now - 60_000 },
     );
     expect(told({ members })).toBe(
-      `All three members agree. ${three} joined 12 s ago; all lists matched after 200 ms.`,
+      `All three members agree on membership. ${three} joined 12 s ago; all lists matched after 200 ms.`,
     );
   });
 
@@ -276,7 +278,7 @@ describe('rule 7: just happened', () => {
     const members = agreeingMembers(3, now - 600_000).map((member) =>
       member.name === three ? { ...member, processSince: now - 1_000, seenAt: now } : member,
     );
-    expect(told({ members })).toMatch(/^All three members agree\.(?!.*joined)/);
+    expect(told({ members })).toMatch(/^All three members agree on membership\.(?!.*joined)/);
   });
 
   test('does not say that a remote member joined when the app has only just reached it', () => {
@@ -332,7 +334,7 @@ describe('the first sentence says whether alerts are getting through', () => {
   test('a silence has held the alert back', () => {
     const steps = [aStep('inhibited', one, now, { hold: { by: 'silence', reason: 'disk swap' } })];
     expect(headline({ alerts: [anAlert({ outcome: 'unsent', steps })] })).toBe(
-      'Alerts can get through. All three members agree. CRITICAL cpu_high:web-03 was held back by a silence (disk swap).',
+      'Alerts can get through. All three members agree on membership. CRITICAL cpu_high:web-03 was held back by a silence (disk swap).',
     );
   });
 
@@ -346,7 +348,7 @@ describe('rule 8: all is well', () => {
   test('describes the last alert: how often, by whom and how fast it was delivered', () => {
     const last = aHandledAlert(now - 60_000, { level: 'OK' });
     expect(told({ alerts: [last] })).toBe(
-      `Alerts are getting through: OK cpu_high:web-03 was delivered once, by ${two}, in 38 ms. All three members agree.`,
+      `Alerts are getting through: OK cpu_high:web-03 was delivered once, by ${two}, in 38 ms. All three members agree on membership.`,
     );
   });
 
@@ -370,7 +372,7 @@ describe('rule 8: all is well', () => {
     expect(headline({ members: [aMember(1)], topics: [], lab: aLab({ plan: aPlan(1) }) })).toBe(
       'Alerts can get through. Only one member is running.',
     );
-    expect(headline({ members: agreeingMembers(2) })).toBe('Alerts can get through. Both members agree.');
+    expect(headline({ members: agreeingMembers(2) })).toBe('Alerts can get through. Both members agree on membership.');
   });
 });
 

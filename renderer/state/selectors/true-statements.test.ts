@@ -229,7 +229,7 @@ describe('an alert is not delivered', () => {
     expect([told.tone, told.glyph, storyText(told)]).toEqual([
       'wrong',
       'undelivered',
-      `CRITICAL cpu_high:web-03 ${ending} All three members agree.`,
+      `CRITICAL cpu_high:web-03 ${ending} All three members agree on membership.`,
     ]);
   });
 
@@ -244,7 +244,7 @@ describe('an alert is not delivered', () => {
     const host = aHost({ faults, alerts: [anAlert({ key: 'next', at: now - 2_000, level: 'OK' }), retried] });
     expect(inboxLines(host, now)).toMatchObject({ state: '503 for 2', lines: ['2 waiting', '3 failed attempts'] });
     expect(storyText(story(host))).toBe(
-      `2 alerts have not got through. For CRITICAL cpu_high:web-03, a handler is retrying (status 503). All three members agree.`,
+      `2 alerts have not got through. For CRITICAL cpu_high:web-03, a handler is retrying (status 503). All three members agree on membership.`,
     );
   });
 });

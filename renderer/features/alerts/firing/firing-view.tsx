@@ -15,6 +15,7 @@ import { isFromChronograf, mentionsRule } from '../../../../member/base/rule-nam
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useAddress, useCanChange, useLab } from '../../../shared/app/lab-context.tsx';
@@ -23,9 +24,11 @@ import { greyWhenStale, NoMatches, ReadAge, TroubleLine } from '../../../shared/
 import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { useRuleNames } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand, showTopicCommand } from '../../../state/selectors/commands.ts';
-import { counted, figure, listed } from '../../../state/selectors/words.ts';
+import { staleMs } from '../../../state/selectors/remote-story.ts';
+import { age, counted, figure, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
+import { useWallNow } from '../../../ui/use-now.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { FilterButton, FilterChips, type Facet } from '../../../ui/filter.tsx';
 import { Icon } from '../../../ui/icon.tsx';
@@ -131,7 +134,20 @@ function useFiringFilter({ alerts, unreadOpen, capable }: ClusterFiring) {
 }
 
 function NoAlerts({ firing }: { readonly firing: ClusterFiring }): ReactElement {
+  const isLost = useAnswering().length === 0;
+  const ageMs = useWallNow(1_000) - useOldestReadAt(firing.members);
   if (firing.alerts === null) return <Unread members={firing.members} />;
+
+  // An original's topics are read in turns, so an old reading alone doesn't mean that it is lost.
+  const isOutdated = isLost || (ageMs > staleMs && firing.capable.length > 0);
+  if (isOutdated)
+    return (
+      <div data-region="canvas" className="min-h-0 flex-1">
+        <EmptyPanel icon={CircleHelp} title="It is unknown whether anything is firing">
+          {firing.isWhole && `Nothing was firing ${age(Math.max(0, ageMs))} ago.`}
+        </EmptyPanel>
+      </div>
+    );
 
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
@@ -146,13 +162,17 @@ function emptyTitle({ isWhole, unreadOpen }: ClusterFiring): string {
   return isKnown ? 'The alerts that are firing have not been read' : 'It is unknown whether anything is firing';
 }
 
-/** The age of the oldest part of the list. */
-function FiringAge({ members }: { readonly members: readonly string[] }): ReactElement | null {
+/** When the oldest part of the list was read. Infinite if none has been. */
+function useOldestReadAt(members: readonly string[]): number {
   const times = [...useLives(firingLists, members).values()].flatMap(({ value, readAt }) => [
     readAt ?? Infinity,
     ...Array.from(value?.topics?.values() ?? [], ({ outdatedAt }) => outdatedAt ?? Infinity),
   ]);
-  const at = times.reduce((oldest, time) => Math.min(oldest, time), Infinity);
+  return times.reduce((oldest, time) => Math.min(oldest, time), Infinity);
+}
+
+function FiringAge({ members }: { readonly members: readonly string[] }): ReactElement | null {
+  const at = useOldestReadAt(members);
   return at === Infinity ? null : <ReadAge at={at} />;
 }
 

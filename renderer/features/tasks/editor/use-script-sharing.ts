@@ -1,13 +1,17 @@
 import { getCluster } from '../../../../member/api/routes/cluster.ts';
 import { useLacks } from '../../../shared/app/lab-context.tsx';
-import { useAnswering, useEachLive } from '../../../shared/api/use-live.ts';
+import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
 
-/** True if all members that have answered have `share-script-handlers` in force. */
+/**
+ * False if a member is known not to have `share-script-handlers` in force. Callers then warn that each member sends
+ * every alert, so an unknown setting must not count as off.
+ */
 export function useScriptSharing(): boolean {
-  const members = useAnswering();
-  const read = useEachLive(useLacks('alerts') ? [] : members, getCluster(['shared-script-handlers']), {
-    everyMs: 30_000,
-  });
-  const answers = [...read.values()].flatMap(({ value }) => value ?? []);
-  return answers.length > 0 && answers.every((answer) => answer['shared-script-handlers'] !== undefined);
+  const [members, areOriginals] = [useAsked(), useLacks('alerts')];
+  const read = useEachLive(areOriginals ? [] : members, getCluster(['shared-script-handlers']), { everyMs: 30_000 });
+  if (areOriginals) return false;
+
+  return [...read.values()].every(({ value, error }) =>
+    value === null ? error?.code !== 'not-found' : value['shared-script-handlers'] !== undefined,
+  );
 }
