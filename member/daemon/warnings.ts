@@ -5,8 +5,8 @@ import { quoting, warning, warningTexts, type Warning } from '../health/warnings
 import { warningKinds } from '../health/warnings/warnings.ts';
 import type { AlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { pageObstacle, type MemberConfig } from '../config/config.ts';
-import { retiredSections } from '../config/retired-sections.ts';
-import { retiredHandlerNotes } from '../handlers/retired-services.ts';
+import { alertSections } from '../config/alert-sections.ts';
+import { retiredHandlerNotes, retiredSectionNotes } from '../health/warnings/retired-services.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/network/listen-address.ts';
 import type { LiveConfig } from '../shell/config/live-config.ts';
@@ -69,7 +69,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...member.versionMismatches(),
     ...member.warnings(),
     ...handlerWarnings(parts),
-    ...retiredSections(live.current()),
+    ...retiredSectionNotes(alertSections(live.current())),
     ...retiredHandlerNotes(member.handlers.all()),
     ...mistakes,
     ...(pageIsOff === null ? [] : [quoting('page-needs-logins', [], '', pageIsOff)]),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { warningTexts } from '../health/warnings/warning.ts';
 import { handlerTraps } from './check/handler-traps.ts';
-import { retiredHandlerNotes, retiredSectionNotes } from './retired-services.ts';
+import { retiredHandlerNotes, retiredSectionNotes } from '../health/warnings/retired-services.ts';
 
 const connector = 'https://ours.webhook.office.com/webhookb2/secret';
 

@@ -3,7 +3,8 @@ import { randomBytes } from 'node:crypto';
 import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { MemberConfig, SectionElement } from '../../../member/config/config.ts';
-import { retiredSections } from '../../../member/config/retired-sections.ts';
+import { alertSections } from '../../../member/config/alert-sections.ts';
+import { retiredSectionNotes } from '../../../member/health/warnings/retired-services.ts';
 import { rulesTopic } from '../../contract/shipped-rules.ts';
 import { defaultInflux } from '../../deploy/server/influx-access.ts';
 import {
@@ -78,7 +79,8 @@ export async function planCluster(wish: ClusterWish, interview: Interview): Prom
     heartbeatUrl: heartbeatUrl.value,
     watchesItself: !hasSendingDeadman || !wouldReportProblemsTask(config.deadman),
   };
-  for (const { summary, remedy } of retiredSections(whole.value.config)) interview.warn(`${summary}. ${remedy}`);
+  const retired = retiredSectionNotes(alertSections(whole.value.config));
+  for (const { summary, remedy } of retired) interview.warn(`${summary}. ${remedy}`);
   for (const gap of gapsOf(load, globals)) interview.warn(gap);
   return ok({ config: whole.value.text, load, adminPassword: adminPassword.value });
 }

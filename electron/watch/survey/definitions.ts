@@ -13,7 +13,7 @@ import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import type { Route } from '../../../member/health/routes/route.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { retiredHandlerNotes, retiredSectionNotes } from '../../../member/handlers/retired-services.ts';
+import { retiredHandlerNotes, retiredSectionNotes } from '../../../member/health/warnings/retired-services.ts';
 import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { Services, Wiring } from '../../../member/handlers/routes/routes.ts';
 import { isTransientError } from '../api-transport.ts';

@@ -9,7 +9,7 @@ import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { parseOptionDuration } from '../options.ts';
 import { handlerKind } from '../registry.ts';
-import { retirementNote } from '../retired-services.ts';
+import { retirementNote } from '../../health/warnings/retired-services.ts';
 import { isUntilOk } from '../until-ok.ts';
 import { optionObstacle, type Obstacle } from './cannot-send.ts';
 import type { AlertSource } from '../../health/routes/outline.ts';

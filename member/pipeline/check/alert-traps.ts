@@ -2,7 +2,7 @@
 import { perMemberKinds, sharingOption } from '../../base/script-topic.ts';
 import { isErrorOf } from '../../base/error-words.ts';
 import { hasInOrder, templateAction } from '../../base/text-search.ts';
-import { retirementNote } from '../../handlers/retired-services.ts';
+import { retirementNote } from '../../health/warnings/retired-services.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';
 import { anyMap, goStruct } from '../../template/value.ts';

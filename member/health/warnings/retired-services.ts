@@ -1,5 +1,5 @@
 /** The alert services that their vendors have retired, or will. `setup`, `check` and the members have a note for them. */
-import { finding, type Warning } from '../health/warnings/warning.ts';
+import { finding, type Warning } from './warning.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
