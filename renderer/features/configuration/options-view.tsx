@@ -8,7 +8,7 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useAreOriginals, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { useWantedSearch } from '../../shared/app/session.ts';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
-import { TroubleLine } from '../../shared/screen/list-parts.tsx';
+import { ReadAge, TroubleLine } from '../../shared/screen/list-parts.tsx';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { listEntries } from '../../shared/services/entries.ts';
 import { listed } from '../../state/selectors/words.ts';
@@ -53,6 +53,7 @@ export default function OptionsView(): ReactElement {
   const isWaiting = entries.size < asked.length;
   const error = [...entries.values()].find((live) => live.error !== null)?.error ?? null;
   const unread = shown.filter((name) => entries.get(name)?.error !== null);
+  const failedReads = unread.flatMap((name) => entries.get(name)?.readAt ?? []);
   const scopes = [null, ...names].map((name) => ({
     name: name ?? 'All members',
     isChecked: name === member,
@@ -95,7 +96,10 @@ export default function OptionsView(): ReactElement {
         }
       />
       {isRead && unread.length > 0 && (
-        <TroubleLine isBad={false}>The current values of {listed(unread)} are unknown.</TroubleLine>
+        <TroubleLine isBad={false}>
+          The current values of {listed(unread)} are unknown.{' '}
+          {failedReads.length > 0 && <ReadAge at={Math.min(...failedReads)} />}
+        </TroubleLine>
       )}
       {isRead && <ConfigPages configs={configs} member={member} filter={filter.trim().toLowerCase()} />}
       {!isRead && (isWaiting || error === null) && (

@@ -345,3 +345,17 @@ test('in production, one confirmation covers a test page and its OK', async () =
   await lab.pass(100);
   expect([sent, screen.queryByRole('alertdialog')]).toEqual([['CRITICAL', 'OK'], null]);
 });
+
+test('a lost connection keeps the handlers that it has read, and says how old they are', async () => {
+  const { host, pass, user } = await openTopics('topics');
+  host.cluster.set({ part: 'connection', value: remote({}, 'all answer')(0).connection });
+  await user.click(screen.getByRole('link', { name: /^Topology/ }));
+  for (const member of host.cluster.state.members)
+    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+  await pass(20_000);
+
+  await user.click(screen.getByRole('link', { name: /^Topics/ }));
+  await pass(500);
+  expect(slackOps()).toBeTruthy();
+  expect(screen.getByText(/^read \d+ s ago/)).toBeTruthy();
+});

@@ -9,7 +9,8 @@ import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { openNewHandler, session, useSession, useWantedSearch } from '../../shared/app/session.ts';
-import { NoMatches } from '../../shared/screen/list-parts.tsx';
+import { useAnswering } from '../../shared/api/use-live.ts';
+import { NoMatches, ReadAge } from '../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { handlerProblems } from '../../shared/verdict/handler-problems.ts';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
@@ -217,7 +218,8 @@ function neededTopics(topic: string | null, data: TopicData, editing: Editing): 
   return [...needed];
 }
 
-function TopicFacts({ data: { rows, member } }: { readonly data: TopicData }): ReactElement | null {
+function TopicFacts({ data: { rows, member, readAt } }: { readonly data: TopicData }): ReactElement | null {
+  const isLost = useAnswering().length === 0;
   const areOriginals = useLacks('members');
   if (rows.length === 0) return null;
 
@@ -238,6 +240,7 @@ function TopicFacts({ data: { rows, member } }: { readonly data: TopicData }): R
           <span title="InfluxData’s Kapacitor does not sync handlers between servers.">on {member} only</span>
         </Fact>
       )}
+      {isLost && readAt !== null && <ReadAge at={readAt} />}
     </>
   );
 }

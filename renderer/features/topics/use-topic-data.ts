@@ -15,7 +15,7 @@ import type { BacklogRow } from '../../shared/api/backlogs.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
-import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
+import { useAsked, useEachLive, type Live } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
@@ -44,8 +44,10 @@ export interface TopicRow extends TopicOwners {
 export interface TopicData {
   readonly rows: readonly TopicRow[];
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
-  /** The member that the data is read from. Null if no member responds. */
+  /** The member that the data is read from. Null if no member of a lab responds. */
   readonly member: string | null;
+  /** When that member has last listed its topics. */
+  readonly readAt: number | null;
 }
 
 /** For a topic that the members list without handlers, or don't list. */
@@ -60,9 +62,9 @@ const mostReadAtOnce = { connection: 12, lab: 100 };
 export function useTopicData(own: string | null, shown: readonly string[], backlogs: readonly BacklogRow[]): TopicData {
   const listed = useTopics();
   const alerts = useHost((host) => host.alerts);
-  const answering = useAnswering();
-  const [member = null] = answering;
-  const lists = useEachLive(answering, listTopics);
+  const asked = useAsked();
+  const [member = null] = asked;
+  const lists = useEachLive(asked, listTopics);
   const tasks = useCatalog(member)?.tasks;
   const publishers = useMemo(
     () =>
@@ -86,7 +88,7 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
   return useMemo(() => {
     const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
     const collected = countCollected(lists.values());
-    const isCounted = lists.size === answering.length && [...lists.values()].some(({ value }) => value !== null);
+    const isCounted = lists.size === asked.length && [...lists.values()].some(({ value }) => value !== null);
     const isLoading = tasks === undefined || (isPaced && [...states.values()].some((one) => one.handlers === null));
     const hasHiddenSources = tasks?.some(hasHiddenScript) === true;
     const feeders = listFeeders(handlers);
@@ -112,14 +114,14 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
         };
       },
     );
-    return { rows: rows.sort((a, b) => (a.name < b.name ? -1 : 1)), handlers, member };
+    return { rows: rows.sort(byName), handlers, member, readAt: lists.get(member ?? '')?.readAt ?? null };
   }, [
     named,
     alerts,
     names,
     states,
     lists,
-    answering,
+    asked,
     tasks,
     publishers,
     member,
@@ -130,6 +132,8 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
     backlogs,
   ]);
 }
+
+const byName = (a: TopicRow, b: TopicRow): number => (a.name < b.name ? -1 : 1);
 
 interface WantedTopics {
   readonly named: readonly TopicOwners[];

@@ -7,7 +7,7 @@ import { useLab, useWorldParts } from '../app/lab-context.tsx';
 import { catalogs, type Catalog } from './catalog.ts';
 import { nothingYet } from './poll.ts';
 import { useHandlers } from './topics.ts';
-import { useAnswering, type Live } from './use-live.ts';
+import { useAnswering, useAsked, type Live } from './use-live.ts';
 import { usePicked } from './use-source.ts';
 
 const catalogMs = 60_000;
@@ -17,11 +17,12 @@ const mostReadAtOnce = 8;
 /** Stays with one member for as long as no other responds instead, so that its last readings remain on the map. */
 export function useLastAnswering(): string | null {
   const answering = useAnswering();
+  const [fallback = null] = useAsked();
   const [member, setMember] = useState<string | null>(null);
 
   const [first] = answering;
   if (first !== undefined && !answering.includes(member ?? '')) setMember(first);
-  return member;
+  return member ?? fallback;
 }
 
 export function useSlowCatalog(member: string | null): Live<Catalog> {

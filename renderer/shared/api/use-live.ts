@@ -8,7 +8,7 @@ import { toHostResult } from '../../../electron/contract/api-answers.ts';
 import { checkJson } from '../../../member/api/client.ts';
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import { useStable } from '../../ui/use-stable.ts';
-import { useHost, useLab, useMemberNames } from '../app/lab-context.tsx';
+import { useHost, useIsLab, useLab, useMemberNames } from '../app/lab-context.tsx';
 import { nothingYet, type Live } from './poll.ts';
 import { keyOf, SharedSource, usePicked } from './use-source.ts';
 
@@ -125,8 +125,8 @@ export function useAnswering(): readonly string[] {
   return useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
 }
 
-/** The members that respond. While none does, it is all of them, so that their last readings stay on the screen. */
+/** The members that respond. On a lost connection, it is all of them, so that their last readings stay on the screen. */
 export function useAsked(): readonly string[] {
   const [answering, all] = [useAnswering(), useMemberNames()];
-  return answering.length > 0 ? answering : all;
+  return useIsLab() || answering.length > 0 ? answering : all;
 }

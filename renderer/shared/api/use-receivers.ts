@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { type ListedReceivers } from '../../../member/api/receivers.ts';
 import { listReceivers } from '../../../member/api/routes/cluster.ts';
 import { useAreOriginals, useHost, useIsPast } from '../app/lab-context.tsx';
-import { useAnswering, useLive } from './use-live.ts';
+import { useAsked, useLive } from './use-live.ts';
 
 /**
  * Where the alerts of a topic go, or those of all topics. Only a member knows that, because addresses are secret. Null
@@ -10,7 +10,7 @@ import { useAnswering, useLive } from './use-live.ts';
  */
 export function useReceivers(topic?: string, { everyMs = 4_000, isNeeded = true } = {}): ListedReceivers | null {
   const inbox = useHost(({ lab }) => (lab.inbox === null ? '' : new URL(lab.inbox).origin));
-  const [[member = null], isPast, areOriginals] = [useAnswering(), useIsPast(), useAreOriginals()];
+  const [[member = null], isPast, areOriginals] = [useAsked(), useIsPast(), useAreOriginals()];
   const request = listReceivers({ topic, inbox });
   const { path } = request;
   const { value } = useLive(isPast || areOriginals || !isNeeded ? null : member, request, { everyMs });

@@ -17,6 +17,8 @@ export const keyOf = (member: string, part = ''): string => (part === '' ? membe
 /** With more polls than this, the readings in the background are shown together, because each would cost a render. */
 const manyPolls = 100;
 const togetherMs = 500;
+/** How many parts that no component shows any more are kept, in case their member stops responding. */
+const mostRetired = 200;
 
 /** The readings of one source in one cluster. */
 class Readings<T> {
@@ -24,6 +26,8 @@ class Readings<T> {
   /** Counts the changes to `lives`. */
   readonly changes = createStore(() => 0);
   private readonly polls = new Map<string, Polling & { readonly users: Needs[] }>();
+  /** The last readings of such parts, oldest first. They are shown only in place of a member that can't be reached. */
+  private readonly retired = new Map<string, Live<T>>();
   private readonly bridge: LabBridge;
   private readonly source: Source<T>;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -33,7 +37,7 @@ class Readings<T> {
     this.source = source;
   }
 
-  /** Returns a function that gives up this interest. A source may have any number of parts, so those are not kept. */
+  /** Returns a function that gives up this interest. A source may have any number of parts, so few of those are kept. */
   follow(member: string, part = '', needs: Needs = {}): () => void {
     const key = keyOf(member, part);
     const known = this.polls.get(key);
@@ -47,7 +51,7 @@ class Readings<T> {
       if (polled.users.length > 0) return;
       polled.stop();
       this.polls.delete(key);
-      if (part !== '') this.lives.delete(key);
+      if (part !== '') this.retire(key);
     };
     // A component that replaces this one takes the poll over. Starting again may cost the member megabytes.
     return () => queueMicrotask(leave);
@@ -57,12 +61,30 @@ class Readings<T> {
     for (const polled of this.polls.values()) polled.hurry();
   }
 
+  private retire(key: string): void {
+    const live = this.lives.get(key);
+    this.lives.delete(key);
+    if (live === undefined || live.value === null) return;
+
+    this.retired.delete(key);
+    this.retired.set(key, live);
+    const [oldest = ''] = this.retired.keys();
+    if (this.retired.size > mostRetired) this.retired.delete(oldest);
+  }
+
+  private withLastValue(key: string, live: Live<T>): Live<T> {
+    if (live.value !== null || live.error?.code !== 'unreachable') return live;
+
+    const last = this.retired.get(key);
+    return last === undefined ? live : { ...last, error: live.error };
+  }
+
   private start(member: string, part: string, users: Needs[]) {
     const { bridge, source, lives } = this;
     const key = keyOf(member, part);
     const needs = (): Needs => users.toSorted(byUrgency)[0] ?? {};
     const show = (live: Live<T>): void => {
-      lives.set(key, live);
+      lives.set(key, this.withLastValue(key, live));
       if (needs().isBackground !== true || this.polls.size <= manyPolls) this.announce();
       else this.timer ??= setTimeout(() => this.announce(), togetherMs);
     };

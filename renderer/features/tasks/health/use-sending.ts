@@ -10,7 +10,7 @@ import { checkHandler, listHandlers } from '../../../../member/api/routes/topics
 import { ok } from '../../../../member/base/result.ts';
 import type { Wiring } from '../../../../member/handlers/routes/routes.ts';
 import { onChange } from '../../../shared/api/read-again.ts';
-import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useAsked } from '../../../shared/api/use-live.ts';
 import { SharedSource, useValues } from '../../../shared/api/use-source.ts';
 import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { listEntries } from '../../../shared/services/entries.ts';
@@ -83,12 +83,12 @@ export type Wirings = ReadonlyMap<string, ReadHandlers>;
 
 /** By member. A cluster shares its handlers, so one member is enough. */
 export function useWirings(): Wirings {
-  const answering = useAnswering();
+  const asked = useAsked();
   const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
   const handlerCount = useHost((host) => host.topics.reduce((sum, { handlers }) => sum + handlers, 0));
   useEffect(outdate, [handlerCount]);
 
-  return useValues(memberHandlers, areApart ? answering : answering.slice(0, 1));
+  return useValues(memberHandlers, areApart ? asked : asked.slice(0, 1));
 }
 
 interface Sender extends Pick<HealthRow, 'holders' | 'enabledOn' | 'reportedReceivers'> {
