@@ -112,7 +112,7 @@ test("a company's certificate is checked with its chain, and kept", async ({ she
 });
 
 test('each refusal names its cure, and writes nothing', async ({ shell }) => {
-  await shell.prepare('mkdir home mine; touch mine/notes; printf "[slack\\n" > bad.conf');
+  await shell.prepare('mkdir home mine keys; touch mine/notes keys/ca-key.pem; printf "[slack\\n" > bad.conf');
   const connections = [aConnection({ name: 'theirs' })];
   writeFileSync(join(shell.home, 'home/connections.json'), JSON.stringify({ version: 1, connections }));
   const before = [readdirSync(shell.home), snapshot(shell.home)];
@@ -124,6 +124,7 @@ test('each refusal names its cure, and writes nothing', async ({ shell }) => {
     'kapacitor-lab setup prod': 'name its servers too',
     'kapacitor-lab setup prod one two': 'INFLUX_URL must be the address at which the servers reach InfluxDB',
     [setup.replace('prod', 'mine')]: 'setup has not written it; choose another name',
+    [setup.replace('prod', 'keys')]: 'has a ca-key.pem that belongs to no connection',
     [setup.replace('prod', 'theirs')]: 'there is already a connection named theirs',
     [`${setup} --from bad.conf`]: 'bad.conf: line 1',
     [`INFLUX_PASSWORD=wrong ${setup}`]: "has refused the login; give an admin's login",

@@ -54,25 +54,29 @@ export async function firstCertificates(
   const caKey = leftOverKey(name);
   if (!caKey.ok) return caKey;
 
-  // InfluxDB may trust the earlier CA already.
-  if (caKey.value !== null && saved !== undefined && saved.ca !== null) {
-    const kept = certificatesUnder({ ca: saved.ca, caKey: caKey.value }, servers, Date.now());
+  // InfluxDB may trust the earlier CA already. A key that is not known to be its own must never be overwritten.
+  if (caKey.value !== null) {
+    const ca = saved?.ca ?? null;
+    const kept = ca === null ? ok(null) : certificatesUnder({ ca, caKey: caKey.value }, servers, Date.now());
     if (!kept.ok) return kept;
     if (kept.value !== null) return ok(kept.value);
+
+    return err(
+      `the folder ${name} has a ca-key.pem that belongs to no connection; move that folder away, or choose another name`,
+    );
   }
 
-  if (saved !== undefined && !leadsTo(saved, servers)) return err(nameIsTaken(name));
-  if (saved !== undefined && caKey.value === null) {
-    const question =
-      `The connection ${name} exists, but its folder is not here. ` +
-      'With a new folder, the app no longer trusts servers that you have installed from the old one. Start again?';
-    const startsAgain = await askYesOrNo(question, interview);
-    if (!startsAgain.ok) return startsAgain;
-    if (!startsAgain.value) return err(nameIsTaken(name));
-  }
+  if (saved === undefined) return ok(newCertificates(servers, Date.now()));
+  if (!leadsTo(saved, servers)) return err(nameIsTaken(name));
 
-  const isFirstAttempt = saved === undefined && caKey.value === null;
-  return ok({ ...newCertificates(servers, Date.now()), warnings: isFirstAttempt ? [] : [newCaAdvice] });
+  const question =
+    `The connection ${name} exists, but its folder is not here. ` +
+    'With a new folder, the app no longer trusts servers that you have installed from the old one. Start again?';
+  const startsAgain = await askYesOrNo(question, interview);
+  if (!startsAgain.ok) return startsAgain;
+  if (!startsAgain.value) return err(nameIsTaken(name));
+
+  return ok({ ...newCertificates(servers, Date.now()), warnings: [newCaAdvice] });
 }
 
 interface RepeatedOrder {

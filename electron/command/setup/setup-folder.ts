@@ -136,7 +136,6 @@ export async function createFolder(
     if (isStartedAgain(dir)) {
       await chmod(dir, 0o700);
       await restoreIgnoreFile(dir);
-      await rename(join(draft, folderPaths.caKey), join(dir, folderPaths.caKey));
       await rename(join(draft, 'server'), join(dir, 'server'));
       return added;
     }
