@@ -468,7 +468,10 @@ function outcomeOf(entry: Pick<Entry, 'record' | 'isSettled' | 'isStateOnly'>): 
   if (has('merged') && !has('given-up')) return 'unchanged';
   if (isHandled) {
     if (has('given-up')) return 'failed';
-    return isStateOnly === true ? 'unchanged' : 'unsent';
+    if (isStateOnly === true) return 'unchanged';
+
+    // Only a member that has raised the event says whether it was meant for the handlers at all.
+    return record.isRemote === true && record.facts === null ? 'unknown' : 'unsent';
   }
 
   if (record.steps.some(broughtNothingNew)) return 'unchanged';
