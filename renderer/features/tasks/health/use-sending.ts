@@ -61,6 +61,9 @@ const memberHandlers = new SharedSource<ReadHandlers>({
     for (const topic of due) {
       const read = topics.has(topic) ? get : getAtOnce;
       const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
+      // After a failure, the last reading stays on the screen.
+      if (!list.ok && list.error.code === 'unreachable') return list;
+
       const none = !list.ok && list.error.code === 'not-found' ? [] : null;
       const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : none;
       topics.set(topic, { handlers, generation, at: now });
