@@ -136,6 +136,11 @@ function* endedWhileFailing(course: Course, pages: readonly Page[]): Generator<s
   const isRunning = to.status === 'enabled' && (!user.hasStopped || course.from.status === 'enabled');
   if (!isRunning || isTold || excused.some(({ why }) => why === 'refused')) return;
 
+  // The rollback of a move can lose a silenced alert behind `publish` (delivery-guarantees.md#while-a-rule-changes).
+  const { change, wiring } = course.cell;
+  const isRolledBack = said.some((text) => /has been (restored|taken back)/.test(text));
+  if (change === 'topic' && wiring.route === 'publish' && wiring.isSilenced && isRolledBack) return;
+
   if (!isOpenAt(pages, 'steady', clearedAtMs)) yield 'steady still fails, and no pager shows it';
 }
 
