@@ -84,7 +84,7 @@ test('without InfluxDB, a field that only some lines have is kept after AND, and
   );
   let writing = Promise.resolve();
   const write = () => call(api, 'POST', '/write?db=d&rp=r', lines.join('\n'));
-  const timer = setInterval(() => (writing = writing.then(write)), 300);
+  const timer = setInterval(() => void (writing = writing.then(write)), 300);
 
   try {
     expect((await applyWith('load5')).code).toBe(0);
