@@ -289,3 +289,8 @@ describe('formatting a file', () => {
     expect(formatScript(`stream|where(lambda: 1 <\n// why\nabs("v"))`).error).toContain('"why"');
   });
 });
+
+it.for([`${minute}@judge()`, `${minute}@judge()${minute}|mean('v')`, `@judge()${minute}@other()`])(
+  'a function that only the members know may want and provide either kind of edge: %s',
+  (steps) => expect(problems(cpu + steps + byHost).filter(({ severity }) => severity === 'error')).toEqual([]),
+);

@@ -5,6 +5,7 @@ import { parseScript } from '../../tick/syntax/parser.ts';
 import { definePipeline } from '../define.ts';
 import type { DefineError, DefineOptions, PipelineDefinition } from '../definition.ts';
 import type { UdfInfo } from '../nodes/udf/messages.ts';
+import { UdfNode } from '../nodes/udf/udf.ts';
 
 export interface Compiled {
   readonly defined: Result<PipelineDefinition, DefineError>;
@@ -28,11 +29,34 @@ export function defineWithStandIns(script: string, options: DefineOptions = {}):
       const provides = (choice >> Math.min(index, mostTried - 1)) % 2 === 0 ? 'stream' : 'batch';
       udfs.set(name, { wants: provides, provides, options: anyOption });
     }
-    const tried = definePipeline(script, { ...options, udfs });
-    if (tried.ok) return { defined: tried, standIns };
-    if (choice === 0 || (!defined.ok && isLater(tried.error, defined.error))) defined = tried;
+
+    const tried = defineWithGivenEdges(script, { ...options, udfs }, standIns);
+    if (tried.ok && hasMatchingEdges(tried.value)) return { defined: tried, standIns };
+    if (choice === 0 || (!defined.ok && (tried.ok || isLater(tried.error, defined.error)))) defined = tried;
   }
   return { defined, standIns };
+}
+
+/** Compiles so that each stand-in wants what the script gives it, whatever it emits. */
+function defineWithGivenEdges(
+  script: string,
+  options: DefineOptions,
+  standIns: readonly string[],
+): Compiled['defined'] {
+  const defined = definePipeline(script, options);
+  if (!defined.ok || hasMatchingEdges(defined.value)) return defined;
+
+  const udfs = new Map(options.udfs);
+  for (const node of defined.value.nodes) {
+    const info = node instanceof UdfNode && standIns.includes(node.kind) ? udfs.get(node.kind) : undefined;
+    const given = node.parents[0]?.provides;
+    if (info !== undefined && (given === 'stream' || given === 'batch')) udfs.set(node.kind, { ...info, wants: given });
+  }
+  return definePipeline(script, { ...options, udfs });
+}
+
+function hasMatchingEdges({ nodes }: PipelineDefinition): boolean {
+  return nodes.every(({ parents, wants }) => parents.every(({ provides }) => provides === wants));
 }
 
 /** The try that has got furthest has the script's own error. One without a position comes after the whole script. */
