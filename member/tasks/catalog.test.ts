@@ -149,6 +149,9 @@ test('enabling clears the error and records the time; disabling keeps both', () 
 test('renaming creates the task again under the new name and restarts it', () => {
   const change = patched(withTask({ status: 'enabled' }), { id: 'u' });
   expect([change.subject, change.tasks.get('t'), change.tasks.get('u')?.id]).toEqual(['u', null, 'u']);
+  expect(
+    patchTask(withTask({ status: 'enabled' }), 't', { id: 'u' }, { ...context(), nowNs: 77n }).value.tasks.get('u'),
+  ).toMatchObject({ modifiedNs: 77n, lastEnabledNs: 77n });
   expect(change.runs).toEqual([
     { kind: 'stop', task: 't' },
     { kind: 'start', task: 'u' },

@@ -151,7 +151,7 @@ function* ofDefinition({
   if (model.executing && modifiedAt > enabledAt + 1_000)
     yield {
       kind: 'outdated',
-      text: `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart.`,
+      text: `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart${areOriginals ? ', unless it was only renamed' : ''}.`,
     };
   if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
 }
