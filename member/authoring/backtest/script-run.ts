@@ -52,6 +52,8 @@ interface RunOptions {
   readonly observers?: readonly Observer[];
   /** Limits a short run. It generates no code for its lambdas, so it also works on the app's page. */
   readonly bounds?: Bounds;
+  /** Also keeps an event that is news only for its group, as when several groups share an ID. */
+  readonly isPerGroup?: boolean;
 }
 
 const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
@@ -68,6 +70,8 @@ export class ScriptRun {
   private readonly run: PipelineRun;
   private readonly isTimed: boolean;
   private changes: PreviewAlert[] = [];
+  /** By node and group. Only with `isPerGroup`. */
+  private groupLevels: Map<string, PreviewAlert['level']> | undefined;
 
   private constructor(script: PreparedScript, world: PreviewWorld, watcher: Watcher, run: PipelineRun) {
     this.script = script;
@@ -126,7 +130,11 @@ export class ScriptRun {
         },
       },
     });
-    return run.ok ? ok(new ScriptRun(script, world, watcher, run.value)) : run;
+    if (!run.ok) return run;
+
+    const started = new ScriptRun(script, world, watcher, run.value);
+    if (options.isPerGroup === true) started.groupLevels = new Map();
+    return ok(started);
   }
 
   /** Plays one piece of data. Each block is sorted by time. */
@@ -168,7 +176,7 @@ export class ScriptRun {
   troubles(): readonly string[] {
     return this.shown()
       .nodes.filter(({ errors }) => errors > 0)
-      .map(({ name, errors, lastError }) => `${name} failed for ${errors} points: ${lastError ?? 'reason unknown'}`);
+      .map(({ name, errors, cause }) => `${name} failed for ${errors} points: ${cause ?? 'reason unknown'}`);
   }
 
   private settle(atNs?: bigint): void {
@@ -177,9 +185,19 @@ export class ScriptRun {
     for (const event of firedEvents({ alerts: this.world.alerts.splice(0) })) {
       this.events++;
       // Without recoveries the topic never sees OK. An event that has lasted no time begins a new alert.
-      if (event.level !== event.previousLevel || (!event.recoverable && event.durationNs === 0n))
-        this.changes.push({ ...event, timeNs: atNs ?? event.timeNs });
+      const isNews = event.level !== event.previousLevel || (!event.recoverable && event.durationNs === 0n);
+      if (this.noteGroupLevel(event) || isNews) this.changes.push({ ...event, timeNs: atNs ?? event.timeNs });
     }
+  }
+
+  /** Returns whether the group's level has changed. */
+  private noteGroupLevel({ node, group, level }: PreviewAlert): boolean {
+    if (this.groupLevels === undefined) return false;
+
+    const key = `${node}\n${group}`;
+    const before = this.groupLevels.get(key) ?? 'OK';
+    this.groupLevels.set(key, level);
+    return level !== before;
   }
 }
 

@@ -116,7 +116,7 @@ export class Player {
       oks: during.length - raised.length,
       isOpen: open.size > 0,
       flow: countFlow(this.path, nodes),
-      failure: failing && `${failing.name}: ${failing.lastError ?? 'reason unknown'}`,
+      failure: failing && `${failing.name}: ${failing.cause ?? 'reason unknown'}`,
     };
   }
 

@@ -1,4 +1,5 @@
 /** Decides which points and queries a drill can leave out, because the alert would do the same without them. */
+import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';
 import { callsAny, type AlertPath } from './alert-path.ts';
@@ -12,7 +13,7 @@ const momentaryKinds = ['alert', 'eval', 'where', 'default', 'join'];
 
 /** The time between the made-up points of a series. It is a multiple of the real interval. */
 export function stepSeconds(path: AlertPath, everySeconds: number, phaseSeconds: number): number {
-  if (callsAny(path, ['count', 'sigma']) || path.nodes.some(countsPoints)) return everySeconds;
+  if (path.nodes.some((node) => countsPoints(node) || remembersRawPoints(node))) return everySeconds;
 
   const periods = path.nodes.map((node) => ('periodNs' in node ? Number(node.periodNs) / 1e9 : 0)).filter(Boolean);
   const longest = Math.min(phaseSeconds / leastPerPhase, ...periods.map((period) => period / leastPerPeriod));
@@ -50,6 +51,22 @@ export function neededQueries(path: AlertPath, queries: readonly QueryNode[], ph
 function countsPoints(node: PipelineNode): boolean {
   if (node instanceof QueryNode) return /(count|sum|difference|elapsed|average)\s*\(/i.test(node.query);
   return /count|sum|stats|sample|difference|elapsed/i.test(node.kind) || keptPoints(node) > 2;
+}
+
+/** Whether a node calls `count()` or `sigma()` for each point. Behind a mean, they get one value however many there are. */
+function remembersRawPoints(node: PipelineNode): boolean {
+  const parts = lambdasOf(node).flatMap((lambda) => partsOf(lambda));
+  const remembers = parts.some((part) => part.kind === 'call' && ['count', 'sigma'].includes(part.name));
+  return remembers && getsRawPoints(node);
+}
+
+function getsRawPoints({ parents }: PipelineNode): boolean {
+  return parents.length === 0 || parents.some((parent) => !isReducing(parent) && getsRawPoints(parent));
+}
+
+function isReducing(node: PipelineNode): boolean {
+  if (node instanceof QueryNode) return /\b(mean|median|min|max|first|last|percentile)\s*\(/i.test(node.query);
+  return node.wants === 'batch' && node.provides === 'stream';
 }
 
 /** Whether a node relates one answer to another. */

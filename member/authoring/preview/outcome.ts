@@ -74,7 +74,10 @@ export interface PreviewNode {
   /** The names of the fields in everything that the node emitted. */
   readonly fields: ReadonlySet<string>;
   readonly errors: number;
+  /** Null behind `.quiet()`. */
   readonly lastError: string | null;
+  /** The same, also behind `.quiet()`. */
+  readonly cause: string | null;
   /** The field or tag whose absence has caused `lastError`. */
   readonly missing: string | undefined;
   /** Requests that the node would have sent, and changes that it would have made. */

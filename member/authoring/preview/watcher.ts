@@ -117,7 +117,10 @@ export class Watcher {
   private nodeOf({ name, kind, values, lastError }: NodeStats): Omit<PreviewNode, 'parents' | 'isBesideAlerts'> {
     const { keptPoints: _kept, ...seen } = this.seenOf(name);
     const { errors = 0, ...stats } = values;
-    return { name, kind, ...seen, errors, missing: seen.lastError === null ? undefined : lastError?.missing, stats };
+    const cause =
+      seen.lastError ?? (lastError === undefined ? null : this.cut(`${lastError.message}: ${lastError.error}`));
+    const missing = seen.lastError === null ? undefined : lastError?.missing;
+    return { name, kind, ...seen, errors, cause, missing, stats };
   }
 
   cut(text: string): string {

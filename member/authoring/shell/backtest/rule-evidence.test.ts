@@ -227,3 +227,23 @@ test('reads for templates and drills last, so that their timeouts cost no change
     'm1 m2 m0 drill m1 drill m2 drill m0'.split(' '),
   );
 });
+
+test('errors behind quiet() have their cause', async () => {
+  const { text } = await tried(`${hosts}|where(lambda: "missing" > 2.0).quiet()${high}`);
+  expect(text).toMatch(/errors for \d+ recent points: .*missing/);
+});
+
+test('an hourly rule with sigma behind a mean is shown for many series', async () => {
+  const points = [];
+  for (let ago = 7_200; ago > 0; ago -= 10)
+    for (let core = 0; core < 27; core++)
+      points.push(
+        `load,host=h${core % 3},core=${core} v=${20 + ((ago / 10 + core) % 11)} ${toMs - ago * 1_000}000000\n`,
+      );
+  const cores = await startMemoryInflux(points.join(''), toMs);
+
+  const hourly = `${query('mean(v)', '.period(1h).every(1h)')}|mean('v').as('v')|eval(lambda: sigma("v")).as('odd').keep()`;
+  const tasks = [{ draft: version(hourly + alert('"v" > 85 OR "odd" > 6')), deployed: null }];
+  const [{ alerts }] = await runTrials({ toMs, tasks, matches: [], places: [] }, cores.reader).finally(cores.close);
+  expect(alerts[0].text).toMatch(/goes CRITICAL/);
+});

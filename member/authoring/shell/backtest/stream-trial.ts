@@ -74,8 +74,8 @@ async function judgeStream(
       : doubt(counts);
   }
   if (fresh.lostOutput !== undefined) {
-    const { name, lastError } = fresh.lostOutput;
-    const text = `No alert depends on ${name}, but that node fails for every point, so its output is lost: ${lastError ?? 'reason unknown'}.`;
+    const { name, cause } = fresh.lostOutput;
+    const text = `No alert depends on ${name}, but that node fails for every point, so its output is lost: ${cause ?? 'reason unknown'}.`;
     return before?.lostOutput !== undefined || ignored.includes('output-lost')
       ? note(text)
       : doubt(`${text} If you accept that, add // check-ignore: output-lost.`);
@@ -148,7 +148,7 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
     ),
     neverFound: erring.flatMap(({ missing }) => (missing === undefined || names.includes(missing) ? [] : missing)),
     errors: erring.reduce((sum, { errors }) => sum + errors, shown.taskError === null ? 0 : 1),
-    lastError: shown.taskError ?? (failing ?? erring[0])?.lastError,
+    lastError: shown.taskError ?? (failing ?? erring[0])?.cause,
   };
 }
 
