@@ -14,6 +14,7 @@ import { preview } from '../preview/preview.ts';
 import { queriedPlaces } from '../../pipeline/nodes/query/queried-places.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';
 import { alertTraps } from '../../pipeline/check/alert-traps.ts';
+import { changeTraps } from '../../pipeline/check/change-traps.ts';
 import { databaseTraps } from '../../pipeline/check/database-traps.ts';
 import {
   later,
@@ -124,6 +125,7 @@ function findTraps(checked: Checked): readonly Finding[] {
     ...quotedStars(checked),
     ...goneTraps(checked),
     ...timingTraps(checked),
+    ...changeTraps(checked),
     ...queryTraps(checked),
     ...databaseTraps(checked),
     ...(options.original === undefined ? [] : originalDifferences(checked, options.original)),

@@ -1,5 +1,6 @@
 /** Traps in the conditions of an alert node. They cause no error, so the alert just stays silent. */
 import type { AlertNode } from '../nodes/alert/alert.ts';
+import { expressionText, findTerms } from '../nodes/alert/terms.ts';
 import { warning, type Checked, type Finding } from './finding.ts';
 
 const levelNames = ['info', 'warn', 'crit'] as const;
@@ -21,6 +22,12 @@ export function* levelTraps(node: AlertNode, { text, spanOf, options }: Checked)
     }
   }
 
+  if (hasOppositeLevels(node)) {
+    const message =
+      'warn() and crit() compare the same value in opposite directions. Unless you mean a band, turn one of them around.';
+    yield { severity: 'note', rule: 'opposite-levels', ...(text.property(span, 'warn')?.name ?? span), message };
+  }
+
   // A template's condition may be a var that has no value yet.
   const mayGetCondition = options.isTemplate === true && levelNames.some((level) => text.spansOf(level).length > 0);
   const hasCondition = mayGetCondition || levelNames.some((level) => node[level] !== undefined);
@@ -32,4 +39,13 @@ export function* levelTraps(node: AlertNode, { text, spanOf, options }: Checked)
     ? 'The node before it is an alert already, so remove this |alert().'
     : 'Add crit(), warn() or info().';
   yield warning('no-condition', span, `This alert has a receiver but no condition, so it never sends. ${remedy}`);
+}
+
+/** Whether each of the two levels is one comparison of the same value, and they point in opposite directions. */
+function hasOppositeLevels(node: AlertNode): boolean {
+  const [first, second, ...others] = findTerms(node).filter(({ level }) => level !== 'info');
+  if (first?.kind !== 'threshold' || second?.kind !== 'threshold' || others.length > 0) return false;
+
+  const isSameValue = expressionText(first.value) === expressionText(second.value);
+  return isSameValue && first.level !== second.level && first.operator?.[0] !== second.operator?.[0];
 }

@@ -7,7 +7,16 @@ import { describe, expect, test } from 'vitest';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { preview } from '../../../member/authoring/preview/preview.ts';
 import type { PreviewAlert } from '../../../member/authoring/preview/outcome.ts';
-import { calculations, comparisons, freshRule, withKind, type Comparison, type Limit, type Rule } from './rule.ts';
+import {
+  calculations,
+  comparisons,
+  followingLimits,
+  freshRule,
+  withKind,
+  type Comparison,
+  type Limit,
+  type Rule,
+} from './rule.ts';
 import { ruleOf, scriptOf, textProblem } from './rule-script.ts';
 
 const cpu: Rule = {
@@ -125,7 +134,7 @@ const rules: fc.Arbitrary<Rule> = fc.record({
   over: duration,
   every: duration,
   isAligned: fc.boolean(),
-  limits: levelsOf(limit),
+  limits: levelsOf(limit).map(followingLimits),
   changes: levelsOf(fc.option(positive)),
   direction: fc.constantFrom('either', 'up', 'down'),
   isPercent: fc.boolean(),

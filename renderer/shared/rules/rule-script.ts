@@ -11,6 +11,7 @@ import {
   amountOf,
   calculations,
   comparisons,
+  followingLimits,
   isFromSums,
   nodeOf,
   percentileOf,
@@ -368,7 +369,7 @@ function limitsOf(statements: readonly StatementNode[], calls: readonly CallNode
     const is = comparisons.find((each) => condition?.kind === 'binary' && condition.operator === each);
     return { is: is ?? base.limits[level].is, value: declaredNumber(statements, level) };
   };
-  return { warn: limit('warn'), crit: limit('crit') };
+  return followingLimits({ warn: limit('warn'), crit: limit('crit') });
 }
 
 /**

@@ -2,7 +2,7 @@
  * An alert rule as shown in the form. `rule-script.ts` converts it to and from TICKscript. Durations use script syntax,
  * such as `10s`.
  */
-import { parseDuration } from '../../../member/tick/text/duration.ts';
+import { formatDuration, parseDuration } from '../../../member/tick/text/duration.ts';
 
 export type RuleKind = 'threshold' | 'relative' | 'deadman';
 
@@ -135,10 +135,44 @@ export function amountOf(rule: Rule, level: RuleLevel): number | null {
 }
 
 export function withAmount(rule: Rule, level: RuleLevel, value: number | null): Rule {
-  return rule.kind === 'relative'
-    ? { ...rule, changes: { ...rule.changes, [level]: value } }
-    : { ...rule, limits: { ...rule.limits, [level]: { ...rule.limits[level], value } } };
+  if (rule.kind === 'relative') return { ...rule, changes: { ...rule.changes, [level]: value } };
+  return withLimit(rule, level, { ...rule.limits[level], value });
 }
+
+export function withLimit(rule: Rule, level: RuleLevel, limit: Limit): Rule {
+  return { ...rule, limits: followingLimits({ ...rule.limits, [level]: limit }) };
+}
+
+/** A script can't keep the comparison of a level without a threshold, so that level takes the other one's. */
+export function followingLimits({ warn, crit }: Rule['limits']): Rule['limits'] {
+  if (warn.value === null) return { warn: { ...warn, is: crit.is }, crit };
+  return crit.value === null ? { warn, crit: { ...crit, is: warn.is } } : { warn, crit };
+}
+
+/** Changes the rule's times, and chooses how often it is tested. Consecutive windows overlap, if whole seconds allow. */
+export function withTimes(rule: Rule, times: Partial<Pick<Rule, 'over' | 'ago'>> = {}): Rule {
+  const { over, ago } = { ...rule, ...times };
+  const seconds = secondsOf(over);
+  const half = seconds % 2 === 0 && seconds > 0 ? durationOf(seconds / 2) : over;
+  return { ...rule, over, ago, every: rule.kind === 'relative' ? dividingStep(ago, half) : half };
+}
+
+/** Whether a window of a relative rule ends exactly `ago` before each other one. */
+export function hasDividingStep({ ago, every }: Pick<Rule, 'ago' | 'every'>): boolean {
+  return Math.round(1e6 * secondsOf(ago)) % Math.round(1e6 * secondsOf(every)) === 0;
+}
+
+/** The longest step up to `longest` that divides `ago`. */
+function dividingStep(ago: string, longest: string): string {
+  if (hasDividingStep({ ago, every: longest })) return longest;
+
+  const agoSeconds = secondsOf(ago);
+  for (let step = Math.floor(Math.min(agoSeconds, secondsOf(longest))); step >= 1; step--)
+    if (agoSeconds % step === 0) return durationOf(step);
+  return ago;
+}
+
+const durationOf = (seconds: number): string => formatDuration(BigInt(seconds) * 1_000_000_000n);
 
 /**
  * Changes the rule's kind. Also switches to that kind's default message, unless the user has customised the message.
@@ -146,7 +180,8 @@ export function withAmount(rule: Rule, level: RuleLevel, value: number | null): 
 export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = [usualMessages[rule.kind], plainMessage].includes(rule.message);
   const take = kind === 'relative' && rule.take === 'point' ? 'mean' : rule.take;
-  return { ...rule, kind, take, message: isUsual ? usualMessages[kind] : rule.message };
+  const changed = { ...rule, kind, take, message: isUsual ? usualMessages[kind] : rule.message };
+  return kind === rule.kind ? changed : withTimes(changed);
 }
 
 /** Until a threshold is entered, the comparisons follow the field: little is bad for what is free, and much for the rest. */

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { freshRule, type Limit, type Rule } from './rule.ts';
-import { unreachableLevel } from './unreachable-level.ts';
+import { withTimes, freshRule, type Limit, type Rule } from './rule.ts';
+import { findProblems } from '../../../member/authoring/check/check-script.ts';
+import { ruleOf, scriptOf } from './rule-script.ts';
+import { oppositeLevels, unreachableLevel } from './unreachable-level.ts';
 
 function limit(text: string): Limit {
   const [is, value] = text.split(' ');
@@ -49,4 +51,24 @@ test('a count is a whole number', () => {
 test('a change must be smaller for a warning than for a critical level', () => {
   expect(warning('', '', { kind: 'relative', changes: { warn: 50, crit: 20 } })).toMatch(/already CRITICAL/);
   expect(warning('', '', { kind: 'relative' })).toBeNull();
+});
+
+test('a saved change rule whose step does not divide its time opens with a warning, and can be corrected', () => {
+  const saved = { ...freshRule, kind: 'relative', measurement: 'm', field: 'v', over: '1m', every: '30s', ago: '10s' };
+  const opened = ruleOf(scriptOf(saved), freshRule);
+
+  expect(unreachableLevel(opened)).toMatch(/never be reached, because it compares each window with itself/);
+  expect(unreachableLevel({ ...opened, ago: '45s' })).toMatch(/doesn’t compare with the value from 45 s earlier/);
+  expect([withTimes(opened).every, unreachableLevel(withTimes(opened))]).toEqual(['10s', null]);
+  expect(findProblems(scriptOf(saved))).toMatchObject([{ rule: 'no-change', severity: 'note' }]);
+  expect(findProblems(scriptOf(withTimes(opened)))).toEqual([]);
+});
+
+test('opposite comparisons may be a band, so they get only a note', () => {
+  const limits = { warn: { is: '<', value: 600 }, crit: { is: '>', value: 900 } };
+  const band = ruleOf(scriptOf({ ...freshRule, measurement: 'm', field: 'ms', limits }), freshRule);
+
+  expect([band.limits, unreachableLevel(band)]).toEqual([limits, null]);
+  expect(oppositeLevels(band)).toMatch(/opposite directions/);
+  expect(findProblems(scriptOf(band))).toMatchObject([{ rule: 'opposite-levels', severity: 'note' }]);
 });

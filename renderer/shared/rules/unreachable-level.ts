@@ -1,5 +1,6 @@
 /** Finds a level that a rule can never reach. This module has no side effects. */
-import { amountOf, nodeOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
+import { spaced } from './rule-words.ts';
+import { amountOf, hasDividingStep, nodeOf, secondsOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
 import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
@@ -15,6 +16,8 @@ const levelNames = { warn: 'WARNING', crit: 'CRITICAL' } as const;
 
 /** A sentence that says which level is out of reach, and why. Null if the rule can reach all of its levels. */
 export function unreachableLevel(rule: Rule): string | null {
+  if (rule.kind === 'relative' && !hasDividingStep(rule)) return stepProblem(rule);
+
   const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
   const reaches = (level: RuleLevel, value: number): boolean => isReached(rule, level, value);
   const { isPossible, because } = rangeOf(rule);
@@ -23,6 +26,21 @@ export function unreachableLevel(rule: Rule): string | null {
   if (outside !== undefined) return `${levelNames[outside]} can never be reached${because}.`;
   if (levels.length < 2 || values.some((value) => reaches('warn', value) && !reaches('crit', value))) return null;
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
+}
+
+/** The join rounds the earlier window's time to a whole step. */
+function stepProblem({ ago, every }: Rule): string {
+  const cause = `It is tested every ${spaced(every)}, which doesn’t divide ${spaced(ago)}.`;
+  return 2 * secondsOf(ago) < secondsOf(every)
+    ? `Its levels can never be reached, because it compares each window with itself. ${cause}`
+    : `It doesn’t compare with the value from ${spaced(ago)} earlier. ${cause}`;
+}
+
+/** A remark on two levels that compare in opposite directions, which may be an intended band. */
+export function oppositeLevels({ kind, limits: { warn, crit } }: Rule): string | null {
+  const directions = [warn, crit].map(({ is, value }) => (value === null ? '' : is.charAt(0))).sort();
+  if (kind !== 'threshold' || directions.join('') !== '<>') return null;
+  return 'The two levels compare in opposite directions. Unless you mean a band, choose one under “Is”.';
 }
 
 /** `value` is what the rule compares, such as the mean, or for a relative rule its change. */

@@ -1,22 +1,25 @@
 /** The second step of a rule: when it fires. */
 import type { ReactElement } from 'react';
-import { comparisonWords, directionWords, takeName, unitOf } from '../../../shared/rules/rule-words.ts';
+import { comparisonWords, directionWords, spaced, takeName, unitOf } from '../../../shared/rules/rule-words.ts';
 import {
   amountOf,
   calculations,
   comparisons,
+  hasDividingStep,
   isFromSums,
   percentileOf,
   withAmount,
   withKind,
+  withTimes,
   type Comparison,
   type Rule,
 } from '../../../shared/rules/rule.ts';
-import { unreachableLevel } from '../../../shared/rules/unreachable-level.ts';
+import { oppositeLevels, unreachableLevel } from '../../../shared/rules/unreachable-level.ts';
+import { Button } from '../../../ui/button.tsx';
 import { NameField, SelectField } from '../../../ui/fields.tsx';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { measurementOf } from './measurements.ts';
-import { DurationChoice, halfOf, NumberInput } from './typed-field.tsx';
+import { DurationChoice, NumberInput } from './typed-field.tsx';
 import type { RulePartProps } from './watch-fields.tsx';
 
 const otherNames: Partial<Record<Comparison, string>> = { '==': 'equal to', '!=': 'different from' };
@@ -79,7 +82,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
             onChange={(take) => choose(take, others.length === 1 ? others.join() : rule.whole)}
           />
           {rule.take !== 'point' && (
-            <DurationChoice label="Over" value={rule.over} onChange={(over) => set({ over, every: halfOf(over) })} />
+            <DurationChoice label="Over" value={rule.over} onChange={(over) => set(withTimes(rule, { over }))} />
           )}
         </div>
       )}
@@ -113,9 +116,30 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
         />
       )}
       {hasValue && <RareFields {...props} />}
+      <Doubts {...props} />
+    </>
+  );
+}
+
+function Doubts({ rule, set }: RulePartProps): ReactElement {
+  const unreachable = unreachableLevel(rule);
+  const opposite = unreachable === null ? oppositeLevels(rule) : null;
+
+  return (
+    <>
       <p role="status" aria-label="Unreachable level" className="col-span-full text-xs text-suspect empty:hidden">
-        {unreachableLevel(rule)}
+        {unreachable}
       </p>
+      {rule.kind === 'relative' && !hasDividingStep(rule) && (
+        <Button className="col-span-full justify-self-start" onClick={() => set(withTimes(rule))}>
+          Test it every {spaced(withTimes(rule).every)}
+        </Button>
+      )}
+      {opposite !== null && (
+        <p role="note" className="col-span-full text-xs text-ink-2">
+          {opposite}
+        </p>
+      )}
     </>
   );
 }
@@ -137,7 +161,7 @@ function RareFields({ rule, set }: RulePartProps): ReactElement {
       )}
       {rule.kind === 'relative' && (
         <>
-          <DurationChoice label="Within" value={rule.ago} onChange={(ago) => set({ ago })} />
+          <DurationChoice label="Within" value={rule.ago} onChange={(ago) => set(withTimes(rule, { ago }))} />
           <SelectField
             label="Measure change"
             value={rule.isPercent ? 'percent' : 'absolute'}

@@ -66,3 +66,12 @@ test('a threshold can be dragged only if one var has its value', () => {
     thresholdVar(literalRows(script, {}), script, { level: 'CRITICAL', value, isAbove: true })?.name;
   expect([varOf(92), varOf(-1.5), varOf(7)]).toEqual(['crit', 'low', undefined]);
 });
+
+test.for([
+  ['// CPU alert\nvar warn = 20.0\nvar crit = 10.0', ['', '']],
+  ['// Warns\nvar warn = 20.0\n// Pages\nvar crit = 10.0', ['Warns', 'Pages']],
+  ['// CPU alert\n\n// Warns\nvar warn = 20.0\nvar crit = 10.0', ['Warns', '']],
+])('the header of a script describes no var: %j', ([text, descriptions]) => {
+  const described = Object.fromEntries(literalRows(text, {}).map(({ name, description }) => [name, description]));
+  expect([described.warn, described.crit]).toEqual(descriptions);
+});

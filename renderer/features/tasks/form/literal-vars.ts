@@ -23,6 +23,16 @@ export function literalVars(script: string): readonly LiteralVar[] {
   if (!program.ok) return [];
 
   const text = new ScriptText(script);
+  const comments = program.value.statements.flatMap((statement) => {
+    if (statement.kind !== 'declaration' && statement.kind !== 'type-declaration') return [];
+    return [[statement, commentAbove(script, text.tokenAt(statement.name.position)?.from ?? 0)] as const];
+  });
+  // A comment at the very top is about the whole script, if the other vars have none.
+  const hasHeader = comments.length > 1 && comments.every(([, { words, isAtTop }]) => words === '' || isAtTop);
+  const descriptions = new Map<object, string>(
+    comments.map(([one, { words, isAtTop }]) => [one, isAtTop && hasHeader ? '' : words]),
+  );
+
   return program.value.statements.flatMap((statement) => {
     if (statement.kind !== 'declaration') return [];
 
@@ -35,7 +45,7 @@ export function literalVars(script: string): readonly LiteralVar[] {
 
     const span = { from: first.from, to: text.endOfValue(last) };
     const read = readLiteral(value, script.slice(span.from, span.to));
-    const description = commentAbove(script, text.tokenAt(name.position)?.from ?? 0);
+    const description = descriptions.get(statement) ?? '';
     return read === undefined ? [] : [{ ...read, ...span, name: name.name, description }];
   });
 }
@@ -72,13 +82,11 @@ function readLiteral(node: Node, source: string): Pick<ScriptVar, 'type' | 'valu
 }
 
 /** The comment lines directly above a declaration. */
-function commentAbove(script: string, offset: number): string {
+function commentAbove(script: string, offset: number): { readonly words: string; readonly isAtTop: boolean } {
   const above = script.slice(0, offset).split('\n').slice(0, -1);
   const start = above.findLastIndex((line) => !line.trimStart().startsWith('//')) + 1;
-  return above
-    .slice(start)
-    .map((line) => line.trim().replace(/^\/+\s*/, ''))
-    .join(' ');
+  const lines = above.slice(start).map((line) => line.trim().replace(/^\/+\s*/, ''));
+  return { words: lines.join(' '), isAtTop: above.slice(0, start).every((line) => line.trim() === '') };
 }
 
 /** Replaces only that literal, and keeps its type. Null if no literal of that type can hold the value. */

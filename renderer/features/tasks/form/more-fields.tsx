@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide-react';
 import { useId, useState, type ReactElement } from 'react';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { changeNewTask } from '../../../shared/rules/new-task.ts';
-import { comparisons } from '../../../shared/rules/rule.ts';
+import { comparisons, withLimit } from '../../../shared/rules/rule.ts';
 import { everywhere, useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { CheckField, SelectField, TextField } from '../../../ui/fields.tsx';
@@ -57,15 +57,17 @@ function Fields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
       </div>
       <TopicField value={rule.topic} onChange={(topic) => set({ topic })} />
       {rule.kind === 'threshold' &&
-        (['warn', 'crit'] as const).map((level) => (
-          <SelectField
-            key={level}
-            label={`${level === 'warn' ? 'Warning' : 'Critical'} if it is`}
-            value={rule.limits[level].is}
-            options={comparisons.map((value) => ({ value, name: comparisonName(value) }))}
-            onChange={(is) => set({ limits: { ...rule.limits, [level]: { ...rule.limits[level], is } } })}
-          />
-        ))}
+        (['warn', 'crit'] as const)
+          .filter((level) => rule.limits[level].value !== null)
+          .map((level) => (
+            <SelectField
+              key={level}
+              label={`${level === 'warn' ? 'Warning' : 'Critical'} if it is`}
+              value={rule.limits[level].is}
+              options={comparisons.map((value) => ({ value, name: comparisonName(value) }))}
+              onChange={(is) => set(withLimit(rule, level, { ...rule.limits[level], is }))}
+            />
+          ))}
       <div className="col-span-full flex flex-wrap gap-x-6">
         <CheckField
           label="Send only when the level changes"

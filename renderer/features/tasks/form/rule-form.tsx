@@ -36,7 +36,11 @@ export function RuleForm({ task, rule, destination, step, example }: RuleFormPro
 
   return (
     <div className="relative">
-      <p role="status" aria-label="The rule in words" className="sr-only">
+      <p
+        role="status"
+        aria-label="The rule in words"
+        className="border-b border-line-1 py-3.5 pr-4 pl-5 wrap-anywhere text-ink-2"
+      >
         <Sentence parts={ruleSentence(rule)} />
       </p>
       <RuleStep title="Data">

@@ -1,6 +1,6 @@
 /** A field for a number, a duration or names. While the text is invalid, the last valid value stays in use. */
 import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
-import { formatDuration, parseDuration } from '../../../../member/tick/text/duration.ts';
+import { parseDuration } from '../../../../member/tick/text/duration.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Field, SelectField, TextField } from '../../../ui/fields.tsx';
 import { secondsOf } from '../../../shared/rules/rule.ts';
@@ -100,16 +100,6 @@ function readDuration(text: string): { readonly value: string } | { readonly err
   const written = text.replaceAll(/\s+/g, '').replaceAll('min', 'm');
   const parsed = parseDuration(written);
   return parsed.ok && parsed.value > 0n ? { value: written } : { error: 'Enter a duration, such as 10 s or 5 min.' };
-}
-
-/**
- * Returns half of a duration. Used as a `window` node's `every`, so that consecutive windows overlap. If half is not a
- * whole number of seconds, returns the duration unchanged.
- */
-export function halfOf(duration: string): string {
-  const parsed = parseDuration(duration);
-  if (!parsed.ok || parsed.value % 2_000_000_000n !== 0n) return duration;
-  return formatDuration(parsed.value / 2n);
 }
 
 /** A number input that may be left empty. Up and Down change the value by one step, or by ten steps with Shift. */

@@ -62,18 +62,20 @@ export function WatchFields(props: RulePartProps): ReactElement {
           onChange={choose}
         />
       )}
-      <NameField
-        label="Field"
-        value={rule.field}
-        known={at?.fields ?? []}
-        onChange={(field) =>
-          set({
-            ...withField(rule, field),
-            take: takeFor(rule, field, at),
-            isCounter: at?.counters.includes(field) ?? rule.isCounter,
-          })
-        }
-      />
+      {rule.kind !== 'deadman' && (
+        <NameField
+          label="Field"
+          value={rule.field}
+          known={at?.fields ?? []}
+          onChange={(field) =>
+            set({
+              ...withField(rule, field),
+              take: takeFor(rule, field, at),
+              isCounter: at?.counters.includes(field) ?? rule.isCounter,
+            })
+          }
+        />
+      )}
       <TagFields {...props} />
       <PlaceFields {...props} isNeeded={isNew && (isTyping || rule.measurement !== '')} />
     </>
