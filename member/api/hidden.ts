@@ -9,3 +9,9 @@ export function digestText(hash: string, hasSecret: boolean): string {
 
 /** A line of a script is sent as a comment. */
 export const digests = /(?:\/\/ )?\[digest ([\da-f]{32})( without a secret)?\]/g;
+
+/** Whether a script, or the JSON of its vars, lacks parts that the login may not see. What is left may still compile. */
+export function hasHiddenParts({ script, vars }: { readonly script: string; readonly vars?: unknown }): boolean {
+  const texts = [script, JSON.stringify(vars ?? {})];
+  return texts.some((text) => text.includes(hiddenText) || text.search(digests) >= 0);
+}

@@ -14,6 +14,7 @@ const sightQuestion = z.object({
     .array(z.object({ id: z.string(), tags: tags.optional() }))
     .max(20)
     .optional(),
+  firedMs: z.number().optional(),
   step: z.string().optional(),
 });
 
@@ -25,6 +26,8 @@ export const sightJob = sightQuestion
       .int()
       .min(1_000)
       .max(7 * 86_400_000),
+    /** Names the question, so that it can be withdrawn. */
+    ticket: z.string().optional(),
     /** True if `toMs` is now. The points that were read for an earlier question then stay in use. */
     isLive: z.boolean(),
     /** Asks for one group only, if the script allows that. */

@@ -1,4 +1,8 @@
 /** What a rule sees: its values and levels, replayed on stored points. Times are milliseconds since 1970. */
+import { grouped } from './grouped.ts';
+
+/** What opening a rule may read without the user's consent. */
+export const ruleBudget = { points: 200_000, queries: 60 } as const;
 
 /** One version of a rule. `vars` are in the JSON format of the members' API. */
 export interface RuleVersion {
@@ -16,7 +20,9 @@ export interface SightQuestion<Version = RuleVersion> {
   /** An index into `Sight.captions`. */
   readonly chart?: number | undefined;
   /** The alerts whose groups get a curve, whatever their rank. Each is known by its ID or by its tags. */
-  readonly wanted?: { readonly id: string; readonly tags?: Readonly<Record<string, string>> | undefined }[] | undefined;
+  readonly wanted?: AlertName[] | undefined;
+  /** When the first of `wanted` had fired. Without `chart`, the value that decided this is charted. */
+  readonly firedMs?: number | undefined;
   /** The node whose latest points are wanted. */
   readonly step?: string | undefined;
 }
@@ -61,18 +67,25 @@ export interface SightGroup {
   /** The values of the tags that tell it from the others. */
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
+  /** The value that decides its level. */
   readonly value: number | string | null;
+  /** What that value is called. Null if it is the charted one. */
+  readonly field: string | null;
   readonly atMs: number;
   /** True if its values have stopped coming. */
   readonly isOld: boolean;
   /** Its highest value, or its lowest if low values fire. */
   readonly extreme: number | null;
   readonly standing: Standing;
-  /** Its replayed levels. */
+  /** Its replayed levels, in all alert nodes. */
   readonly spells: readonly Spell[];
   readonly savedSpells: readonly Spell[];
-  /** Whether any of the script's alert nodes has it above OK at the end. */
-  readonly isRaised: boolean;
+  /** The highest level that its events end on. Null for OK. */
+  readonly raised: Omit<Spell, 'toMs'> | null;
+  /** The reset that holds this level, although its value has returned. */
+  readonly reset: string | null;
+  /** How many series it mixes. */
+  readonly series: number;
   readonly change: SightChange | null;
   /** Only the first groups and the wanted ones have one. For a state, 1 means that it is met. */
   readonly curve?: Curve;
@@ -80,11 +93,62 @@ export interface SightGroup {
   readonly bound?: Curve;
 }
 
-/** How the draft's levels for one alert differ from the saved version's. */
-export interface SightChange {
+export interface ChangedSpell {
   readonly kind: 'lost' | 'gained' | 'moved';
-  readonly name: string;
   readonly spell: Spell;
+}
+
+/** How the draft's levels for one group differ from the saved version's. The most important difference leads. */
+export interface SightChange extends ChangedSpell {
+  readonly key: string;
+  readonly name: string;
+  /** The next few differences, and how many there are beside the first. */
+  readonly others: readonly ChangedSpell[];
+  readonly otherCount: number;
+}
+
+/** One alert ID that a node gives a group, and how its replayed events end. */
+export interface TracedAlert {
+  readonly node: string;
+  /** Empty if the node has only handlers of its own. */
+  readonly topic: string;
+  readonly id: string;
+  /** Null for OK. */
+  readonly level: RaisedLevel | null;
+  /** When it got that level. Null if it has had no event. */
+  readonly changedMs: number | null;
+  /** True if it is raised, although its condition is no longer met. */
+  readonly isKept: boolean;
+}
+
+/** What the members' record of one group is compared with. */
+export interface Trace extends Pick<SightGroup, 'key' | 'name' | 'tags' | 'series'> {
+  readonly alerts: readonly TracedAlert[];
+  /** Whether it was above OK at any time in the range. */
+  readonly hasFired: boolean;
+  /** The time of its newest point. */
+  readonly lastMs: number;
+  /** How far one of its series lags behind the others. 0 if none does. */
+  readonly lateMs: number;
+  /** For a query, how much later it runs than the time of its rows. */
+  readonly queryLagMs: number;
+}
+
+/** The replay of the version that the members run: the saved one, or else the draft. */
+export interface RunningReplay {
+  /** All its groups, however many. */
+  readonly traces: readonly Trace[];
+  /** False if its levels mean nothing, for example because a threshold is only a default. */
+  readonly hasLevels: boolean;
+  /** How long a task must have run before its windows and holds are full. */
+  readonly leadInMs: number;
+  /** What makes its values depend on when the task started: a missing `align`, or a function such as `sigma`. */
+  readonly startBound: string | null;
+  readonly isQueried: boolean;
+  /** Whether a reset or a filter can keep an alert open after its cause has gone. */
+  readonly canKeep: boolean;
+  readonly canBeInhibited: boolean;
+  readonly lacksRecoveries: boolean;
 }
 
 export interface SightEvent {
@@ -134,6 +198,8 @@ export interface SightStop {
   readonly reason: string;
   readonly remedy: string;
   readonly inputs: readonly StepInput[];
+  /** True if the script names the wrong database. */
+  readonly isMisplaced?: boolean;
   /** For a window, when it closes. */
   readonly untilMs?: number;
 }
@@ -146,12 +212,15 @@ export interface Sight {
   /** One for each value that an alert node tests. */
   readonly captions: readonly string[];
   readonly chart: number;
+  /** The charted field. Null if the value is computed in the condition. */
+  readonly field: string | null;
   readonly kind: 'value' | 'state' | 'none';
   readonly thresholds: readonly Threshold[];
   readonly savedThresholds: readonly Threshold[];
   /** The changed ones first, and then those nearest to firing. A huge fleet is cut short. */
   readonly groups: readonly SightGroup[];
   readonly groupCount: number;
+  readonly running: RunningReplay;
   /** The tags that name the groups. */
   readonly groupTags: readonly string[];
   /** The topics to which it publishes. */
@@ -200,12 +269,32 @@ export type SightAnswer =
       readonly message: string;
     };
 
+export interface AlertName {
+  readonly id: string;
+  readonly tags?: Readonly<Record<string, string>> | undefined;
+}
+
 /** Whether an alert belongs to a group. An alert for a single point also has the tags that its group lacks. */
-export function isAlertOf(
-  group: Pick<SightGroup, 'id' | 'tags'>,
-  alert: { readonly id: string; readonly tags?: Readonly<Record<string, string>> | undefined },
-): boolean {
-  const { tags: own } = alert;
-  if (own === undefined || Object.keys(own).length === 0) return alert.id === group.id;
-  return Object.entries(group.tags).every(([name, value]) => (own[name] ?? '') === value);
+function isAlertOf(trace: Pick<Trace, 'alerts' | 'tags'>, { id, tags = {} }: AlertName): boolean {
+  if (Object.keys(tags).length === 0) return trace.alerts.some((alert) => alert.id === id);
+  return Object.entries(trace.tags).every(([name, value]) => (tags[name] ?? '') === value);
+}
+
+/** Returns a search for the groups that an alert may belong to. Those that produce its ID win over those that only fit its tags. */
+export function traceFinder(traces: readonly Trace[]): (alert: AlertName) => readonly Trace[] {
+  const named = traces.flatMap((trace) => trace.alerts.map(({ id }) => ({ id, trace })));
+  const producers = grouped(named, ({ id }) => id);
+  const detail = ({ tags }: Trace): number => Object.keys(tags).length;
+
+  return (alert) => {
+    const hasTags = Object.keys(alert.tags ?? {}).length > 0;
+    const own = producers.get(alert.id)?.map(({ trace }) => trace) ?? (hasTags ? traces : []);
+    return [...new Set(own.filter((trace) => isAlertOf(trace, alert)))].sort((a, b) => detail(b) - detail(a));
+  };
+}
+
+/** The group of one alert, if the replay has it. */
+export function groupOf({ groups, running }: Sight, alert: AlertName): SightGroup | undefined {
+  const [trace] = traceFinder(running.traces)(alert);
+  return groups.find(({ key }) => key === trace?.key);
 }

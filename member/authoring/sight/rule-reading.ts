@@ -24,6 +24,8 @@ import { nodeDelaySeconds, phaseSeconds } from '../drill/timing.ts';
 /** One value that an alert node tests. */
 export interface Charted {
   readonly alert: AlertNode;
+  /** What the value is called. `caption` adds the line if there are several alert nodes. */
+  readonly name: string;
   readonly caption: string;
   /** The terms that test this value. Empty if the node tests nothing. */
   readonly own: readonly Term[];
@@ -44,10 +46,13 @@ export function chartsOf({ nodes, places }: PipelineDefinition): readonly Charte
     const terms = findTerms(alert);
     const drawn = terms.filter(({ kind }) => kind !== 'hold' && kind !== 'clock');
     const where = alerts.length > 1 ? `, line ${lineOf(alert)}` : '';
-    if (drawn.length === 0) return [{ alert, terms, own: [], caption: `No tested value${where}` }];
+    if (drawn.length === 0) return [{ alert, terms, own: [], name: '', caption: `No tested value${where}` }];
 
     const byValue = grouped(drawn, ({ value }) => expressionText(value));
-    return Array.from(byValue.values(), (own) => ({ alert, terms, own, caption: captionOf(own[0]) + where }));
+    return Array.from(byValue.values(), (own) => {
+      const name = captionOf(own[0]);
+      return { alert, terms, own, name, caption: name + where };
+    });
   });
 
   return charts.toSorted((a, b) => Number(a.own.length === 0) - Number(b.own.length === 0));
@@ -95,10 +100,11 @@ export function leadInMs(definition: PipelineDefinition, everySeconds: number): 
   return Math.ceil(1_000 * Math.max(0, ...needed.map((seconds) => seconds - 1.1 * queriedSeconds)));
 }
 
-export function dependsOnStart(definition: PipelineDefinition): boolean {
-  const alerts = definition.nodes.filter((node) => node instanceof AlertNode);
-  const isUnaligned = definition.unaligned.length > 0;
-  return isUnaligned || alerts.some((alert) => callsAny(pathTo(alert), ['sigma', 'count', 'spread']));
+/** What makes the alerts depend on when the task started: `align` if that is missing, or the name of a function. */
+export function startBoundOf({ nodes }: PipelineDefinition): string | null {
+  const paths = nodes.filter((node) => node instanceof AlertNode).map(pathTo);
+  if (paths.some((path) => path.nodes.some(({ isUnaligned }) => isUnaligned))) return 'align';
+  return ['sigma', 'count', 'spread'].find((name) => paths.some((path) => callsAny(path, [name]))) ?? null;
 }
 
 /** Those of an alert's tags by which its points can be read alone. No node mixes their values, or rewrites them. */

@@ -1,22 +1,35 @@
 /** Replays a rule, and its saved version, on the same points, and says what it sees. Nothing is sent. */
+import { present } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
-import type { RuleVersion, Sight, SightChange, SightEvent, SightQuestion } from '../../base/sight.ts';
+import {
+  traceFinder,
+  type RuleVersion,
+  type Sight,
+  type SightChange,
+  type SightEvent,
+  type SightQuestion,
+  type Trace,
+} from '../../base/sight.ts';
 import type { WireValue } from '../../base/wire-value.ts';
+import { joinsWithItself, selfJoinText } from '../../pipeline/check/change-traps.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { jsonVars } from '../../tasks/json-vars.ts';
 import { pathTo } from '../drill/alert-path.ts';
+import type { Tags } from '../drill/real-series.ts';
 import { failingNode } from '../preview/failing-node.ts';
 import type { PreviewAlert, PreviewNode } from '../preview/outcome.ts';
 import type { Observer } from '../preview/world.ts';
 import { changesOf, groupName, rankChanges, rankGroups, tellingTags } from './groups.ts';
-import { Readings, type GroupReadings } from './readings.ts';
-import { chartsOf, dependsOnStart, isolatingTags, titleOf, type Charted } from './rule-reading.ts';
-import { msOf, spellsOf, type AlertSpells } from './spells.ts';
+import { curveOf, Readings } from './readings.ts';
+import { chartsOf, isolatingTags, startBoundOf, titleOf, type Charted } from './rule-reading.ts';
+import { SeriesWatch } from './series-watch.ts';
+import { msOf, spellsOf } from './spells.ts';
 import { fixedThresholds } from './standing.ts';
 import { receiversOf, stepsOf } from './steps.ts';
 import { explainStop, failureText, findStop, type KnownNames } from './stop.ts';
+import { runningReplayOf, tracesOf, type Watched } from './traces.ts';
 import { Traffic } from './traffic.ts';
 
 /** What one run has done. */
@@ -47,60 +60,56 @@ export interface ReplayData {
 const mostEvents = 200;
 const mostChanges = 3_000;
 
+interface WatchedVersion extends Watched {
+  readonly replayed: Replayed;
+  readonly traffic: Traffic;
+}
+
 /** Fails if the draft can't run. */
 export function seeRule(question: SightQuestion, data: ReplayData): Result<Sight, string> {
-  const draft = watchVersion(
-    question.draft,
-    data,
-    ({ length }) => Math.min(question.chart ?? 0, length - 1),
-    question.step,
-  );
-  if (!draft.ok) return draft;
+  const watched = watchVersion(question.draft, data, question.step);
+  if (!watched.ok) return watched;
 
-  const { replayed, charts, charted, readings, traffic } = draft.value;
-  const { definition } = replayed;
-  const sameChart = (saved: readonly Charted[]): number =>
-    saved.findIndex(({ caption }) => caption === charted?.caption);
-  const compared = question.saved && watchVersion(question.saved, data, sameChart);
+  const draft = watched.value;
+  const { replayed, definition, alerts, charts, traffic } = draft;
+  const compared = question.saved && watchVersion(question.saved, data);
   const saved = compared?.ok === true ? compared.value : null;
 
-  const { fromMs, toMs } = data.range ?? rangeOf(readings, replayed.events);
-  const spells = spellsOf(replayed.events, fromMs);
-  const savedSpells = saved && spellsOf(saved.replayed.events, fromMs);
+  const range = data.range ?? rangeOf(draft);
   const hasVerdict = saved !== null && !data.lacksLeadIn && [replayed, saved.replayed].every(isReliable);
 
-  const telling = tellingTags(readings.length > 0 ? readings : spells);
-  const nameOf = ({ tags, id }: Pick<AlertSpells, 'tags' | 'id'>): string => groupName(tags, telling, id);
-  const input = charted && {
-    question,
-    charted,
-    readings,
-    fromMs,
-    toMs,
-    draft: spells,
-    saved: hasVerdict ? savedSpells : null,
-    hasStandings: !replayed.usesDefaults,
-  };
+  const fired = new Set(draft.events.map(({ group }) => group));
+  const readings = draft.groups.filter(({ key, curves }) => curves.size > 0 || fired.has(key));
+  const telling = tellingTags(readings.length > 0 ? readings : draft.groups);
+  const nameBy = (tags: Tags, otherwise: string): string => groupName(tags, telling, otherwise);
+  const nameOf = ({ tags, id }: Pick<PreviewAlert, 'tags' | 'id'>): string => nameBy(tags, id);
+
+  const traces = tracesOf(draft, range, nameBy);
+  const runningTraces = saved === null ? traces : tracesOf(saved, range, nameBy);
+  const spells = spellsOf(draft.events, range.fromMs, traces);
+  const savedSpells = saved && spellsOf(saved.events, range.fromMs, runningTraces);
+
+  const charted = chooseChart(question, draft, traces);
+  const savedChart = saved?.charts.find(({ caption }) => caption === charted?.caption);
+  const versions = { draft: spells, saved: hasVerdict ? savedSpells : null, hasStandings: !replayed.usesDefaults };
+  const input = charted && { question, charted, charts, readings, traces, ...range, ...versions };
   const changes = input === undefined ? new Map<string, SightChange>() : changesOf(input, nameOf);
   const groups = input === undefined ? [] : rankGroups(input, changes);
 
-  const events = replayed.events.filter(({ timeNs }) => msOf(timeNs) >= fromMs);
-  const alerts = alertsAsWritten(question.draft, definition);
-  const firstKind = charted?.own[0]?.kind;
-  const chartKind = firstKind === 'state' ? 'state' : 'value';
+  const running = saved ?? draft;
+  const hasLevels = compared?.ok !== false && isReliable(running.replayed);
+  const events = replayed.usesDefaults ? [] : draft.events.filter(({ timeNs }) => msOf(timeNs) >= range.fromMs);
+  const hasValues = charted !== undefined && readings.some((group) => curveOf(charted, group).length > 0);
 
   return ok({
-    fromMs,
-    toMs,
+    ...range,
     hasPoints: data.hasPoints,
     measurements: definition.measurements.filter(Boolean),
-    captions: charts.map(({ caption }) => caption),
-    chart: charted === undefined ? 0 : charts.indexOf(charted),
-    kind: firstKind === undefined ? 'none' : chartKind,
-    thresholds: charted === undefined ? [] : fixedThresholds(charted, readings),
-    savedThresholds: saved?.charted === undefined ? [] : fixedThresholds(saved.charted, saved.readings),
+    ...chartOf(charted, draft),
+    savedThresholds: saved && savedChart ? fixedThresholds(savedChart, saved.groups) : [],
     groups,
     groupCount: readings.length,
+    running: runningReplayOf(running, runningTraces, hasLevels),
     groupTags: telling,
     topics: alerts.flatMap((alert) => topicsOf(alert, question.draft.task)),
     events: events
@@ -111,8 +120,8 @@ export function seeRule(question: SightQuestion, data: ReplayData): Result<Sight
     changes: hasVerdict ? rankChanges(changes.values(), groups).slice(0, mostChanges) : null,
     fires: spells.length + (savedSpells?.length ?? 0) > 0,
     steps: stepsOf(replayed, traffic, question.step),
-    ...troubleOf(question.draft, data, replayed, charted, readings.length > 0),
-    remarks: remarksOn(replayed, alerts, compared?.ok === false),
+    ...troubleOf(question.draft, data, replayed, charted, hasValues),
+    remarks: [...remarksOn(replayed, alerts, compared?.ok === false), ...mixingRemark(draft, traces)],
     lacksLeadIn: data.lacksLeadIn,
     canIsolate: Object.keys(isolatingTags(definition, groups[0]?.tags ?? {})).length > 0,
   });
@@ -120,31 +129,64 @@ export function seeRule(question: SightQuestion, data: ReplayData): Result<Sight
 
 const isReliable = ({ failure, usesDefaults }: Replayed): boolean => failure === null && !usesDefaults;
 
-function watchVersion(
-  version: RuleVersion,
-  data: ReplayData,
-  choose: (charts: readonly Charted[]) => number,
-  step?: string,
-) {
+function watchVersion(version: RuleVersion, data: ReplayData, step?: string): Result<WatchedVersion, string> {
   const traffic = new Traffic(step);
-  const watched: { charts: readonly Charted[]; charted?: Charted | undefined; readings?: Readings | undefined } = {
-    charts: [],
-  };
+  const watchers: { readonly charts: readonly Charted[]; readonly readings: Readings; readonly series: SeriesWatch }[] =
+    [];
 
   const replayed = data.replay(version, (definition) => {
-    watched.charts = chartsOf(definition);
-    watched.charted = watched.charts[choose(watched.charts)];
-    watched.readings = watched.charted && new Readings(watched.charted, definition.type);
-    return watched.readings === undefined ? [traffic] : [traffic, watched.readings];
+    const charts = chartsOf(definition);
+    const readings = new Readings(charts, definition.type);
+    const series = new SeriesWatch(definition);
+    watchers.push({ charts, readings, series });
+    return [traffic, readings, series];
   });
   if (!replayed.ok) return replayed;
 
-  const readings = [...(watched.readings?.groups.values() ?? [])].filter(({ curve }) => curve.length > 0);
-  return ok({ replayed: replayed.value, charts: watched.charts, charted: watched.charted, readings, traffic });
+  const { charts, readings, series } = present(watchers[0], 'the watchers of a run');
+  const { definition, events } = replayed.value;
+  const alerts = alertsAsWritten(version, definition);
+  const groups = [...readings.groups.values()];
+  return ok({ replayed: replayed.value, definition, alerts, charts, groups, series, events, traffic });
 }
 
-function rangeOf(readings: readonly GroupReadings[], events: readonly PreviewAlert[]) {
-  const ends = readings.flatMap(({ curve }) => [...curve.slice(0, 1), ...curve.slice(-1)]).map(({ atMs }) => atMs);
+/** The one that was asked for, or else the one whose term was met when the wanted alert fired. */
+function chooseChart(
+  { chart, wanted: [alert] = [], firedMs }: SightQuestion,
+  { charts, groups }: Watched,
+  traces: readonly Trace[],
+): Charted | undefined {
+  if (chart !== undefined || alert === undefined || firedMs === undefined)
+    return charts[Math.min(chart ?? 0, charts.length - 1)];
+
+  const [trace] = traceFinder(traces)(alert);
+  const group = groups.find(({ key }) => key === trace?.key);
+  const nodes = trace?.alerts.filter(({ id }) => id === alert.id).map(({ node }) => node) ?? [];
+  const own = charts.filter((one) => nodes.includes(one.alert.name));
+  const wasMet = (one: Charted): boolean =>
+    group !== undefined && curveOf(one, group).findLast(({ atMs }) => atMs <= firedMs + 1_000)?.isMet === true;
+  return own.find(wasMet) ?? own[0] ?? charts[0];
+}
+
+function chartOf(
+  charted: Charted | undefined,
+  { charts, groups }: Watched,
+): Pick<Sight, 'captions' | 'chart' | 'field' | 'kind' | 'thresholds'> {
+  const term = charted?.own[0];
+  const kind = term?.kind === 'state' ? 'state' : 'value';
+
+  return {
+    captions: charts.map(({ caption }) => caption),
+    chart: charted === undefined ? 0 : charts.indexOf(charted),
+    field: term?.value.kind === 'reference' ? term.value.name : null,
+    kind: term === undefined ? 'none' : kind,
+    thresholds: charted === undefined ? [] : fixedThresholds(charted, groups),
+  };
+}
+
+function rangeOf({ groups, events }: Watched) {
+  const curves = groups.flatMap((group) => [...group.curves.values()]);
+  const ends = curves.flatMap((curve) => [...curve.slice(0, 1), ...curve.slice(-1)]).map(({ atMs }) => atMs);
   const times = [...ends, ...events.map(({ timeNs }) => msOf(timeNs))].sort((a, b) => a - b);
   return { fromMs: times[0] ?? 0, toMs: times.at(-1) ?? 0 };
 }
@@ -218,10 +260,20 @@ function remarksOn(
 
   const erring = nodes.find(({ errors }) => errors > 0);
   if (erring !== undefined)
-    remarks.push(`${erring.name} failed for ${erring.errors} of its points: ${erring.lastError ?? 'reason unknown'}.`);
+    remarks.push(`${erring.name} failed for ${erring.errors} of its points: ${erring.cause ?? 'reason unknown'}.`);
+
+  if (definition.nodes.some(joinsWithItself)) remarks.push(selfJoinText);
 
   if (usesDefaults) remarks.push('Uses default values, because the files of its sideload are not here.');
-  if (dependsOnStart(definition)) remarks.push('Approximate: this depends on when the task started.');
+  if (startBoundOf(definition) !== null) remarks.push('Approximate: this depends on when the task started.');
   if (isSavedBroken) remarks.push('The saved version can’t be replayed, so nothing is compared.');
   return remarks;
+}
+
+function mixingRemark({ series }: Watched, traces: readonly Trace[]): readonly string[] {
+  const [widest] = traces.filter((trace) => trace.series > 1).sort((a, b) => b.series - a.series);
+  if (widest === undefined) return [];
+
+  const { count, differing } = series.of(widest.key, widest.lastMs);
+  return [`A group mixes ${count} series by ${differing.map((tag) => `"${tag}"`).join(' and ')}.`];
 }

@@ -37,8 +37,14 @@ test('ranks the groups by their distance from the threshold, and names what is t
     remarks: [],
   });
   expect(sight.groups).toMatchObject([
-    { name: 'a', id: 'cpu:host=a', value: 95, isRaised: true, standing: { kind: 'beyond', distance: 3 } },
-    { name: 'b', id: 'cpu:host=b', value: 91, isRaised: false, standing: { kind: 'near', distance: 1 } },
+    {
+      name: 'a',
+      id: 'cpu:host=a',
+      value: 95,
+      raised: { level: 'CRITICAL' },
+      standing: { kind: 'beyond', distance: 3 },
+    },
+    { name: 'b', id: 'cpu:host=b', value: 91, raised: null, standing: { kind: 'near', distance: 1 } },
     { name: 'c', extreme: 97 },
   ]);
 });

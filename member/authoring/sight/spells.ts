@@ -1,6 +1,6 @@
 /** Turns events into spells at a level, and compares those of two versions. */
 import { levelRank } from '../../alerts/model/level.ts';
-import type { SightChange, Spell } from '../../base/sight.ts';
+import type { ChangedSpell, Spell, Trace } from '../../base/sight.ts';
 import { grouped } from '../../base/grouped.ts';
 import type { Tags } from '../drill/real-series.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
@@ -16,10 +16,17 @@ export interface AlertSpells {
 export const msOf = (timeNs: bigint): number => Number(timeNs / 1_000_000n);
 
 /** One entry for each group of each alert node that was not OK at some time from `fromMs` on. */
-export function spellsOf(events: readonly PreviewAlert[], fromMs: number): readonly AlertSpells[] {
+export function spellsOf(
+  events: readonly PreviewAlert[],
+  fromMs: number,
+  traces: readonly Trace[],
+): readonly AlertSpells[] {
+  const open = new Set(
+    traces.flatMap(({ key, alerts }) => alerts.flatMap(({ node, level }) => (level === null ? [] : `${node}\n${key}`))),
+  );
   const byGroup = grouped(events, ({ node, group }) => `${node}\n${group}`);
 
-  return [...byGroup.values()].flatMap((own) => {
+  return [...byGroup].flatMap(([key, own]) => {
     const spells: Spell[] = [];
     for (const { level, timeNs, recoverable } of own) {
       const atMs = msOf(timeNs);
@@ -31,33 +38,37 @@ export function spellsOf(events: readonly PreviewAlert[], fromMs: number): reado
       if (level !== 'OK') spells.push({ level, fromMs: atMs, toMs: recoverable ? null : atMs });
     }
 
+    // Its values say that the last one still lasts.
+    const newest = spells.at(-1);
+    if (newest !== undefined && own.at(-1)?.recoverable === false && open.has(key))
+      spells[spells.length - 1] = { ...newest, toMs: null };
+
     const { node, group, id, tags } = own[0];
     const shown = spells.filter(({ toMs }) => (toMs ?? Infinity) >= fromMs);
     return shown.length === 0 ? [] : [{ node, group, id, tags, spells: shown }];
   });
 }
 
-/** The most important difference, or null. A lost alert counts before a gained one. */
-export function changeOf(before: readonly Spell[], after: readonly Spell[], name: string): SightChange | null {
-  const lost = worstUncovered(before, after);
-  if (lost !== undefined) return { kind: 'lost', name, spell: lost };
-
-  const gained = worstUncovered(after, before);
-  if (gained !== undefined) return { kind: 'gained', name, spell: gained };
+/** The differences, the most important first. A lost alert counts before a gained one. */
+export function changedSpells(before: readonly Spell[], after: readonly Spell[]): readonly ChangedSpell[] {
+  const lost = uncovered(before, after).map((spell) => ({ kind: 'lost', spell }) as const);
+  const gained = uncovered(after, before).map((spell) => ({ kind: 'gained', spell }) as const);
+  if (lost.length + gained.length > 0) return [...lost, ...gained];
 
   const isIn = (spells: readonly Spell[], { level, fromMs, toMs }: Spell): boolean =>
     spells.some((other) => other.level === level && other.fromMs === fromMs && other.toMs === toMs);
-  const moved = after.find((spell) => !isIn(before, spell)) ?? before.find((spell) => !isIn(after, spell));
-  return moved === undefined ? null : { kind: 'moved', name, spell: moved };
+  const added = after.filter((spell) => !isIn(before, spell));
+  const moved = added.length > 0 ? added : before.filter((spell) => !isIn(after, spell));
+  return moved.map((spell) => ({ kind: 'moved', spell }));
 }
 
-/** A spell during which `others` never reach its level. */
-function worstUncovered(spells: readonly Spell[], others: readonly Spell[]): Spell | undefined {
+/** The spells during which `others` never reach their level, the worst and newest first. */
+function uncovered(spells: readonly Spell[], others: readonly Spell[]): readonly Spell[] {
   const covers = (other: Spell, spell: Spell): boolean =>
     levelRank(other.level) >= levelRank(spell.level) &&
     other.fromMs <= (spell.toMs ?? Infinity) &&
     (other.toMs ?? Infinity) >= spell.fromMs;
 
-  const uncovered = spells.filter((spell) => !others.some((other) => covers(other, spell)));
-  return uncovered.sort((a, b) => levelRank(b.level) - levelRank(a.level) || b.fromMs - a.fromMs)[0];
+  const found = spells.filter((spell) => !others.some((other) => covers(other, spell)));
+  return found.sort((a, b) => levelRank(b.level) - levelRank(a.level) || b.fromMs - a.fromMs);
 }

@@ -5,7 +5,7 @@ import type { Curve, Spell, Threshold } from '../../base/sight.ts';
 import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import { expressionText, type Term } from '../../pipeline/nodes/alert/terms.ts';
 import type { Node } from '../../tick/syntax/node.ts';
-import type { GroupReadings, Reading } from './readings.ts';
+import { curveOf, type GroupReadings, type Reading } from './readings.ts';
 import type { Charted } from './rule-reading.ts';
 
 const levelNames = { crit: 'CRITICAL', warn: 'WARNING', info: 'INFO' } as const;
@@ -33,12 +33,16 @@ function thresholdOf({ level, operator = '>' }: Term, value: number): Threshold 
 
 /** `spells` are the group's replayed levels. */
 export function standingOf(charted: Charted, group: GroupReadings, spells: readonly Spell[], fromMs: number): Standing {
-  const last = group.curve.at(-1);
+  const curve = curveOf(charted, group);
+  const last = curve.at(-1);
   if (last === undefined) return { kind: 'unknown' };
   if (charted.own[0]?.kind === 'state') {
-    const changed = group.curve.findLastIndex(({ value }) => value !== last.value);
-    return { kind: 'state', isMet: last.isMet, sinceMs: group.curve[changed + 1]?.atMs ?? last.atMs };
+    const changed = curve.findLastIndex(({ value }) => value !== last.value);
+    return { kind: 'state', isMet: last.isMet, sinceMs: curve[changed + 1]?.atMs ?? last.atMs };
   }
+
+  // A division by zero has no distance.
+  if (typeof last.value !== 'number') return { kind: 'unknown' };
 
   const sides = charted.own.flatMap((term) => {
     const { threshold, isMet = false } = group.latest.get(term) ?? {};
@@ -59,7 +63,7 @@ export function standingOf(charted: Charted, group: GroupReadings, spells: reado
 
   for (const { term, beside } of sides) {
     const hasHold = charted.terms.some(({ kind, level }) => kind === 'hold' && level === term.level);
-    const brief = hasHold && term.kind === 'threshold' ? lastExcursion(group.curve, beside) : undefined;
+    const brief = hasHold && term.kind === 'threshold' ? lastExcursion(curve, beside) : undefined;
     if (brief === undefined || brief.atMs < fromMs) continue;
 
     const hasFired = spells.some(({ toMs }) => (toMs ?? Infinity) >= brief.atMs);
@@ -67,6 +71,11 @@ export function standingOf(charted: Charted, group: GroupReadings, spells: reado
   }
 
   return { kind: 'near', ...near.beside };
+}
+
+/** Whether the value meets its condition, and nothing holds it back. */
+export function isMet(standing: Standing): boolean {
+  return standing.kind === 'beyond' ? standing.heldBy === null : standing.kind === 'state' && standing.isMet;
 }
 
 /** Whether an AND joins the two terms. */
@@ -90,16 +99,17 @@ function beyondStanding(
   beside: Threshold & { readonly distance: number },
   spells: readonly Spell[],
 ): Standing {
-  const isFiring = spells.some((spell) => spell.toMs === null && levelRank(spell.level) >= levelRank(beside.level));
-  if (isFiring) return { kind: 'beyond', ...beside, heldBy: null };
-
   const unmet = terms.filter(
     (term) => term.level === level && !own.includes(term) && latest.get(term)?.isMet === false,
   );
-  const guard = unmet.find(({ kind }) => kind !== 'hold');
+
+  // A term behind an OR holds nothing back.
+  const isGuard = (term: Term): boolean => own.some((one) => one.node !== term.node || isConjunct(one, term));
+  const guard = unmet.find((term) => term.kind !== 'hold' && isGuard(term));
   if (guard !== undefined) return { kind: 'beyond', ...beside, heldBy: expressionText(guard.test) };
 
-  for (const term of unmet) {
+  const isFiring = spells.some((spell) => spell.toMs === null && levelRank(spell.level) >= levelRank(beside.level));
+  for (const term of isFiring ? [] : unmet) {
     const { value, threshold } = latest.get(term) ?? {};
     if (term.state === undefined || typeof value !== 'number' || threshold === undefined || value < 0) continue;
 

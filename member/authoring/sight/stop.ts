@@ -25,6 +25,8 @@ import type { NodeTraffic } from './traffic.ts';
 export interface KnownNames {
   /** Such as `telegraf.autogen`. Empty if they are not known. */
   readonly places: readonly string[];
+  /** All databases. Only set if the script's data is missing. */
+  readonly databases?: readonly string[];
   readonly measurements: readonly string[];
   readonly fields: readonly string[];
 }
@@ -51,7 +53,7 @@ export function findStop(end: PipelineNode, counted: readonly PreviewNode[]): Pi
 
 /** Why a node fails for every point, in the words of someone who writes scripts. */
 export function failureText({ counted, inputs, known }: Scene): string | undefined {
-  const { lastError = null, missing } = counted ?? {};
+  const { cause: lastError = null, missing } = counted ?? {};
   if (lastError === null) return undefined;
 
   if (missing !== undefined) {
@@ -89,12 +91,30 @@ function explainSource(node: FromNode, { known, dbrps, inputs }: Scene): Explana
   const read = dbrps.filter(({ db, rp }) => [db, ''].includes(database) && [rp, ''].includes(retentionPolicy));
   const textOf = (places: readonly Dbrp[]): string[] => places.map(({ db, rp }) => `${db}.${rp}`);
   if (read.length === 0 && dbrps.length > 0)
-    return { reason: `It selects another database than ${textOf(dbrps).join(', ')}, which the task reads.` };
+    return {
+      reason: `It selects another database than ${textOf(dbrps).join(', ')}, which the task reads.`,
+      isMisplaced: true,
+    };
+
+  const { databases = [] } = known;
+  const missing = databases.length === 0 ? undefined : read.find(({ db }) => !databases.includes(db));
+  if (missing !== undefined) {
+    const meant = nearest(missing.db, databases);
+    return {
+      reason: `There is no database ${missing.db}.`,
+      remedy: meant === null ? '' : `Did you mean ${meant}?`,
+      inputs: [listing('The databases that exist', databases, 12)],
+      isMisplaced: true,
+    };
+  }
 
   const isElsewhere =
     known.places.length > 0 && read.length > 0 && !textOf(read).some((place) => known.places.includes(place));
   if (isElsewhere)
-    return { reason: `The task reads ${textOf(read).join(', ')}, but the data is in ${known.places.join(', ')}.` };
+    return {
+      reason: `The task reads ${textOf(read).join(', ')}, but the data is in ${known.places.join(', ')}.`,
+      isMisplaced: true,
+    };
 
   if (measurement !== '' && known.measurements.length > 0 && !known.measurements.includes(measurement)) {
     const meant = nearest(measurement, known.measurements);

@@ -6,6 +6,7 @@ import type { MachineContext } from '../../pipeline/engine/machine.ts';
 import { isPresent, type Rows } from '../../pipeline/engine/rows.ts';
 import type { Tags } from '../drill/real-series.ts';
 import type { Observer } from '../preview/world.ts';
+import { timeOf } from './readings.ts';
 
 /** All values of one field or tag. */
 export interface SeenValues {
@@ -78,9 +79,6 @@ export class Traffic implements Observer {
 export function shownValue(value: unknown): string {
   return typeof value === 'number' ? String(Number(value.toPrecision(12))) : String(value).slice(0, 1_000);
 }
-
-const timeOf = (rows: Rows, row: number): number =>
-  1_000 * (rows.seconds[row] ?? 0) + Math.floor((rows.nanos[row] ?? 0) / 1e6);
 
 function valuesOf(rows: Rows, row: number): readonly (readonly [string, unknown])[] {
   const tags = Object.entries(rows.tagTable.at(rows.tagIds[row] ?? 0).toRecord());

@@ -3,7 +3,7 @@ import { ChevronDown } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HistoryEntry } from '../../../member/api/history.ts';
 import { getTask } from '../../../member/api/routes/tasks.ts';
-import { isAlertOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
+import { groupOf, type Sight } from '../../../member/base/sight.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
@@ -13,15 +13,14 @@ import { useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
 import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/sight/chart-parts.ts';
 import { SightChart } from '../../shared/sight/sight-chart.tsx';
 import { SightHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/sight/sight-parts.tsx';
-import { levelWords, spanWords, valueWords, type Headline } from '../../shared/sight/sight-words.ts';
 import { useSight, versionOf } from '../../shared/sight/use-sight.ts';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
-import { clock, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { useHistory } from './history/use-history.ts';
+import { momentHeadline, testedValue } from './moment-headline.ts';
 
 interface AlertMomentProps {
   readonly alert: {
@@ -76,8 +75,10 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const toMs = isOpen ? openedAt : Math.min(Math.max(openedAt, change.atMs), change.atMs + minutes * minuteMs);
   const fromMs = isOpen ? toMs - 2 * minutes * minuteMs : change.atMs - minutes * minuteMs;
   const isHidden = rule !== undefined && hasHiddenScript(rule);
+  // Before a recovery, the alert was still raised.
+  const firedMs = isOpen ? openedAt : change.atMs - (change.level === 'OK' ? 2_000 : 0);
   const question =
-    rule === undefined || isHidden ? null : { draft: versionOf(rule), saved: null, wanted: [{ id, tags }] };
+    rule === undefined || isHidden ? null : { draft: versionOf(rule), saved: null, wanted: [{ id, tags }], firedMs };
   const range = isOpen
     ? { lengthMs: toMs - fromMs, everyMs: 30_000 }
     : { lengthMs: Math.max(1_000, toMs - fromMs), toMs };
@@ -92,13 +93,13 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const shown = isOpen ? (changes.findLast(({ level }) => level === change.level) ?? change) : change;
 
   const sight = seen?.sight;
-  const group = sight?.groups.find((one) => isAlertOf(one, alert));
+  const group = sight && groupOf(sight, alert);
   if (rule === undefined && testedValue(shown) === undefined) return null;
 
   const chartTo = isOpen ? (sight?.toMs ?? toMs) : toMs;
   const dots = changes.flatMap((one) => {
-    const value = testedValue(one);
-    const isDrawn = typeof value === 'number' && one.atMs >= fromMs && one.atMs <= chartTo && chartsField(sight);
+    const value = sight === undefined ? testedValue(one) : chartedValue(one, sight);
+    const isDrawn = typeof value === 'number' && one.atMs >= fromMs && one.atMs <= chartTo;
     return isDrawn ? [{ atMs: one.atMs, value, level: one.level }] : [];
   });
   const isChanged = Date.parse(rule?.modified ?? '') > shown.atMs;
@@ -110,7 +111,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
 
   return (
     <section aria-label="Its values" className="grid shrink-0 grid-cols-1 gap-2 border-b border-line-1 px-4 pt-3.5">
-      <SightHeadline of={momentHeadline(shown, changes, group)}>
+      <SightHeadline of={momentHeadline(shown, changes, sight, group)}>
         <ButtonMenu
           label="Range"
           width={150}
@@ -164,37 +165,7 @@ function rangeName(minutes: number, isOpen: boolean): string {
   return isOpen ? words(2 * minutes) : `± ${words(minutes)}`;
 }
 
-const testedValue = ({ tested }: RecordedChange): number | boolean | undefined => tested?.[0]?.value;
-
-/** A field of a sum, for example, is not on the sum's line. Only a plain field has a caption without quotes. */
-function chartsField(sight: Sight | undefined): boolean {
-  return sight === undefined || (sight.kind === 'value' && sight.captions[sight.chart]?.includes('"') !== true);
-}
-
-function momentHeadline(
-  shown: RecordedChange,
-  changes: readonly RecordedChange[],
-  group: SightGroup | undefined,
-): Headline {
-  const { atMs, level, tested = [] } = shown;
-  const did = level === 'OK' ? 'recovered' : `became ${levelWords[level]}`;
-  const start = `It ${level !== 'OK' && (shown.previous ?? 'OK') === 'OK' ? 'fired' : did} at ${clock(atMs)}`;
-
-  const [first, ...others] = tested;
-  const near = group?.curve?.findLast(([ms]) => ms <= atMs + 1_000 && ms >= atMs - 2 * minuteMs);
-  const replayed =
-    near === undefined || typeof group?.value !== 'number' ? '.' : ` with about ${valueWords(near[1])}, replayed.`;
-  const title =
-    first === undefined
-      ? start + replayed
-      : `${start} with ${first.name === 'value' ? 'the value' : first.name} ${valueWords(first.value)}.`;
-
-  const more = others.map(({ name, value }) => `${name} was ${valueWords(value)}`);
-  const end = level === 'OK' ? undefined : changes.find((one) => one.level === 'OK' && one.atMs > atMs);
-  const endValue = end && testedValue(end);
-  const withValue = endValue === undefined ? '' : `, with ${valueWords(endValue)}`;
-  const ending = end === undefined ? '' : `It recovered ${spanWords(end.atMs - atMs)} later${withValue}.`;
-  const otherValues = more.length === 0 ? '' : `${listed(more)}.`;
-
-  return { title, text: `${otherValues} ${ending}` };
+/** A field of a sum, for example, is not on the sum's line. */
+function chartedValue({ tested }: RecordedChange, { kind, field }: Sight): number | boolean | undefined {
+  return kind === 'value' ? tested?.find(({ name }) => name === field)?.value : undefined;
 }

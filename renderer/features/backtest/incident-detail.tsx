@@ -2,7 +2,7 @@ import { ListChecks, ZoomOut } from 'lucide-react';
 import { useState, type ComponentProps, type PointerEvent, type ReactElement } from 'react';
 import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob } from '../../../member/api/backtest.ts';
-import { isAlertOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
+import { groupOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
 import { longestWindow } from '../../../member/authoring/backtest/compare-alerts.ts';
 import { lengthText } from '../../../member/base/duration.ts';
 import { err } from '../../../member/base/result.ts';
@@ -38,7 +38,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
     only: incident.tags,
     backtest,
   });
-  const group = seen?.sight.groups.find((one) => isAlertOf(one, incident));
+  const group = seen === null ? undefined : groupOf(seen.sight, incident);
   const isLab = useIsLab();
   const [isSaving, setSaving] = useState(false);
   const [zoom, setZoom] = useState<Range | null>(null);

@@ -1,6 +1,6 @@
-/** The words for a replay's values, and for what a draft changes. This module has no side effects. */
-import type { Sight, SightChange } from '../../../member/base/sight.ts';
-import { capital, clock, figure, hourMinute, listed } from '../../state/selectors/words.ts';
+/** The words for a replay's values, and for why it has none. This module has no side effects. */
+import type { Sight } from '../../../member/base/sight.ts';
+import { capital, clock, figure, listed } from '../../state/selectors/words.ts';
 
 export interface Headline {
   readonly title: string;
@@ -36,57 +36,13 @@ export function periodWords({ fromMs, toMs }: Pick<Sight, 'fromMs' | 'toMs'>, is
   return Math.abs(toMs - fromMs - 3_600_000) < 60_000 ? 'in the last hour' : `in the last ${spanWords(toMs - fromMs)}`;
 }
 
-export function changeWords({ kind, spell: { level, fromMs, toMs } }: SightChange): string {
-  const word = levelWords[level];
-  const time = toMs !== null && toMs - fromMs < 60_000 ? clock : hourMinute;
-  const until = toMs === null ? '' : ` to ${time(toMs)}`;
-  if (kind === 'moved') return `would be ${word} from ${time(fromMs)}${until}`;
-
-  const would = kind === 'lost' ? 'would not' : 'would';
-  return toMs === null ? `${would} be ${word} now` : `${would} have been ${word} at ${hourMinute(fromMs)}`;
-}
-
-/** `isRedirected` is true if the receivers change too, which a replay can't compare. */
-export function effectHeadline(sight: Sight, isLive: boolean, isRedirected: boolean): Headline {
-  const { changes, fires, lacksLeadIn } = sight;
-  const period = periodWords(sight, isLive);
-  const receivers = isRedirected ? ' Its receivers change too, which a replay doesn’t compare.' : '';
-  if (changes === null) {
-    const why = lacksLeadIn ? 'It begins too late for the rule’s windows and holds.' : '';
-    return { title: 'The replay can’t tell what this change would do.', text: why + receivers };
-  }
-
-  const [first, ...others] = changes;
-  if (first === undefined) {
-    return fires
-      ? { title: `With this change, the levels would have been the same ${period}.`, text: receivers }
-      : {
-          title: `Neither version would have fired ${period}.`,
-          text: `That proves nothing about an incident.${receivers}`,
-        };
-  }
-
-  const title = `With this change, ${first.name} ${changeWords(first)}.`;
-  const [second] = others;
-  if (second === undefined) return { title, text: `No other level would have been different ${period}.${receivers}` };
-  if (others.length === 1) return { title, text: `And ${second.name} ${changeWords(second)}.${receivers}` };
-
-  const count = (kind: SightChange['kind']): number => others.filter((change) => change.kind === kind).length;
-  const parts = [
-    [count('lost'), 'would lose an alert'],
-    [count('gained'), 'would gain an alert'],
-    [count('moved'), 'would fire at other times'],
-  ] as const;
-  const list = parts.flatMap(([many, words]) => (many === 0 ? [] : `${figure(many)} ${words}`));
-  return { title, text: `Of the other groups, ${listed(list)}.${receivers}` };
-}
-
 /** The headline for a replay that has no values to talk about. Null if it has some. */
 export function failureHeadline(sight: Sight, source: string, isLive: boolean): Headline | null {
   const { error, hasPoints, stop, steps, measurements } = sight;
   if (error !== null) return { title: error, text: '' };
 
   const step = steps.find(({ node }) => node === stop?.node);
+  if (!hasPoints && stop?.isMisplaced === true) return { title: stop.reason, text: '' };
   if (!hasPoints) {
     const what = measurements.length === 0 ? 'points' : `${listed([...new Set(measurements)])} points`;
     return { title: `${capital(source)} has no ${what} ${periodWords(sight, isLive)}.`, text: '' };

@@ -2,12 +2,20 @@
 import { History } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { getTask } from '../../../member/api/routes/tasks.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
+import { useStable } from '../../ui/use-stable.ts';
+import type { ListedTask } from '../api/tasks.ts';
+import { useAnswering, useLive } from '../api/use-live.ts';
 import { chartThresholds, lineOf, versionLanes } from '../sight/chart-parts.ts';
+import { claimsOf } from '../sight/claims.ts';
+import { effectHeadline } from '../sight/effect-words.ts';
+import type { RuleRecord } from '../sight/record.ts';
 import { SightChart } from '../sight/sight-chart.tsx';
 import { linkLook, SightHeadline, troubleHeadline, TroubleRemedy } from '../sight/sight-parts.tsx';
-import { effectHeadline, failureHeadline, periodWords } from '../sight/sight-words.ts';
+import { failureHeadline, periodWords } from '../sight/sight-words.ts';
+import { useRecord } from '../sight/use-record.ts';
 import { onlyOnce, useSight } from '../sight/use-sight.ts';
 
 interface EditEffectProps {
@@ -23,6 +31,7 @@ interface EditEffectProps {
 
 export function EditEffect({ draft, saved, isRedirected, onBacktest, children }: EditEffectProps): ReactElement {
   const { seen, trouble, allow } = useSight({ draft, saved }, { lengthMs: 3_600_000, everyMs: onlyOnce });
+  const record = useSavedRecord(saved);
 
   if (trouble !== null)
     return (
@@ -36,13 +45,16 @@ export function EditEffect({ draft, saved, isRedirected, onBacktest, children }:
 
   const { sight } = seen;
   const { groups, groupCount, eventCount, captions, chart, remarks } = sight;
-  const [group] = groups;
+  const claims = claimsOf(sight, record);
+  const untold = new Set(claims.flatMap(({ key, cause }) => (cause === undefined ? [] : key)));
+  const group = groups.find(({ key }) => !untold.has(key));
   const fired = {
     title: `It would have raised ${counted(eventCount, 'event')} ${periodWords(sight, true)}.`,
     text: '',
   };
   const headline =
-    failureHeadline(sight, 'InfluxDB', true) ?? (saved === null ? fired : effectHeadline(sight, true, isRedirected));
+    failureHeadline(sight, 'InfluxDB', true) ??
+    (saved === null ? fired : effectHeadline(sight, claims, true, isRedirected));
 
   return (
     <div className="grid shrink-0 grid-cols-1 gap-2">
@@ -77,4 +89,16 @@ export function EditEffect({ draft, saved, isRedirected, onBacktest, children }:
       {children}
     </div>
   );
+}
+
+function useSavedRecord(saved: ScriptVersion | null): RuleRecord | null {
+  const [member = null] = useAnswering();
+  const request = getTask(saved?.task ?? '', ['status', 'modified', 'last-enabled']);
+  const { value: state } = useLive(saved === null ? null : member, request, { everyMs: 30_000 });
+
+  // The cast is safe because these vars came from the members.
+  const task = useStable(
+    saved && { ...state, id: saved.task, script: saved.script, vars: saved.vars as ListedTask['vars'] },
+  );
+  return useRecord(task ?? undefined, state?.status === 'disabled');
 }

@@ -1,5 +1,6 @@
 /** What a task's script says about it, from its outline. */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import { hasHiddenParts } from '../../../member/api/hidden.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { alertsIn, topicsIn, type Outline } from '../../../member/health/routes/outline.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
@@ -41,7 +42,7 @@ function factsOfTwin({ id, script, vars }: Task): TaskFacts | undefined {
 }
 
 function readFacts(task: Task): TaskFacts {
-  const outline = outlineOfTask(task);
+  const outline: Outline = hasHiddenParts(task) ? { known: 'nothing', why: 'hidden' } : outlineOfTask(task);
   const sources = outline.known === 'nothing' ? [] : outline.sources;
   return {
     name: ruleNameOf(task.id, task.script),

@@ -111,7 +111,7 @@ function replayOn(
   hasDefaults: boolean,
 ): Result<Replayed, string> {
   const { definition, dbrps } = script;
-  const run = ScriptRun.startPrepared(script, nsOf(startMs), { observers: observe(definition) });
+  const run = ScriptRun.startPrepared(script, nsOf(startMs), { observers: observe(definition), isPerGroup: true });
   if (!run.ok) return run;
 
   feed(run.value, script);

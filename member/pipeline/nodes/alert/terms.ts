@@ -4,6 +4,7 @@ import { formatExpression } from '../../../tick/syntax/printer.ts';
 import { partsOf } from '../../graph/node-lambdas.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import { ancestorsOf } from '../../graph/walk.ts';
+import { FromNode } from '../from.ts';
 import { StateNode } from '../state-tracking.ts';
 import { WhereNode } from '../where.ts';
 import type { AlertNode } from './alert.ts';
@@ -70,9 +71,12 @@ function splitLevel(alert: AlertNode, level: Term['level']): readonly Term[] {
   const own = split(condition, alert, level);
   if (own.length > 0) return own;
 
-  // With crit(lambda: TRUE), the nearest where() decides.
-  const filter = [...ancestorsOf([alert])].find((node) => node instanceof WhereNode);
-  return filter === undefined ? [] : split(filter.condition, filter, level);
+  // With crit(lambda: TRUE), the nearest filter decides.
+  for (const node of ancestorsOf([alert])) {
+    const isFilter = node instanceof WhereNode || node instanceof FromNode;
+    if (isFilter && node.condition !== undefined) return split(node.condition, node, level);
+  }
+  return [];
 }
 
 function split(condition: Node, node: PipelineNode, level: Term['level']): readonly Term[] {

@@ -9,6 +9,8 @@ import type { TaskContent } from '../../../shared/api/tasks.ts';
 import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
 import { openSearch, openTopic } from '../../../shared/app/session.ts';
 import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
+import { startOf } from '../../../shared/sight/record.ts';
+import { useChanges } from '../../../shared/sight/use-record.ts';
 import { capital, coarseAge, counted, dayAndTime, hourMinute, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { wallNow } from '../../../ui/clock.ts';
@@ -33,6 +35,7 @@ interface StatusLineProps {
 export function StatusLine({ row, content, destination }: StatusLineProps): ReactElement {
   const sending = useSending(row, useWirings());
   const [worst] = worstFirst(row.firing ?? []);
+  const changes = useChanges(row.id);
   const [receiver] = sending.receivers;
   const topic = receiver?.handler.topic ?? row.facts.topics[0];
   const delivery = useDeliveryText(row);
@@ -60,7 +63,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
           onClick={() => openSearch(row.id, 'alerts', 'firing')}
         >
           <b className="font-semibold">{capital(worst.level.toLowerCase())}</b> for {subjectsText(row.firing ?? [])}{' '}
-          since {sinceText(worst.sinceMs)}
+          since {sinceText(startOf(worst, changes).sinceMs)}
         </StatusLink>
       )}
       {topic !== undefined && (

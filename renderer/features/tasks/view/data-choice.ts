@@ -1,4 +1,5 @@
-/** The data that the views of all rules replay. They share it, so another script can be tried on the same lines. */
+/** The data that a rule's view replays. Pasted lines are kept for other rules too, but each starts with the recent data. */
+import { useEffect } from 'react';
 import { create } from 'zustand';
 import { session } from '../../../shared/app/session.ts';
 
@@ -11,6 +12,8 @@ export const ranges = [
 
 export interface DataChoice {
   readonly kind: 'recent' | 'lines' | 'recording' | 'test';
+  /** The rule whose view was shown last. */
+  readonly owner: string | null;
   readonly lengthMs: number;
   readonly text: string;
   readonly recording: { readonly member: string; readonly id: string } | null;
@@ -20,6 +23,7 @@ export interface DataChoice {
 
 export const useDataChoice = create<DataChoice>(() => ({
   kind: 'recent',
+  owner: null,
   lengthMs: 3_600_000,
   text: '',
   recording: null,
@@ -32,8 +36,15 @@ session.subscribe((now, before) => {
   useDataChoice.setState(({ kind }) => ({ kind: kind === 'lines' ? kind : 'recent', recording: null, test: null }));
 });
 
-/** A test's data is offered only to the task that it tests. */
-export function useChoiceFor(task: string): DataChoice {
+/** `owner` stays the same while a new rule's name is typed. A test's data is offered only to the task that it tests. */
+export function useChoiceFor(task: string, owner: string): DataChoice {
   const choice = useDataChoice();
-  return choice.kind === 'test' && choice.test?.task !== task ? { ...choice, kind: 'recent' } : choice;
+  useEffect(() => useDataChoice.setState((before) => ({ owner, kind: kindFor(before, owner) })), [owner]);
+
+  const isForeign = choice.kind === 'test' && choice.test?.task !== task;
+  return { ...choice, kind: isForeign ? 'recent' : kindFor(choice, owner) };
+}
+
+function kindFor({ kind, owner: earlier }: DataChoice, owner: string): DataChoice['kind'] {
+  return kind === 'test' || earlier === null || earlier === owner ? kind : 'recent';
 }

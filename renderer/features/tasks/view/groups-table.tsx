@@ -2,12 +2,13 @@
 import { Check, Hourglass, Minus } from 'lucide-react';
 import { useId, type KeyboardEvent, type ReactElement } from 'react';
 import type { Sight } from '../../../../member/base/sight.ts';
+import type { Claim } from '../../../shared/sight/claims.ts';
 import { spanWords, valueWords } from '../../../shared/sight/sight-words.ts';
 import { figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { rowWords, type GroupRow } from './group-rows.ts';
+import { rowWords } from './row-words.ts';
 
 const mostRows = 100;
 const inks = { CRITICAL: 'text-critical', WARNING: 'text-warning', INFO: 'text-info' } as const;
@@ -19,14 +20,13 @@ export const rowLook =
   'flex min-h-[31px] w-full items-center gap-x-2 border-t border-line-1 px-6 text-start @max-[620px]:flex-wrap @max-[620px]:px-4 @max-[620px]:py-1';
 
 interface GroupsTableProps {
-  readonly rows: readonly GroupRow[];
+  readonly rows: readonly Claim[];
   readonly sight: Sight | undefined;
-  readonly isEdited: boolean;
   readonly chosen: string | undefined;
-  readonly onChoose: (row: GroupRow) => void;
+  readonly onChoose: (row: Claim) => void;
 }
 
-export function GroupsTable({ rows, sight, isEdited, chosen, onChoose }: GroupsTableProps): ReactElement {
+export function GroupsTable({ rows, sight, chosen, onChoose }: GroupsTableProps): ReactElement {
   const shown = rows.slice(0, mostRows);
   const index = shown.findIndex(({ key }) => key === chosen);
   const id = useId();
@@ -65,7 +65,7 @@ export function GroupsTable({ rows, sight, isEdited, chosen, onChoose }: GroupsT
               at === index ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
             )}
           >
-            <Cells row={row} sight={sight} isEdited={isEdited} />
+            <Cells row={row} sight={sight} />
           </div>
         ))}
       </div>
@@ -78,16 +78,14 @@ export function GroupsTable({ rows, sight, isEdited, chosen, onChoose }: GroupsT
   );
 }
 
-function Cells({
-  row,
-  sight,
-  isEdited,
-}: { readonly row: GroupRow } & Pick<GroupsTableProps, 'sight' | 'isEdited'>): ReactElement {
-  const { name, level, group } = row;
-  const words = rowWords(row, sight, isEdited);
+function Cells({ row, sight }: { readonly row: Claim } & Pick<GroupsTableProps, 'sight'>): ReactElement {
+  const { name, level, value, verdict } = row;
+  // A replay that differs must not speak for the members' alert.
+  const group = verdict === 'differs' && level !== undefined ? undefined : row.group;
+  const words = rowWords(row, sight);
   const [first, ...rest] = name.split(' ');
   const age = group?.isOld === true && sight !== undefined ? `${spanWords(sight.toMs - group.atMs)} old. ` : '';
-  const restingIcon = age === '' && group?.standing.kind !== 'beyond' ? Check : Minus;
+  const restingIcon = age === '' && verdict !== 'differs' && group?.standing.kind !== 'beyond' ? Check : Minus;
   const calmIcon = group?.standing.kind === 'holding' ? Hourglass : restingIcon;
 
   return (
@@ -103,8 +101,8 @@ function Cells({
           <b className="font-[550]">{first}</b> {rest.join(' ')}
         </span>
       </span>{' '}
-      <span className={classes(figureCell, 'font-semibold')} title={String(group?.value ?? '')}>
-        {valueWords(group?.value ?? null)}
+      <span className={classes(figureCell, 'font-semibold')} title={String(value ?? '')}>
+        {valueWords(value)}
       </span>{' '}
       <span className={classes(figureCell, 'text-ink-2')}>{valueWords(group?.extreme ?? null)}</span>{' '}
       <span

@@ -27,7 +27,7 @@ async function open(scene, answer = () => undefined) {
   return { ...lab, jobs };
 }
 
-test('a moved threshold changes its var, and the headline says what that would have done', async () => {
+test('a moved threshold changes its var, and the headline is about that change', async () => {
   const lab = await open('topology');
   expect(
     within(screen.getByLabelText('Groups', { selector: '[role=listbox]' })).getAllByRole('option').length,
@@ -38,7 +38,8 @@ test('a moved threshold changes its var, and the headline says what that would h
 
   type('crit', '1');
   await lab.pass(500);
-  expect(headline()).toMatch(/^With this change, web-03 would not have been critical at/);
+  // The fake members' alerts have nothing to do with the fake data.
+  expect(headline()).toMatch(/^The replay can’t tell what this change would do for cpu_high:web-02 and web-03\./);
 
   fireEvent.click(screen.getByLabelText('Reset crit'));
   expect(screen.queryByText('Discard')).toBeNull();
@@ -56,6 +57,24 @@ test('replays pasted lines, and says what is wrong with them', async () => {
   type('Pasted lines', 'cpu usage_idle=');
   await lab.pass(500);
   expect(headline()).toMatch(/^The data can’t be read\./);
+});
+
+test('the pasted lines of another rule are kept, but are not the source', async () => {
+  useDataChoice.setState({ kind: 'lines', text: 'cpu v=1', owner: 'other' });
+  const lab = await open('topology');
+
+  expect(lab.jobs.length).toBeGreaterThan(0);
+  expect(useDataChoice.getState()).toMatchObject({ kind: 'recent', text: 'cpu v=1' });
+});
+
+test("an earlier draft's remarks go when the script no longer compiles", async () => {
+  let isBroken = false;
+  const lab = await open('topology', () => (isBroken ? { kind: 'failed', cause: 'script', message: 'no' } : undefined));
+  expect(screen.queryByText(/Approximate/)).not.toBeNull();
+
+  isBroken = true;
+  await lab.pass(3_000);
+  expect([headline(), screen.queryByText(/Approximate/)]).toEqual(['The script can’t run. No.', null]);
 });
 
 test('after a dropped connection, it greys the chart and reads nothing until the user asks', async () => {
@@ -76,7 +95,7 @@ test('after a dropped connection, it greys the chart and reads nothing until the
   isDown = false;
   click('Try again');
   await lab.pass(500);
-  expect(headline()).toMatch(/^With this change/);
+  expect(headline()).toMatch(/what this change would do/);
   click('Discard');
 });
 

@@ -1,11 +1,11 @@
 /** What a rule sees. Values are replayed, and levels come from the members. */
-import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { Sight } from '../../../../member/base/sight.ts';
 import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { useCanChange, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
 import { SightHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../../shared/sight/sight-parts.tsx';
-import { effectHeadline, failureHeadline, type Headline } from '../../../shared/sight/sight-words.ts';
+import type { Headline } from '../../../shared/sight/sight-words.ts';
 import { versionOf } from '../../../shared/sight/use-sight.ts';
 import { wantedGroup } from '../../../shared/sight/wanted-group.ts';
 import { changesReceivers } from '../../../shared/tasks/task-facts.ts';
@@ -18,13 +18,13 @@ import { RecordingsDialog } from '../recordings/recordings-dialog.tsx';
 import type { MemberCounters } from '../use-pipeline.ts';
 import { useDataChoice } from './data-choice.ts';
 import { DataMenu } from './data-menu.tsx';
-import { groupRows, levelsHeadline, type GroupRow } from './group-rows.ts';
 import { PastedLines } from './pasted-lines.tsx';
 import { StopInputs } from './steps-table.tsx';
 import { cutNotice } from './try-data.ts';
-import { useUnseenData } from './unseen-data.ts';
+import { receivedWords, useUnseenData } from './unseen-data.ts';
 import type { RuleViewState } from './use-rule-view.ts';
 import { ViewChart, type ThresholdEditor } from './view-chart.tsx';
+import { viewHeadline } from './view-headline.ts';
 import { matchesSearch, ViewTables } from './view-tables.tsx';
 
 interface RuleViewProps {
@@ -36,7 +36,7 @@ interface RuleViewProps {
 }
 
 export function RuleView({ view, counters, script, editorOf, className }: RuleViewProps): ReactElement {
-  const { seen, trouble, choice, open, subject } = view;
+  const { seen, trouble, choice, claims: rows, subject } = view;
   const sight = seen?.sight;
   const box = useRef<HTMLElement>(null);
   const height = useSize(box)?.height ?? 0;
@@ -45,15 +45,18 @@ export function RuleView({ view, counters, script, editorOf, className }: RuleVi
   const [search, setSearch] = useState(() => wantedGroup.getState().text);
   useEffect(() => wantedGroup.setState({ text: '' }), []);
 
-  const rows = useMemo(() => groupRows(sight, open), [sight, open]);
   const found = rows.filter((row) => matchesSearch(row, search));
   const usual = view.isEdited || search !== '' ? found[0] : (rows.find(({ level }) => level === undefined) ?? rows[0]);
   const chosen = rows.find(({ key }) => key === view.chosen?.key) ?? usual;
 
   const arrived = useArrivalNote(view, counters);
-  const headline = headlineOf(view, rows, choice.kind === 'recent' ? source : 'this data');
+  const headline = headlineOf(
+    view,
+    choice.kind === 'recent' ? source : 'this data',
+    source === 'the lab' && arrived?.isUnseen === true,
+  );
   const notes = [
-    arrived,
+    arrived?.text,
     view.sample?.isCut === true && cutNotice,
     useUnheardTopic(sight),
     ...(sight?.remarks ?? []),
@@ -119,9 +122,8 @@ function RecordButton({ onClick }: { readonly onClick: () => void }): ReactEleme
   ) : null;
 }
 
-/** The first that applies: an error, where the points stop, the draft's effect, what fires, and what is nearest. */
-function headlineOf(view: RuleViewState, rows: readonly GroupRow[], source: string): Headline {
-  const { seen, trouble, choice, subject, open } = view;
+function headlineOf(view: RuleViewState, source: string, isUnseen: boolean): Headline {
+  const { seen, trouble, choice, subject, record, claims } = view;
   const isLive = choice.kind === 'recent';
   if (subject.unfinished !== undefined) return { title: subject.unfinished, text: '' };
   if (trouble !== null) return troubleHeadline(trouble);
@@ -131,31 +133,25 @@ function headlineOf(view: RuleViewState, rows: readonly GroupRow[], source: stri
     return { title: 'Paste line protocol or CSV, or describe a series.', text: '' };
   if (seen === null) return { title: 'Reading the data', text: '' };
 
-  const { sight } = seen;
-  const failure = failureHeadline(sight, source, isLive);
-  if (failure !== null) return failure;
-  if (view.isEdited)
-    return effectHeadline(
-      sight,
-      isLive,
-      subject.isRedirected === true ||
-        changesReceivers(subject.row ? versionOf(subject.row.model) : null, subject.draft),
-    );
-
-  const headline = levelsHeadline({ sight, rows, hasRecord: open !== null, isLive });
-  const isDisabled = isLive && subject.row?.enabledOn.length === 0;
+  const edit = view.isEdited ? { isRedirected: isRedirected(subject) } : undefined;
+  const headline = viewHeadline({ sight: seen.sight, claims, record, source, isLive, edit, isUnseen });
+  const isDisabled = isLive && !view.isEdited && subject.row?.enabledOn.length === 0;
   return isDisabled ? { ...headline, text: `The task is disabled. ${headline.text}` } : headline;
 }
 
-function sourceWords({ seen, choice, open, isEdited }: RuleViewState, source: string): string {
-  if (seen === null) return open === null ? 'Nothing is sent.' : 'Levels come from the members.';
+function isRedirected({ row, draft, isRedirected: changesHandler }: RuleViewState['subject']): boolean {
+  return changesHandler === true || changesReceivers(row ? versionOf(row.model) : null, draft);
+}
+
+function sourceWords({ seen, choice, record, isEdited }: RuleViewState, source: string): string {
+  if (seen === null) return record === null ? 'Nothing is sent.' : 'Levels come from the members.';
 
   const given = { lines: 'the pasted lines', test: 'the test’s data', recording: 'the recording' };
   const data = source === 'the lab' ? 'the lab’s data' : source;
   const start = seen.read.isShortened ? `only from ${clock(seen.sight.fromMs)} ` : '';
   const from = choice.kind === 'recent' ? `${data}, ${start}up to ${clock(seen.sight.toMs)}` : given[choice.kind];
   if (isEdited) return `Both versions are replayed from ${from}. Nothing is sent.`;
-  return open === null
+  return record === null
     ? `Replayed from ${from}. Nothing is sent.`
     : `Values are replayed from ${from}. Levels come from the members.`;
 }
@@ -164,7 +160,7 @@ function sourceWords({ seen, choice, open, isEdited }: RuleViewState, source: st
 function useArrivalNote(
   { seen, choice, subject: { draft, row } }: RuleViewState,
   { live, member }: MemberCounters,
-): string | null {
+): { readonly text: string; readonly isUnseen: boolean } | null {
   const isEmpty = choice.kind === 'recent' && seen?.sight.hasPoints === false;
   const unseen = useUnseenData(
     { script: draft.script, dbrps: draft.dbrps, vars: row?.model.vars ?? null },
@@ -173,12 +169,11 @@ function useArrivalNote(
   const received = live?.pipeline.nodes.find(({ title }) => title === 'from')?.passed ?? 0;
   if (!isEmpty) return null;
 
-  return (
-    unseen ??
-    (received > 0
-      ? `${member ?? 'The cluster'} has received ${counted(received, 'point')} for it since the task started.`
-      : null)
-  );
+  if (unseen !== null) return { text: unseen, isUnseen: unseen.startsWith(receivedWords) };
+  if (received === 0) return null;
+
+  const text = `${member ?? 'The cluster'} has received ${counted(received, 'point')} for it since the task started.`;
+  return { text, isUnseen: false };
 }
 
 const noWrites: readonly PreviewWrite[] = [];

@@ -7,6 +7,9 @@ import { useArrivals } from '../../../shared/api/arrivals.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { placesOf, readerOf, type PlacedScript } from '../../../shared/tasks/script-sources.ts';
 
+/** How the sentence begins if the task has got points that the lab has not kept. */
+export const receivedWords = 'The members have received';
+
 /** Says what the members have received for this script, if `writes` lacks it. `url` is the lab's address for writing. */
 export function unseenData(
   task: PlacedScript,
@@ -18,7 +21,7 @@ export function unseenData(
   const read = arrivals.filter((one) => reads(one, one.measurement));
   const unseen = read.find((one) => !writes.some((write) => holds(write, one)));
   if (unseen !== undefined)
-    return `The members have received ${unseen.measurement}, but the lab has no recent copy to try. It keeps only what you write to ${url}.`;
+    return `${receivedWords} ${unseen.measurement}, but the lab has no recent copy to try. It keeps only what you write to ${url}.`;
   for (const place of placesOf(task)) {
     const astray = arrivals.find(
       ({ db, rp, measurement }) => db === place.db && rp === '' && reads(place, measurement),

@@ -1,18 +1,19 @@
 /** The state of a rule's view: what the user has chosen, the replay, and the members' record. */
-import { useMemo, useState } from 'react';
+import { useId, useMemo, useState } from 'react';
 import { levelRank } from '../../../../member/alerts/model/level.ts';
 import type { ScriptVersion } from '../../../../member/api/backtest.ts';
 import type { Sight, SightGroup } from '../../../../member/base/sight.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
-import { useFiring } from '../../../shared/alerts/use-firing.ts';
+import { claimsOf, type Claim } from '../../../shared/sight/claims.ts';
+import type { RuleRecord } from '../../../shared/sight/record.ts';
+import { useRecord } from '../../../shared/sight/use-record.ts';
 import { useSight, versionOf, type SightState } from '../../../shared/sight/use-sight.ts';
-import { factsOf, hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
+import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import type { HealthRow } from '../health/use-health.ts';
+import { alertSubject } from '../life/left-behind.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { useChoiceFor, type DataChoice } from './data-choice.ts';
 import type { TryData } from './try-data.ts';
 import { useSampleSight } from './use-sample-sight.ts';
-import type { Firing } from '../../../../member/api/firing-account.ts';
 
 export interface ViewSubject {
   readonly draft: ScriptVersion;
@@ -30,8 +31,9 @@ export interface RuleViewState extends SightState {
   /** The data, unless it comes from InfluxDB. */
   readonly sample: TryData | null;
   readonly isEdited: boolean;
-  /** The members' open alerts. Null unless they are known, and are about the data that is shown. */
-  readonly open: readonly Firing[] | null;
+  /** Null unless it is known, and is about the data that is shown. */
+  readonly record: RuleRecord | null;
+  readonly claims: readonly Claim[];
   readonly chosen: GroupChoice | null;
   readonly choose: (group: GroupChoice) => void;
   /** The chosen group over the whole range, if that was shortened for all. */
@@ -47,7 +49,8 @@ const mostDrawnAlerts = 12;
 
 export function useRuleView(subject: ViewSubject): RuleViewState {
   const { draft, row } = subject;
-  const choice = useChoiceFor(draft.task);
+  const unsaved = useId();
+  const choice = useChoiceFor(draft.task, row?.id ?? unsaved);
   const [chosen, choose] = useState<GroupChoice | null>(null);
   const [chart, setChart] = useState(0);
   const [step, openStep] = useState<string | null>(null);
@@ -56,11 +59,13 @@ export function useRuleView(subject: ViewSubject): RuleViewState {
   const isEdited = saved !== null && !isSameVersion(saved, draft);
   const isHidden = row !== undefined && hasHiddenScript(row.model);
   const isLive = choice.kind === 'recent';
-  const alerts = useOpenAlerts(row);
+  const record = useRecord(isLive ? row?.model : undefined, row?.enabledOn.length === 0);
 
-  const wanted = [...(chosen ? [chosen] : []), ...(isLive ? (alerts ?? []) : []).slice(0, mostDrawnAlerts)].map(
-    ({ id, tags }) => ({ id, tags }),
-  );
+  const worstFirst = (record?.open ?? []).toSorted((a, b) => levelRank(b.level) - levelRank(a.level));
+  const wanted = [...(chosen ? [chosen] : []), ...worstFirst.slice(0, mostDrawnAlerts)].map(({ id, tags }) => ({
+    id,
+    tags,
+  }));
   const question =
     isHidden || draft.script.trim() === ''
       ? null
@@ -73,7 +78,15 @@ export function useRuleView(subject: ViewSubject): RuleViewState {
   const alone = useSight(needsMore ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
 
   const state = isLive ? live : sample;
-  const seen = question === null ? null : state.seen;
+  const last = question === null ? null : state.seen;
+  const isOutdated = state.trouble?.kind === 'failed' && ['script', 'unreplayable'].includes(state.trouble.cause);
+  const hasOnlyCurves = isOutdated || subject.unfinished !== undefined;
+  const seen = useMemo(
+    () => (last && hasOnlyCurves ? { ...last, sight: onlyCurves(last.sight) } : last),
+    [last, hasOnlyCurves],
+  );
+  const claims = useMemo(() => claimsOf(seen?.sight, record, alertSubject), [seen, record]);
+
   return {
     ...state,
     seen,
@@ -82,7 +95,8 @@ export function useRuleView(subject: ViewSubject): RuleViewState {
     choice,
     sample: isLive ? null : sample.data,
     isEdited,
-    open: isLive ? ownAlerts(alerts, row, seen?.sight) : null,
+    record,
+    claims,
     chosen,
     choose,
     alone: needsMore && alone?.groups.some(({ key }) => key === chosen.key) ? alone : undefined,
@@ -98,30 +112,19 @@ function isSameVersion(saved: ScriptVersion, draft: ScriptVersion): boolean {
   return saved.script === draft.script && hasSamePlaces && JSON.stringify(saved.vars) === JSON.stringify(draft.vars);
 }
 
-/** An original doesn't say which task has raised an alert, so for it these are all in the task's topics. */
-function useOpenAlerts(row: ViewSubject['row']): readonly Firing[] | null {
-  const { alerts, isWhole } = useFiring();
-  const model = row?.model;
+/** A stand-in threshold has no real levels, and an earlier draft's levels and errors are not those of this one. */
+function onlyCurves(sight: Sight): Sight {
+  const unjudged = { standing: { kind: 'unknown' }, spells: [], raised: null, reset: null, change: null } as const;
+  const untroubled = { stop: null, error: null, remarks: [] };
 
-  return useMemo(() => {
-    if (model === undefined || alerts === null) return null;
-
-    const { topics } = factsOf(model);
-    const own = alerts.filter(({ task, topic }) =>
-      task === undefined ? topics.includes(topic) || taskOfTopic(topic) === model.id : task === model.id,
-    );
-    return own.length > 0 || isWhole ? own.toSorted((a, b) => levelRank(b.level) - levelRank(a.level)) : null;
-  }, [alerts, isWhole, model]);
-}
-
-/** In a topic that several of an original's tasks share, only the replay's IDs tell whose an alert is. */
-function ownAlerts(
-  alerts: readonly Firing[] | null,
-  row: ViewSubject['row'],
-  sight: Sight | undefined,
-): readonly Firing[] | null {
-  const ids = new Set(sight?.groups.map(({ id }) => id));
-  const isOwn = ({ task, topic, id }: Firing): boolean =>
-    task !== undefined || taskOfTopic(topic) === row?.id || ids.has(id);
-  return alerts && [...new Map(alerts.filter(isOwn).map((alert) => [alert.id, alert])).values()];
+  return {
+    ...sight,
+    ...untroubled,
+    groups: sight.groups.map((group) => ({ ...group, ...unjudged })),
+    running: { ...sight.running, hasLevels: false },
+    events: [],
+    eventCount: 0,
+    changes: null,
+    steps: sight.steps.map((step) => ({ ...step, errors: 0, lastError: null })),
+  };
 }

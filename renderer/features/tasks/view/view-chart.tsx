@@ -13,11 +13,11 @@ import {
   stateLane,
   versionLanes,
 } from '../../../shared/sight/chart-parts.ts';
+import type { Claim } from '../../../shared/sight/claims.ts';
 import { SightChart, type ChartLane } from '../../../shared/sight/sight-chart.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
-import type { GroupRow } from './group-rows.ts';
 import type { RuleViewState } from './use-rule-view.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
@@ -26,8 +26,8 @@ export type ThresholdEditor = (threshold: Threshold) => ((value: number) => void
 interface ViewChartProps {
   readonly view: RuleViewState;
   readonly sight: Sight;
-  readonly rows: readonly GroupRow[];
-  readonly chosen: GroupRow | undefined;
+  readonly rows: readonly Claim[];
+  readonly chosen: Claim | undefined;
   readonly height: number;
   readonly editorOf: ThresholdEditor | undefined;
 }
@@ -43,10 +43,12 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
   // Unless the user has chosen a group, the bar is about the one that fires.
   const subject =
     view.chosen !== null || view.isEdited ? chosen : (rows.find(({ level }) => level !== undefined) ?? chosen);
-  const record = useRecord(view, subject, sight.fromMs);
+  const record = useRecordedSpells(view, subject, sight.fromMs);
   const group = sight.groups.find(({ key }) => key === subject?.key);
 
-  const levels = new Map(rows.map(({ key, level }) => [key, hasLevels && !view.isEdited ? level : undefined]));
+  // A line gets a level's colour only if it shows why.
+  const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
+  const levels = new Map(explained.map(({ key, level }) => [key, hasLevels && !view.isEdited ? level : undefined]));
   const drawn = sight.groups.filter(({ curve }) => curve !== undefined);
   const lines = drawn.map((one) =>
     lineOf(one, levels.get(one.key) ?? (one.key === chosen?.key ? 'chosen' : undefined)),
@@ -54,7 +56,7 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
 
   const lanes = (): readonly ChartLane[] => {
     if (!hasLevels || subject === undefined) return [];
-    if (view.isEdited && group !== undefined) return versionLanes(group);
+    if (view.isEdited && group !== undefined && subject.cause === undefined) return versionLanes(group);
     return [
       record === null
         ? { label: 'Replay', spells: group?.spells ?? [], note: subject.name }
@@ -117,9 +119,9 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
 }
 
 /** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
-function useRecord(
-  { open, subject, choice }: RuleViewState,
-  row: GroupRow | undefined,
+function useRecordedSpells(
+  { record, subject, choice }: RuleViewState,
+  row: Claim | undefined,
   fromMs: number,
 ): readonly Spell[] | null {
   const [member = null] = useAnswering();
@@ -129,14 +131,14 @@ function useRecord(
     id: row?.id ?? '',
     since: `${Math.ceil(choice.lengthMs / 60_000)}m`,
   });
-  const { value } = useLive(open === null || row === undefined || areOriginals ? null : member, request, {
+  const { value } = useLive(record === null || row === undefined || areOriginals ? null : member, request, {
     everyMs: 5_000,
   });
-  if (open === null || row === undefined || (value === null && row.alert === undefined)) return null;
+  if (record === null || row === undefined || (value === null && row.alert === undefined)) return null;
 
   const spells = recordedSpells(
     recordedChanges(value?.entries ?? [], row.id, subject.row?.model.type === 'batch'),
-    row.alert,
+    row.alert && { level: row.alert.level, sinceMs: row.sinceMs },
   );
   // A rule without recoveries leaves its last change open.
   const ended = spells.map((spell) =>

@@ -2,6 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { countedSegment } from '../../../shared/screen/list-parts.tsx';
+import type { Claim } from '../../../shared/sight/claims.ts';
 import { spanWords } from '../../../shared/sight/sight-words.ts';
 import { capital } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -13,7 +14,6 @@ import { useNow } from '../../../ui/use-now.ts';
 import type { ScriptNodes } from '../editor/script-nodes.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
 import { EventsList, SaveAsTest } from './events-list.tsx';
-import type { GroupRow } from './group-rows.ts';
 import { figureCell, GroupsTable, nameCell } from './groups-table.tsx';
 import { counterCell, StepsTable } from './steps-table.tsx';
 import type { RuleViewState } from './use-rule-view.ts';
@@ -22,8 +22,8 @@ type Tab = 'groups' | 'events' | 'steps';
 
 interface ViewTablesProps {
   readonly view: RuleViewState;
-  readonly rows: readonly GroupRow[];
-  readonly chosen: GroupRow | undefined;
+  readonly rows: readonly Claim[];
+  readonly chosen: Claim | undefined;
   readonly search: string;
   readonly onSearch: (text: string) => void;
   readonly counters: MemberCounters;
@@ -35,7 +35,7 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
   const sight = view.seen?.sight;
   const hasNoValues = sight === undefined ? view.trouble !== null : sight.groupCount === 0;
   const tab = wanted ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
-  const groupCount = rows.length + (sight === undefined ? 0 : sight.groupCount - sight.groups.length);
+  const groupCount = Math.max(rows.length, sight?.groupCount ?? 0);
 
   return (
     <>
@@ -97,7 +97,6 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
           <GroupsTable
             rows={rows.filter((row) => matchesSearch(row, search))}
             sight={sight}
-            isEdited={view.isEdited}
             chosen={chosen?.key}
             onChoose={view.choose}
           />
@@ -109,7 +108,7 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
   );
 }
 
-export function matchesSearch({ name, key }: GroupRow, search: string): boolean {
+export function matchesSearch({ name, key }: Claim, search: string): boolean {
   return `${name} ${key}`.toLowerCase().includes(search.trim().toLowerCase());
 }
 

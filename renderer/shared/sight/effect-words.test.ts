@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changeWords } from './sight-words.ts';
+import { changeWords } from './effect-words.ts';
 
 const fromMs = new Date(2027, 0, 4, 14, 36, 10).getTime();
 
@@ -9,5 +9,5 @@ test.for([
 ])('an alert that would last %i ms %s', ([lengthMs, words]) => {
   const spell = { level: 'CRITICAL', fromMs, toMs: fromMs + lengthMs };
 
-  expect(changeWords({ kind: 'moved', name: 'a', spell })).toBe(words);
+  expect(changeWords({ kind: 'moved', spell })).toBe(words);
 });

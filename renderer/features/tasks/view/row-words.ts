@@ -1,0 +1,103 @@
+/** Puts the claim about one group into words, for its row. This module has no side effects. */
+import type { RaisedLevel, Sight, SightGroup, Standing } from '../../../../member/base/sight.ts';
+import { causeWords } from '../../../shared/sight/cause-words.ts';
+import type { Claim } from '../../../shared/sight/claims.ts';
+import { changeWords, otherSpellWords } from '../../../shared/sight/effect-words.ts';
+import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/sight/sight-words.ts';
+import { capital, counted, hourMinute } from '../../../state/selectors/words.ts';
+
+/** `strong` has the colour of `level`. */
+export interface RowWords {
+  readonly strong?: string;
+  readonly level?: RaisedLevel;
+  readonly text: string;
+}
+
+export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
+
+export function rowWords(claim: Claim, sight: Sight | undefined): RowWords {
+  const { group, level, verdict, cause, tested, alertCount, sharers } = claim;
+  if (verdict === 'differs' && cause !== undefined) {
+    const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
+    return { strong: 'OK on the members', ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}` };
+  }
+  if (sight === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
+
+  if (group.change !== null && cause === undefined) {
+    const { kind, spell, otherCount } = group.change;
+    const text = otherCount === 0 ? '' : `, and ${otherSpellWords(group.change)}`;
+    return { strong: capital(changeWords(group.change)), ...(kind === 'gained' && { level: spell.level }), text };
+  }
+
+  const words = level === undefined ? calmWords(group, sight) : raisedWords(claim, group, sight);
+  const remarks = [
+    ...(level !== undefined && sharers > 0 ? [`one alert with ${counted(sharers, 'other group')}`] : []),
+    ...(alertCount > 1 ? [counted(alertCount, 'alert')] : []),
+  ];
+  return { ...words, text: [words.text, ...remarks].join('; ') };
+}
+
+function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefined {
+  return level && { strong: `${capital(levelWords[level])} since ${hourMinute(sinceMs)}`, level };
+}
+
+/** As in `heat 6 above warn`. The field is named unless it is the charted one. */
+function distanceWords({ field }: SightGroup, standing: Extract<Standing, { distance: number }>): string {
+  const isBeyond = standing.kind === 'beyond' || standing.kind === 'holding';
+  const where = `${sideOf(standing.isAbove === isBeyond)} ${thresholdWords[standing.level]}`;
+  return `${field === null ? '' : `${field} `}${valueWords(standing.distance)} ${where}`;
+}
+
+function raisedWords(claim: Claim, group: SightGroup, sight: Sight): RowWords {
+  const { standing, field, reset } = group;
+  const since = sinceWords(claim);
+  const held = reset === null ? '' : `, held by ${reset}`;
+  if (standing.kind === 'unknown' || standing.kind === 'state')
+    return { ...since, text: `${field === null ? '' : `, by ${field}`}${held}` };
+
+  const distance = distanceWords(group, standing);
+  if (standing.kind !== 'beyond' || standing.level !== claim.level)
+    return { ...since, text: `, now ${distance}${held}` };
+
+  const lasted = spanWords(Math.max(0, sight.toMs - claim.sinceMs));
+  return { strong: distance, level: standing.level, text: `, for ${lasted}` };
+}
+
+function calmWords(group: SightGroup, sight: Sight): RowWords {
+  const { standing, field, series } = group;
+  const named = field === null ? '' : `${field}: `;
+  if (standing.kind === 'unknown') return { text: field ?? '' };
+  if (standing.kind === 'state') {
+    const least = standing.sinceMs <= sight.fromMs + 60_000 ? 'at least ' : '';
+    const lasted = `${least}${spanWords(sight.toMs - Math.max(sight.fromMs, standing.sinceMs))}`;
+    return { text: `${named}${standing.isMet ? 'Met' : 'Not met'} for ${lasted}` };
+  }
+
+  const beyond = `${sideOf(standing.isAbove)} ${thresholdWords[standing.level]}`;
+  const distance = distanceWords(group, standing);
+  switch (standing.kind) {
+    case 'beyond':
+      if (standing.heldBy !== null) return { text: `${distance}, held back by ${standing.heldBy}` };
+      return {
+        text: `${distance}, but ${series > 1 ? `another of its ${series} series ends the alert` : 'not raised'}`,
+      };
+    case 'holding':
+      return { text: `${named}${capital(beyond)} for ${holdWords(standing, sight.lacksLeadIn)}` };
+    case 'brief':
+      return {
+        text: `${named}Was ${beyond} at ${hourMinute(standing.atMs)}, but only for ${spanWords(standing.lastedMs)}`,
+      };
+    case 'near':
+      return { text: distance };
+  }
+}
+
+export function holdWords(
+  { lasted, needed, isTime }: Extract<Standing, { kind: 'holding' }>,
+  isAtLeast: boolean,
+): string {
+  const least = isAtLeast ? 'at least ' : '';
+  return isTime
+    ? `${least}${spanWords(lasted)} of the ${spanWords(needed)} needed`
+    : `${least}${lasted} of the ${needed} points needed`;
+}

@@ -1,0 +1,178 @@
+/** Puts the claims about a rule's groups into one headline. This module has no side effects. */
+import { traceFinder, type Sight, type SightGroup } from '../../../../member/base/sight.ts';
+import { differenceWords } from '../../../shared/sight/cause-words.ts';
+import type { Claim } from '../../../shared/sight/claims.ts';
+import { effectHeadline } from '../../../shared/sight/effect-words.ts';
+import type { RuleRecord } from '../../../shared/sight/record.ts';
+import {
+  exactWords,
+  failureHeadline,
+  levelWords,
+  periodWords,
+  spanWords,
+  valueWords,
+  type Headline,
+} from '../../../shared/sight/sight-words.ts';
+import { counted, figure, hourMinute, listed } from '../../../state/selectors/words.ts';
+import { holdWords, sideOf } from './row-words.ts';
+
+interface Situation {
+  readonly sight: Sight;
+  readonly claims: readonly Claim[];
+  readonly record: RuleRecord | null;
+  /** Where the points are from, such as `the lab`. */
+  readonly source: string;
+  readonly isLive: boolean;
+  /** Set if the draft differs from the saved version. */
+  readonly edit?: { readonly isRedirected: boolean } | undefined;
+  /** True if the members have got points that the lab has no copy of. */
+  readonly isUnseen?: boolean;
+}
+
+/** The first that applies: a draft's failure or effect, what fires, why the replay has no values, and what is nearest. */
+export function viewHeadline(situation: Situation): Headline {
+  const { sight, claims, record, isLive, edit } = situation;
+  const firing = claims.filter(({ level }) => level !== undefined);
+  const isFiring = record !== null && firing.length > 0;
+  const failure = failureOf(situation, isFiring);
+
+  if (edit !== undefined) return failure ?? effectHeadline(sight, claims, isLive, edit.isRedirected);
+  if (failure === null) return levelsHeadline(situation, firing);
+  return isFiring ? { title: firingWords(firing, true), text: `${failure.title} ${failure.text}` } : failure;
+}
+
+/** If the members have had points, the replay must not deny them. */
+function failureOf({ sight, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
+  const failure = failureHeadline(sight, source, isLive);
+  if (failure === null || sight.hasPoints) return failure;
+
+  const what = `${listed([...new Set(sight.measurements)])} points`.trim();
+  if (isUnseen === true) return { title: `The lab has kept no copy of the ${what}.`, text: '' };
+
+  const isDraftMisplaced = edit !== undefined && sight.stop?.isMisplaced === true;
+  return isFiring && !isDraftMisplaced
+    ? { title: `The replay lacks the ${what} ${periodWords(sight, isLive)}.`, text: '' }
+    : failure;
+}
+
+function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headline {
+  const { sight, claims, record, isLive } = situation;
+  const differing = claims.filter(({ verdict }) => verdict === 'differs');
+  const difference = differenceWords(differing);
+
+  const calm = claims.flatMap(({ level, group, verdict }) =>
+    level === undefined && verdict !== 'differs' ? (group ?? []) : [],
+  );
+  const [next, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
+  // "The other hosts" would include those that differ.
+  const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, sight);
+
+  if (firing.length > 0) {
+    const isNext = typeof next?.value === 'number' && next.standing.kind !== 'unknown' && next.field === null;
+    const nextWords = isNext ? ` ${next.name} is next, at ${valueWords(next.value)}.` : '';
+    const title = firingWords(firing, record !== null) + nextWords;
+    return { title, text: `${difference} ${sharingWords(firing)} ${isNext ? rest : ''}` };
+  }
+
+  const earlier = record === null ? replayedEarlier(sight, isLive) : recordedEarlier(sight, record);
+  if (differing.length > 0) return { title: 'Nothing is firing on the members.', text: `${difference} ${earlier}` };
+  if (next === undefined) {
+    if (calm.some(({ isOld }) => isOld)) return { title: 'The values of all groups have stopped.', text: earlier };
+    return {
+      title: earlier || (sight.captions.length === 0 ? 'This script has no alert.' : 'It tests no value.'),
+      text: '',
+    };
+  }
+
+  // What has happened in pasted lines or a recording says more than how they end.
+  if (!isLive) return { title: earlier || 'It would not have fired.', text: nearestWords(next, sight) };
+  return { title: nearestWords(next, sight), text: `${rest} ${earlier}` };
+}
+
+function firingWords([first, ...others]: readonly Claim[], hasRecord: boolean): string {
+  const { length } = others;
+  const more = length === 0 ? '' : ` ${counted(length, 'other')} ${length === 1 ? 'fires' : 'fire'} too.`;
+  return first === undefined ? '' : firstFiringWords(first, hasRecord) + more;
+}
+
+function firstFiringWords({ name, group, value, level = 'INFO', sinceMs, verdict }: Claim, hasRecord: boolean): string {
+  if (!hasRecord) {
+    const named = group?.field ? `with ${group.field} ` : '';
+    return `${name} would be ${levelWords[level]}${typeof value === 'number' ? `, ${named}at ${valueWords(value)}` : ''}.`;
+  }
+
+  const since = `${name} is ${levelWords[level]} since ${hourMinute(sinceMs)}`;
+  if (group === undefined || verdict === 'differs') return `${since}.`;
+
+  const { standing, field, reset } = group;
+  if (standing.kind === 'beyond' && standing.level === level)
+    return `${name} is ${sideOf(standing.isAbove)} ${thresholdText(standing.value, field)}.`;
+  return reset === null ? `${since}.` : `${since}, and stays so until ${reset} is met.`;
+}
+
+function thresholdText(value: number, field: string | null): string {
+  return `the threshold of ${exactWords(value)}${field === null ? '' : ` for ${field}`}`;
+}
+
+function sharingWords(firing: readonly Claim[]): string {
+  const shared = firing.find(({ sharers }) => sharers > 0);
+  if (shared === undefined) return '';
+  return `${figure(shared.sharers + 1)} groups share the ID ${shared.id}, so they are one alert, and their levels are replayed.`;
+}
+
+function nearestWords(
+  { name, value, standing, field, series }: SightGroup,
+  { lacksLeadIn, captions, chart }: Sight,
+): string {
+  const at = valueWords(value);
+  const caption = field ?? captions[chart];
+  if (standing.kind === 'unknown') return `${name} is at ${at}.`;
+  if (standing.kind === 'state')
+    return standing.isMet ? `${name} meets ${caption}, but has no alert.` : `No group meets ${caption}.`;
+
+  const threshold = thresholdText(standing.value, field);
+  const beyond = `${sideOf(standing.isAbove)} ${threshold}`;
+  switch (standing.kind) {
+    case 'beyond':
+      if (standing.heldBy !== null) return `${name} is ${beyond}, but ${standing.heldBy} holds it back.`;
+      return `${name} is ${beyond}, but ${series > 1 ? `another of its ${series} series ends the alert` : 'has no alert'}.`;
+    case 'holding':
+      return `${name} has been ${beyond} for ${holdWords(standing, lacksLeadIn)}.`;
+    case 'brief':
+      return `${name} was ${beyond} at ${hourMinute(standing.atMs)}, but only for ${spanWords(standing.lastedMs)}, which is less than its hold.`;
+    case 'near':
+      return `${name} is nearest to ${threshold}, at ${at}.`;
+  }
+}
+
+function restWords(others: readonly SightGroup[], { groupTags, groups, groupCount, thresholds }: Sight): string {
+  const values = others.flatMap(({ value, field }) => (typeof value === 'number' && field === null ? value : []));
+  const isAbove = thresholds[0]?.isAbove;
+  if (values.length === 0 || isAbove === undefined || thresholds.some((one) => one.isAbove !== isAbove)) return '';
+
+  const count = values.length + groupCount - groups.length;
+  const noun = groupTags.join() === 'host' ? 'host' : 'group';
+  const worst = valueWords(values.reduce((a, b) => (isAbove ? Math.max(a, b) : Math.min(a, b))));
+  return count === 1
+    ? `The other ${noun} is at ${worst}.`
+    : `The other ${figure(count)} ${noun}s are at ${worst} or ${isAbove ? 'less' : 'more'}.`;
+}
+
+function recordedEarlier({ running, fromMs }: Sight, { changes }: RuleRecord): string {
+  const find = traceFinder(running.traces);
+
+  for (const change of changes) {
+    const [trace] = change.level !== 'OK' && change.atMs >= fromMs ? find(change) : [];
+    if (trace !== undefined) return `It last fired for ${trace.name} at ${hourMinute(change.atMs)}.`;
+  }
+  return '';
+}
+
+function replayedEarlier(sight: Sight, isLive: boolean): string {
+  const last = sight.events.find(({ level }) => level !== 'OK');
+  if (last === undefined) return '';
+
+  const period = isLive ? ` ${periodWords(sight, true)}` : '';
+  const when = `${last.name} at ${hourMinute(last.atMs)}`;
+  return `It would have raised ${counted(sight.eventCount, 'event')}${period}, and last fired for ${when}.`;
+}
