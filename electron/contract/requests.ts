@@ -313,6 +313,8 @@ export const requests = {
     z.object({
       seconds: z.number().int().min(1).max(3_600),
       measurements: z.array(z.string()).min(1).max(100).readonly().optional(),
+      /** True for a rule's page, whose reads a connection may forbid. */
+      isForRule: z.boolean().optional(),
     }),
     z.object({ writes: z.array(recentWrite) }),
     false,
@@ -324,8 +326,8 @@ export const requests = {
   'data.followCost': call(followSource, followCost, true),
   /** Feeds a copy from production's InfluxDB for an hour. Null stops that. */
   'data.follow': call(followSource.nullable(), followCost.nullable(), true),
-  /** Lists the measurements in a remote cluster's InfluxDB. */
-  'connection.measurements': call(nothing, z.array(storedMeasurement), false),
+  /** Lists the measurements in a remote cluster's InfluxDB. A rule's page names its own, and anything else passes null. */
+  'connection.measurements': call(z.array(z.string()).max(20).readonly().nullable(), z.array(storedMeasurement), false),
   /** Reads one piece of what Chronograf's rules have written to that InfluxDB. */
   'connection.raised': call(raisedQuestion, raisedPiece, false),
   /** Gives the address and the login of that InfluxDB, until the connection is closed. A null address is the members' own. */
@@ -525,6 +527,8 @@ export const requests = {
   'backtest.trial': call(editTrialJob, trialResults, false),
   /** Replays a rule on the points in InfluxDB, for its view. It only reads. */
   'backtest.sight': call(sightJob, sightAnswer, false),
+  /** Says that nobody waits for the question with this `ticket` any more. */
+  'backtest.withdraw': call(z.object({ ticket: z.string() }), nothing, false),
   'terminal.open': call(
     z.object({ member: memberName, columns: z.number().int().min(2), rows: z.number().int().min(1) }),
     z.object({ id: z.string() }),

@@ -67,7 +67,11 @@ export function backtestCalls(
     'backtest.estimate': async (job) => answerOf([program, '--estimate'], await whole(job), backtestEstimate),
     'backtest.trial': async (job) =>
       answerOf([program], await whole({ ...job, matches: [], places: [] }), trialResults),
-    'backtest.sight': async (job) => sights.ask(await whole(job)),
+    'backtest.sight': (job) => sights.ask(job, () => additions(job.influx)),
+    'backtest.withdraw': async ({ ticket }) => {
+      sights.withdraw(ticket);
+      return null;
+    },
   };
 }
 

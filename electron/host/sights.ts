@@ -9,7 +9,22 @@ import { childEnvironment } from '../system/child-environment.ts';
 import { sightAnswer, type SightJob } from '../../member/api/sight.ts';
 
 /** What only the host may add to a job. */
-type HostedJob = SightJob & { readonly project?: string | undefined; readonly detour?: Detour };
+type Additions = { readonly project?: string | undefined; readonly detour?: Detour };
+
+interface Question {
+  readonly job: SightJob;
+  readonly additions: () => Promise<Additions>;
+  readonly answer: (answer: SightAnswer) => void;
+  readonly fail: (error: unknown) => void;
+  isWithdrawn: boolean;
+}
+
+/**
+ * How long a withdrawn question may hold up the next one. Ending it loses the kept points, which the next question about
+ * the same rule would have to read again.
+ */
+const usualGrace = { otherRuleMs: 1_000, sameRuleMs: 10_000 };
+const withdrawn: SightAnswer = { kind: 'failed', cause: 'unread', message: 'a newer question has replaced it' };
 
 /** A visible view asks every half minute. */
 const idleMs = 120_000;
@@ -24,17 +39,28 @@ export class SightProgram {
   readonly #program: string;
   #running: Running | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #grace: typeof usualGrace;
+  #waiting: Question[] = [];
+  #current: { readonly question: Question; readonly startedMs: number; graceTimer?: NodeJS.Timeout } | undefined;
 
-  constructor(program: string) {
+  constructor(program: string, grace = usualGrace) {
     this.#program = program;
+    this.#grace = grace;
   }
 
   /** The questions take turns, so that InfluxDB gets one query at a time. */
-  ask(job: HostedJob): Promise<SightAnswer> {
-    const answer = this.#queue.then(() => this.#ask(job));
-    this.#queue = Promise.allSettled([answer]);
-    return answer;
+  ask(job: SightJob, additions: Question['additions']): Promise<SightAnswer> {
+    return new Promise((answer, fail) => {
+      this.#waiting.push({ job, additions, answer, fail, isWithdrawn: false });
+      if (this.#current === undefined) void this.#serve();
+      else this.#watchWithdrawn();
+    });
+  }
+
+  withdraw(ticket: string): void {
+    this.#dismiss(({ job }) => job.ticket === ticket, withdrawn);
+    if (this.#current?.question.job.ticket === ticket) this.#current.question.isWithdrawn = true;
+    this.#watchWithdrawn();
   }
 
   close(): void {
@@ -43,7 +69,46 @@ export class SightProgram {
     this.#running = undefined;
   }
 
-  async #ask(job: HostedJob): Promise<SightAnswer> {
+  async #serve(): Promise<void> {
+    for (let question = this.#waiting.shift(); question !== undefined; question = this.#waiting.shift()) {
+      const { job, additions } = question;
+      this.#current = { question, startedMs: performance.now() };
+
+      try {
+        const added = await additions();
+        const answer = question.isWithdrawn ? withdrawn : await this.#ask({ ...added, ...job });
+        const isCutShort = question.isWithdrawn && answer.kind === 'failed' && answer.cause === 'refused';
+        question.answer(isCutShort ? withdrawn : answer);
+
+        // An InfluxDB that doesn't answer must get no more work.
+        const isDown = answer.kind === 'failed' && answer.cause === 'unreachable';
+        if (isDown) this.#dismiss((other) => other.job.influx === job.influx && other.job.reads !== 'nothing', answer);
+      } catch (error) {
+        question.fail(error);
+      }
+      clearTimeout(this.#current.graceTimer);
+    }
+
+    this.#current = undefined;
+  }
+
+  #dismiss(isDismissed: (question: Question) => boolean, answer: SightAnswer): void {
+    for (const question of this.#waiting.filter(isDismissed)) question.answer(answer);
+    this.#waiting = this.#waiting.filter((question) => !isDismissed(question));
+  }
+
+  /** A replay can't be interrupted, so the program is ended. */
+  #watchWithdrawn(): void {
+    const current = this.#current;
+    clearTimeout(current?.graceTimer);
+    if (current?.question.isWithdrawn !== true || this.#waiting.length === 0) return;
+
+    const isSameRule = this.#waiting.every(({ job }) => job.draft.task === current.question.job.draft.task);
+    const graceMs = isSameRule ? this.#grace.sameRuleMs : this.#grace.otherRuleMs;
+    current.graceTimer = setTimeout(() => this.close(), Math.max(0, current.startedMs + graceMs - performance.now()));
+  }
+
+  async #ask(job: SightJob & Additions): Promise<SightAnswer> {
     const { child, lines } = (this.#running ??= this.#start());
     this.#closeAfter(longestAnswerMs);
     child.stdin.write(`${JSON.stringify(job)}\n`);

@@ -1,5 +1,6 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
+import { mayBeEmpty, withDocumentLines } from '../../member/base/answer-documents.ts';
 import { hideSent } from '../../member/base/hide-sent.ts';
 import { quoteName } from '../../member/base/influx-schema.ts';
 import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
@@ -23,12 +24,14 @@ const answerShape = z.object({
   results: z.array(
     z.object({
       error: z.string().optional(),
+      partial: z.boolean().optional(),
       series: z
         .array(
           z.object({
             name: z.string().default(''),
             tags: z.record(z.string(), z.string()).optional(),
             columns: z.array(z.string()),
+            partial: z.boolean().optional(),
             values: z.array(z.array(z.unknown())).default([]),
           }),
         )
@@ -150,7 +153,7 @@ export function withoutLogin(url: string): string {
   return url.replace(/\/\/[^/]*@/, '//').replace(/\/$/, '');
 }
 
-type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series']>;
+export type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series']>;
 
 /** Runs one InfluxQL statement on a server that has been chosen beforehand. */
 export type AskInflux = (statement: string) => Promise<Result<Series, string>>;
@@ -161,21 +164,51 @@ export async function askInflux(
   statement: string,
   access: Access = {},
 ): Promise<Result<Series, string>> {
-  const query = new URLSearchParams({ q: statement }).toString();
+  // InfluxDB cuts an answer in one piece at `max-row-limit`, and doesn't always say so.
+  const query = new URLSearchParams({ chunked: 'true', q: statement }).toString();
   const url = `${influx.replace(/\/$/, '')}/query?${query}`;
   const answer = await httpCall(url, { ...access, method: 'POST' });
   if (!answer.ok) return err(`InfluxDB at ${withoutLogin(influx)} is not responding: ${answer.error}`);
 
-  const { status, body } = answer.value;
-  const read = status === 200 ? parseAnswer(body) : undefined;
+  const { status, body, headers } = answer.value;
+  if (status === 200 && body === '' && mayBeEmpty(headers)) return ok([]);
+
+  const read = status === 200 ? parseChunks(body) : undefined;
   if (read === undefined) {
     const quote = hideSent(body, { url, headers: Object.entries(access.headers ?? {}) });
     return err(`InfluxDB responded to ${statement} with status ${status}: ${quote.trim().slice(0, 500)}`);
   }
 
-  const [result] = read.results;
-  if (result?.error !== undefined) return err(`InfluxDB refused ${statement}: ${result.error}`);
-  return ok(result?.series ?? []);
+  const results = read.flatMap((chunk) => chunk.results.slice(0, 1));
+  const error = results.find((result) => result.error !== undefined)?.error;
+  if (error !== undefined) return err(`InfluxDB refused ${statement}: ${error}`);
+
+  const series = joinChunks(results.flatMap((result) => result.series ?? []));
+  const isCut = results.at(-1)?.partial === true || series.at(-1)?.partial === true;
+  return isCut ? err(`InfluxDB has cut its answer to ${statement} short; raise its max-row-limit`) : ok(series);
+}
+
+/** A long series goes on in the next chunk, which repeats its name and its tags. */
+function joinChunks(chunks: Series): Series {
+  const joined: Series = [];
+
+  for (const chunk of chunks) {
+    const last = joined.at(-1);
+    const goesOn =
+      last?.partial === true && last.name === chunk.name && JSON.stringify(last.tags) === JSON.stringify(chunk.tags);
+    if (goesOn) joined[joined.length - 1] = { ...chunk, values: [...last.values, ...chunk.values] };
+    else joined.push(chunk);
+  }
+
+  return joined;
+}
+
+function parseChunks(body: string): readonly z.infer<typeof answerShape>[] | undefined {
+  const whole = parseAnswer(body);
+  if (whole !== undefined) return [whole];
+
+  const chunks = withDocumentLines(body).trim().split('\n').map(parseAnswer);
+  return chunks.every((chunk) => chunk !== undefined) ? chunks : undefined;
 }
 
 function parseAnswer(body: string): z.infer<typeof answerShape> | undefined {

@@ -20,12 +20,16 @@ export function fieldKeysStatement(version: InfluxVersion, place: Place, sources
   return `SHOW FIELD KEYS ${clausesFor(version, place, sources)}`;
 }
 
-/** `fields` is the answer to `fieldKeysStatement` for the same sources. `tagKeysIn` reads the answers. */
+/**
+ * `fields` is the answer to `fieldKeysStatement` for the same sources. `tagKeysIn` reads the answers. `during` is a
+ * condition on the time, for the version that must read points.
+ */
 export function tagKeysStatements(
   version: InfluxVersion,
   place: Place,
   sources: readonly string[],
   fields: readonly Series[],
+  during?: string,
 ): readonly string[] {
   if (version !== 2) return [`SHOW TAG KEYS ${clausesFor(version, place, sources)}`];
 
@@ -34,22 +38,34 @@ export function tagKeysStatements(
   const names = new Set(fields.map(({ name }) => name));
   return Array.from(names, (name) => {
     const from = [place.db, place.rp, name].map(quoteName).join('.');
-    return `SELECT * FROM ${from} GROUP BY * LIMIT 1 SLIMIT 1`;
+    if (during === undefined) return `SELECT * FROM ${from} GROUP BY * LIMIT 1 SLIMIT 1`;
+
+    // The series that SLIMIT picks may have no point in that time. Without GROUP BY, the tags are among the columns.
+    return `SELECT * FROM ${from} WHERE ${during} LIMIT 1`;
   });
 }
 
 interface Series {
   readonly name: string;
   readonly tags?: object | undefined;
+  readonly columns: readonly string[];
   readonly values: readonly (readonly unknown[])[];
 }
 
 /** The tags of each measurement, from the answers to `tagKeysStatements`. */
-export function tagKeysIn(version: InfluxVersion, answer: readonly Series[]): ReadonlyMap<string, readonly string[]> {
+export function tagKeysIn(
+  version: InfluxVersion,
+  answer: readonly Series[],
+  fields: readonly Series[],
+): ReadonlyMap<string, readonly string[]> {
   const keysByName = new Map<string, readonly string[]>();
+  const fieldsOf = (name: string): readonly unknown[] =>
+    fields.flatMap((one) => (one.name === name ? one.values.map(([field]) => field) : []));
 
-  for (const { name, tags = {}, values } of answer) {
-    const keys = version === 2 ? Object.keys(tags) : values.map(([key]) => String(key));
+  for (const { name, tags = {}, columns, values } of answer) {
+    const others = version === 2 ? ['time', ...fieldsOf(name)] : [];
+    const selected = [...Object.keys(tags), ...columns.filter((column) => !others.includes(column))];
+    const keys = version === 2 ? selected : values.map(([key]) => String(key));
     keysByName.set(name, [...new Set([...(keysByName.get(name) ?? []), ...keys])]);
   }
 

@@ -6,7 +6,7 @@
 import { parseRfc3339 } from '../base/rfc3339.ts';
 import { isObject } from '../base/shape.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
-import { withDocumentLines } from './answer-documents.ts';
+import { withDocumentLines } from '../base/answer-documents.ts';
 import { nanosOf, secondsOf, type FieldType } from './block.ts';
 import type { PointColumn, PointColumns } from './point-columns.ts';
 import { listOf, parseObject, tagsOf, textOf, type JsonObject } from './json-object.ts';

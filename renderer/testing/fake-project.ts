@@ -29,6 +29,7 @@ export function fakeProjectCalls(): Pick<HostCalls, Name> {
     'project.createFolders': nothing,
     'project.export': async ({ dir }) => ({ dir, files: [], secrets: [], notes: [] }),
     'backtest.sight': async (job) => sampleSight(job),
+    'backtest.withdraw': nothing,
     'backtest.sample': async () => ({ writes: [], queries: [] }),
     'backtest.trial': async ({ tasks }) =>
       tasks.map(() => ({ result: 'good', text: 'It was tried on 60 recent points.' })),

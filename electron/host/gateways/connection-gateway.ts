@@ -31,6 +31,7 @@ import type { HostState } from '../../contract/state.ts';
 import { unfinishedFile, unfinishedFileOf } from '../../deploy/rules/unfinished-file.ts';
 import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
+import { ruleRefusal, withinRuleBudget } from '../../connections/rule-gate.ts';
 import { recentInInflux, storedInInflux } from '../../lab/data/influx-recent.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import type { Programs } from '../../system/programs.ts';
@@ -225,10 +226,10 @@ export class ConnectionGateway implements WireServer {
       'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
       'lab.past': async () => [],
       ...this.apiCalls(),
-      'data.recent': async ({ seconds, measurements }) => ({
-        writes: await this.fromInflux((ask) => recentInInflux(ask, seconds, measurements)),
+      'data.recent': async ({ seconds, measurements, isForRule }) => ({
+        writes: await this.fromInflux((ask) => recentInInflux(ask, seconds, measurements), isForRule),
       }),
-      'connection.measurements': () => this.fromInflux(storedInInflux),
+      'connection.measurements': (own) => this.fromInflux((ask) => storedInInflux(ask, own ?? undefined), own !== null),
       'connection.raised': (question) => this.fromInflux((ask) => readRaised(ask, question)),
       'connection.useInflux': async ({ address, user, password, skipVerify }) => {
         const variables = { INFLUX_USERNAME: user, INFLUX_PASSWORD: password };
@@ -277,12 +278,19 @@ export class ConnectionGateway implements WireServer {
   }
 
   private backtestCalls(): CallGroup<'backtest'> {
-    const { programs, settings } = this.options;
-    const calls = backtestCalls(programs.backtest, (influx) => this.routeTo(influx), this.sights);
-    if (settings.isReplayOff !== true) return calls;
+    const calls = backtestCalls(this.options.programs.backtest, (influx) => this.routeTo(influx), this.sights);
+    return {
+      ...calls,
+      'backtest.sight': async (job) => {
+        this.passRuleGate();
+        return calls['backtest.sight'](job);
+      },
+    };
+  }
 
-    const refusal = new HostFailure('refused', `replays are switched off for ${settings.name}`);
-    return { ...calls, 'backtest.sight': () => Promise.reject(refusal) };
+  private passRuleGate(): void {
+    const refusal = ruleRefusal(this.options.settings);
+    if (refusal !== null) throw new HostFailure('refused', refusal);
   }
 
   private followBacktest(job: BacktestJob, listener: (notice: BacktestNotice) => void): () => void {
@@ -331,13 +339,20 @@ export class ConnectionGateway implements WireServer {
     await this.store.until(() => this.isKnown, findMembersLimitMs);
   }
 
-  private async fromInflux<T>(read: (ask: AskInflux) => Promise<Result<T, string>>): Promise<T> {
+  private async fromInflux<T>(read: (ask: AskInflux) => Promise<Result<T, string>>, isForRule = false): Promise<T> {
+    if (isForRule) this.passRuleGate();
+
     const [{ cluster }, [first]] = [this, this.reached().reached];
     if (cluster === null || first === undefined)
       throw new HostFailure('unreachable', 'no member of this cluster is responding');
     const named = await fetchClusterInflux(this.influxAccess, [first]);
     if (!named.ok) throw new HostFailure('unreachable', named.error);
-    const found = await readFromInflux(named.value, this.influxAccess, (url) => cluster.detourTo(url), read);
+    const found = await readFromInflux(
+      named.value,
+      this.influxAccess,
+      (url) => cluster.detourTo(url),
+      (ask) => read(isForRule ? withinRuleBudget(ask) : ask),
+    );
     if (!found.ok) throw new HostFailure('unreachable', found.error);
     return found.value;
   }

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { hasInfluxd, startInfluxd } from '../../../member/daemon/testing/influxd-process.ts';
 import { answerAsInfluxdb2 } from '../../../member/shell/testing/influxdb2.ts';
 import { answerAsInfluxdb3 } from '../../../member/shell/testing/influxdb3.ts';
+import { withinRuleBudget } from '../../connections/rule-gate.ts';
 import { recentInInflux, storedInInflux } from './influx-recent.ts';
 import { askInflux } from '../../watch/subscriptions.ts';
 
@@ -41,6 +42,7 @@ test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently,
       { name: 'b', tags: ['zone'] },
       { name: 'm', tags: [] },
     ]);
+    expect(await storedInInflux(askAsVersion2, ['a'])).toEqual(await storedInInflux(askAsVersion2));
   } finally {
     await influxd.dispose();
   }
@@ -48,8 +50,6 @@ test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently,
 
 function seriesFor(statement) {
   const cpu = (columns, row, tags) => [{ name: 'cpu', tags, columns, values: [row] }];
-  if (statement === 'SHOW DATABASES') return [{ columns: ['name'], values: [['d']] }];
-  if (statement.startsWith('SHOW RETENTION')) return [{ columns: ['name'], values: [['autogen']] }];
   if (statement.startsWith('SHOW FIELD')) return cpu(['fieldKey', 'fieldType'], ['v', 'integer']);
   if (statement.startsWith('SHOW TAG')) return cpu(['tagKey'], ['host']);
   return cpu(['time', 'v'], ['1970-01-01T00:00:01Z', 7], { host: 'a' });
@@ -58,6 +58,7 @@ function seriesFor(statement) {
 test.for([
   [2, 'week', (...call) => answerAsInfluxdb2({ buckets: ['d/week', '_tasks/autogen'], seriesFor }, ...call)],
   [3, 'autogen', (...call) => answerAsInfluxdb3({ version: '3.9.0', database: 'd', seriesFor }, ...call)],
+  [3, 'week', (...call) => answerAsInfluxdb3({ version: '3.9.0', database: 'd/week', seriesFor }, ...call)],
 ])('reads from InfluxDB %i, which has no subscriptions', async ([, rp, answer]) => {
   const server = createServer((request, response) => answer(request, '', response)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -68,4 +69,37 @@ test.for([
     { db: 'd', rp, name: 'cpu', tags: ['host'], fields: [{ name: 'v', type: 'int' }] },
   ]);
   expect((await recentInInflux(ask, 300)).value).toEqual([{ db: 'd', rp, lines: 'cpu,host=a v=7i 1000000000\n' }]);
+});
+
+test("on InfluxDB 2, a rule's page reads tags within a time range and the budget, and always gets its own", async () => {
+  const selects = [];
+  const names = Array.from({ length: 200 }, (_, index) => `m${index}`);
+  const ask = withinRuleBudget(async (statement) => {
+    if (statement === 'SHOW SUBSCRIPTIONS') return { ok: false, error: 'not implemented' };
+    if (statement.startsWith('SHOW FIELD'))
+      return { ok: true, value: names.map((name) => ({ name, values: [['v', 'float']] })) };
+    if (statement.startsWith('SHOW')) return { ok: true, value: [{ values: [['d']] }] };
+
+    selects.push(statement);
+    return { ok: true, value: [{ name: /"(m\d+)"/.exec(statement)[1], columns: ['time', 'host', 'v'], values: [] }] };
+  });
+
+  const { value } = await storedInInflux(ask, ['m199']);
+  expect([value.length, value.at(-1).tags, selects.length]).toEqual([200, ['host'], 60]);
+  expect((await ask('SELECT * FROM m WHERE time > now() - 1m')).error).toMatch(/more than 60 queries/);
+  expect((await ask('SELECT * FROM m')).error).toMatch(/only a SELECT with a time range/);
+});
+
+test('an answer in chunks is whole, and one that is cut says so', async () => {
+  const chunk = (field, partial) =>
+    JSON.stringify({ results: [{ series: [{ name: 'm', columns: ['k'], values: [[field]], partial }], partial }] });
+  const server = createServer(({ url }, response) =>
+    response.end(url.includes('chunked=true&q=whole') ? `${chunk('a', true)}\n${chunk('b')}\n` : chunk('a', true)),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const ask = (statement) => askInflux(`http://127.0.0.1:${server.address().port}`, statement);
+
+  expect((await ask('whole')).value).toMatchObject([{ values: [['a'], ['b']] }]);
+  expect((await ask('cut')).error).toMatch(/has cut its answer to cut short/);
 });

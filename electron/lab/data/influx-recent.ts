@@ -14,13 +14,17 @@ import {
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
+import { ruleBudget } from '../../../member/base/sight.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
-import { querySubscriptions, type AskInflux } from '../../watch/subscriptions.ts';
+import { querySubscriptions, type AskInflux, type Series } from '../../watch/subscriptions.ts';
 
 /** Maximum number of series per measurement. */
 const seriesLimit = 200;
 /** Maximum number of points per series. Only the newest ones are read. */
 const pointLimit = 600;
+
+/** InfluxDB 3 refuses SLIMIT, so it is asked for fewer points of all series. These show whether a field is a counter. */
+const pointLimitOfAll = 10;
 
 const fieldTypes = { float: 'float', integer: 'int', string: 'string', boolean: 'bool' } as const;
 
@@ -46,35 +50,49 @@ export async function recentInInflux(
   const names = measurements?.map(quoteName) ?? ['/.*/'];
   const writes: RecentWrite[] = [];
   for (const place of places) {
-    const integers = await integerFields(ask, fieldKeysStatement(version, place, names));
-    if (!integers.ok) return integers;
+    const fields = await ask(fieldKeysStatement(version, place, names));
+    if (!fields.ok) return fields;
+    if (fields.value.length === 0) continue;
 
-    const lines = await recentLines(ask, { place, seconds, names, integers: integers.value });
+    const lines = await recentLines(ask, { version, place, seconds, names, integers: integerFields(fields.value) });
     if (!lines.ok) return lines;
     if (lines.value !== '') writes.push({ ...place, lines: lines.value });
   }
   return ok(writes);
 }
 
-/** Lists the measurements, with their fields and tags. */
-export async function storedInInflux(ask: AskInflux): Promise<Result<StoredMeasurement[], string>> {
+/**
+ * Lists the measurements, with their fields and tags. InfluxDB 2 needs a SELECT for each one's tags. With `ofRule`, those
+ * read only the last day and keep to the budget, and the rule's own measurements come first.
+ */
+export async function storedInInflux(
+  ask: AskInflux,
+  ofRule?: readonly string[],
+): Promise<Result<StoredMeasurement[], string>> {
   const sources = await findSources(ask);
   if (!sources.ok) return sources;
 
   const { version, places } = sources.value;
+  const during = ofRule && 'time > now() - 1d';
   const stored: StoredMeasurement[] = [];
+  // Each place keeps a query for each of the rule's own measurements.
+  let spareQueries = ruleBudget.queries - places.length * (ofRule?.length ?? 0);
+
   for (const place of places) {
     const fields = await ask(fieldKeysStatement(version, place, ['/.*/']));
     if (!fields.ok) return fields;
 
+    const wanted = fields.value.filter(
+      ({ name }) => ofRule === undefined || ofRule.includes(name) || spareQueries-- > 0,
+    );
     const tagSeries = [];
-    for (const statement of tagKeysStatements(version, place, ['/.*/'], fields.value)) {
+    for (const statement of tagKeysStatements(version, place, ['/.*/'], wanted, during)) {
       const tags = await ask(statement);
       if (!tags.ok) return tags;
       tagSeries.push(...tags.value);
     }
 
-    const tagsOf = tagKeysIn(version, tagSeries);
+    const tagsOf = tagKeysIn(version, tagSeries, fields.value);
     for (const { name, values } of fields.value) {
       const typed = values.map(([field, type]) => ({
         name: String(field),
@@ -93,7 +111,7 @@ async function findSources(ask: AskInflux): Promise<Result<Sources, string>> {
     const version = versionWithoutSubscriptions(subscriptions.error);
     if (version === null) return subscriptions;
 
-    const places = await allPlaces(ask);
+    const places = await allPlaces(ask, version);
     return places.ok ? ok({ version, places: places.value }) : places;
   }
 
@@ -105,7 +123,7 @@ async function findSources(ask: AskInflux): Promise<Result<Sources, string>> {
   return ok({ version: 1, places: [...places.values()] });
 }
 
-async function allPlaces(ask: AskInflux): Promise<Result<readonly Place[], string>> {
+async function allPlaces(ask: AskInflux, version: InfluxVersion): Promise<Result<readonly Place[], string>> {
   const databases = await ask('SHOW DATABASES');
   if (!databases.ok) return databases;
 
@@ -114,6 +132,13 @@ async function allPlaces(ask: AskInflux): Promise<Result<readonly Place[], strin
     if (ownDatabases.has(name)) continue;
 
     const db = String(name);
+    if (version === 3) {
+      // It has a database `DB/RP` for each policy. From 3.7 on, it lists a policy that is named like the database, and can't be read.
+      const [base = db, ...policy] = db.split('/');
+      places.push({ db: base, rp: policy.join('/') || 'autogen' });
+      continue;
+    }
+
     const policies = await ask(`SHOW RETENTION POLICIES ON ${quoteName(db)}`);
     if (!policies.ok) return policies;
 
@@ -123,6 +148,7 @@ async function allPlaces(ask: AskInflux): Promise<Result<readonly Place[], strin
 }
 
 interface RecentQuestion {
+  readonly version: InfluxVersion;
   readonly place: Place;
   readonly seconds: number;
   readonly names: readonly string[];
@@ -132,12 +158,12 @@ interface RecentQuestion {
 
 async function recentLines(
   ask: AskInflux,
-  { place, seconds, names, integers }: RecentQuestion,
+  { version, place, seconds, names, integers }: RecentQuestion,
 ): Promise<Result<string, string>> {
   const sources = names.map((name) => `${quoteName(place.db)}.${quoteName(place.rp)}.${name}`).join(', ');
+  const limits = version === 3 ? `LIMIT ${pointLimitOfAll}` : `LIMIT ${pointLimit} SLIMIT ${seriesLimit}`;
   const series = await ask(
-    `SELECT * FROM ${sources} WHERE time > now() - ${seconds}s ` +
-      `GROUP BY * ORDER BY time DESC LIMIT ${pointLimit} SLIMIT ${seriesLimit}`,
+    `SELECT * FROM ${sources} WHERE time > now() - ${seconds}s GROUP BY * ORDER BY time DESC ${limits}`,
   );
   if (!series.ok) return series;
   const points: { readonly timeNs: bigint; readonly line: string }[] = [];
@@ -164,13 +190,11 @@ async function recentLines(
  * Finds the integer fields, each as `measurement\nfield`. InfluxDB's query results don't distinguish 1 from 1.0, but
  * scripts do.
  */
-async function integerFields(ask: AskInflux, statement: string): Promise<Result<ReadonlySet<string>, string>> {
-  const keys = await ask(statement);
-  if (!keys.ok) return keys;
-  const integers = keys.value.flatMap(({ name, values }) =>
+function integerFields(keys: Series): ReadonlySet<string> {
+  const integers = keys.flatMap(({ name, values }) =>
     values.flatMap(([field, type]) => (type === 'integer' ? [`${name}\n${String(field)}`] : [])),
   );
-  return ok(new Set(integers));
+  return new Set(integers);
 }
 
 function tagText([name, value]: readonly [string, string]): readonly string[] {

@@ -58,7 +58,7 @@ export function streamQuery(
   const conditions = [
     ...(filters.includes(null) ? [] : [`(${[...new Set(filters)].join(' OR ')})`]),
     ...Object.entries(only).flatMap(([tag, value]) =>
-      stored.tags.includes(tag) ? [`${quoted(tag)}::tag = ${text(value)}`] : [],
+      stored.tags.includes(tag) ? [tagComparison(tag, true, value)] : [],
     ),
   ];
   return wholeQuery(stored, named.length === 0 ? all : named) + conditions.map((one) => `${one} AND `).join('');
@@ -125,7 +125,15 @@ function joined(conditions: readonly (string | null)[]): string | null {
   return known.length === 0 ? null : known.join(' AND ');
 }
 
-const text = (value: string): string => printExpression({ kind: 'string', value });
+/** An InfluxQL string can't hold a carriage return or a NUL, so such a value is spelt out in a regex. */
+function tagComparison(name: string, isEqual: boolean, value: string): string {
+  const tag = `${quoted(name)}::tag`;
+  if (!value.includes('\r') && !value.includes('\0'))
+    return `${tag} ${isEqual ? '=' : '!='} ${printExpression({ kind: 'string', value })}`;
+
+  const spelt = value.replace(/\W/gu, (letter) => `\\x{${letter.codePointAt(0)?.toString(16)}}`);
+  return `${tag} ${isEqual ? '=~' : '!~'} /^${spelt}$/`;
+}
 
 function tagCondition(node: Node | undefined, stored: StoredMeasurement): string | null {
   if (node?.kind === 'lambda') return tagCondition(node.expression, stored);
@@ -138,9 +146,9 @@ function tagCondition(node: Node | undefined, stored: StoredMeasurement): string
   if (left.kind !== 'reference' || !stored.tags.includes(left.name) || stored.fields.has(left.name)) return null;
   const tag = `${quoted(left.name)}::tag`;
   if (right.kind === 'string' && (operator === '==' || operator === '!='))
-    return `${tag} ${operator === '==' ? '=' : '!='} ${text(right.value)}`;
+    return tagComparison(left.name, operator === '==', right.value);
   // A slash or a line break would need escaping, which InfluxDB's versions handle differently.
-  if (right.kind === 'regex' && (operator === '=~' || operator === '!~') && /^[^/\n]*[^/\n\\]$/.test(right.pattern))
+  if (right.kind === 'regex' && (operator === '=~' || operator === '!~') && /^[^/\n\r]*[^/\n\r\\]$/.test(right.pattern))
     return `${tag} ${operator} /${right.pattern}/`;
   return null;
 }

@@ -22,3 +22,12 @@ export function tokensOf(text: string): readonly Token[] {
 export function invalidDuration(tokens: readonly Token[]): string | undefined {
   return tokens.find(({ kind, text }) => kind === 'duration' && parseDuration(text) === undefined)?.text;
 }
+
+/** The statements in a request. A semicolon in a string, a name or a regex ends none. */
+export function statementsIn(text: string): readonly string[] {
+  const ends = text.includes(';')
+    ? tokensOf(text).filter((token) => token.kind === 'symbol' && token.text === ';')
+    : [];
+  const starts = [0, ...ends.map(({ end }) => end)];
+  return starts.map((start, index) => text.slice(start, ends[index]?.start));
+}

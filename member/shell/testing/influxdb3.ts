@@ -52,11 +52,25 @@ export function answerAsInfluxdb3(server: Influxdb3, request: IncomingMessage, b
   const results = statements.flatMap((statement, id): object[] => {
     const error = errorIn(statement, server);
     if (error !== undefined) return [{ statement_id: id, error }];
-    const chunks = server.seriesFor(statement).map((series) => ({ statement_id: id, series: [series] }));
+    const chunks = (listed(statement, server) ?? server.seriesFor(statement)).map((series) => ({
+      statement_id: id,
+      series: [series],
+    }));
     return isOld && chunks.length === 0 ? [{ statement_id: id }] : chunks;
   });
   const documents = results.map((result) => JSON.stringify({ results: [result] }) + (isOld ? '\r\n' : ''));
   return response.writeHead(200, { 'Content-Type': 'application/json' }).end(documents.join(''));
+}
+
+/**
+ * From 3.7 on, the one policy is named like its database (v3.10.1, `influxdb3_internal_api/src/query_executor.rs`, and the
+ * snapshot `api_v1_query_api_show_databases_and_retention_policies-2`).
+ */
+function listed(statement: string, { version, database }: Influxdb3): readonly object[] | undefined {
+  if (statement === 'SHOW DATABASES')
+    return [{ name: 'databases', columns: ['name'], values: [['_internal'], [database]] }];
+  if (!statement.startsWith('SHOW RETENTION') || version === '3.6.0') return undefined;
+  return [{ name: 'retention_policies', columns: ['name', 'duration', 'default'], values: [[database, '0s', true]] }];
 }
 
 function databaseIn(statement: string): string | undefined {
@@ -68,6 +82,8 @@ function errorIn(statement: string, { database }: Influxdb3): string | undefined
   if (/^SHOW (SUBSCRIPTIONS|STATS)/.test(statement))
     return 'error in InfluxQL statement: parsing error: invalid SHOW statement';
   if (statement === 'SHOW DATABASES') return undefined;
+  // v3.10.1, `check_features` in `core/iox_query_influxql/src/plan/rewriter.rs`.
+  if (/ S(LIMIT|OFFSET) /.test(statement)) return 'This feature is not implemented: SLIMIT or SOFFSET';
   if (/^SHOW.* FROM "\w+"\./.test(statement)) return 'not implemented: retention policy in from clause';
   return databaseIn(statement) === database ? undefined : 'database not found';
 }

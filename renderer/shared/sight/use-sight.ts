@@ -45,10 +45,21 @@ interface Permits {
   readonly halts: Readonly<Record<string, Failure | undefined>>;
 }
 
+interface Answered {
+  readonly seen: Seen | null;
+  readonly last: SightAnswer | null;
+  /** The question that `last` answers. */
+  readonly of: unknown;
+}
+
+const unanswered: Answered = { seen: null, last: null, of: null };
 const usePermits = create<Permits>(() => ({ agreed: {}, halts: {} }));
 const viewers = new Map<string, number>();
 const none: readonly string[] = [];
 const typingPauseMs = 200;
+/** Several windows may share a host. */
+const ticketPrefix = String(performance.timeOrigin);
+let tickets = 0;
 
 /** As `everyMs`, it takes the points that another view has read, and never refreshes them. */
 export const onlyOnce = 0;
@@ -64,11 +75,7 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
   const server = typeof access === 'string' ? '' : JSON.stringify(access);
   const agreed = useAgreed(rule);
   const halt = usePermits(({ halts }) => halts[server] ?? halts[server + rule]);
-  const [state, setState] = useState<{ seen: Seen | null; last: SightAnswer | null; of: unknown }>({
-    seen: null,
-    last: null,
-    of: null,
-  });
+  const [state, setState] = useState(unanswered);
   const readAt = useRef({ range, at: -Infinity });
 
   useEffect(() => {
@@ -77,6 +84,7 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
     const everyMs = range.everyMs ?? (isLab ? 2_000 : 30_000);
     const isLive = range.toMs === undefined;
     let isOver = false;
+    let pending: string | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
 
     const ask = async (isRefresh: boolean): Promise<void> => {
@@ -88,7 +96,9 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
       if (isDue) readAt.current = { range, at: startedAt };
 
       const wantedReads = isDue ? 'newest' : 'missing';
+      pending = `${ticketPrefix} ${++tickets}`;
       const answer = await bridge.request('backtest.sight', {
+        ticket: pending,
         ...question,
         ...access,
         ...(range.only && { only: range.only }),
@@ -98,6 +108,8 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
         reads: halt !== undefined ? 'nothing' : wantedReads,
         agreed: isLab || range.backtest !== undefined ? 'all' : [...agreed],
       });
+      pending = undefined;
+
       const last: SightAnswer = answer.ok
         ? answer.value
         : { kind: 'failed', cause: 'unreachable', message: answer.error.message };
@@ -116,6 +128,7 @@ export function useSight(asked: SightQuestion<ScriptVersion> | null, wanted: Sig
     return () => {
       isOver = true;
       clearTimeout(timer);
+      if (pending !== undefined) void bridge.request('backtest.withdraw', { ticket: pending });
     };
   }, [bridge, isLab, question, range, access, agreed, halt, server, rule]);
 

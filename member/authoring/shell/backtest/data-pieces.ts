@@ -1,6 +1,6 @@
 /** Reads past data piece by piece: the points that stream scripts would have got, or the answers to a batch script. */
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import { withDocumentLines } from '../../../influx/answer-documents.ts';
+import { withDocumentLines } from '../../../base/answer-documents.ts';
 import { AnswerReader } from '../../../influx/answer-reader.ts';
 import type { Block } from '../../../influx/block.ts';
 import { readJsonPoints, readPackedPoints, seriesIn } from '../../../influx/select-answer.ts';

@@ -11,8 +11,9 @@ import {
   tagKeysStatements,
   type InfluxVersion,
 } from '../../../base/influx-schema.ts';
-import { isInfluxdb3, mayBeEmpty, startsWithResults } from '../../../influx/answer-documents.ts';
+import { isInfluxdb3, mayBeEmpty, startsWithResults } from '../../../base/answer-documents.ts';
 import type { FieldType } from '../../../influx/block.ts';
+import { statementsIn } from '../../../influx/influxql/tokens.ts';
 import { seriesIn } from '../../../influx/select-answer.ts';
 import { listOf, parseObject, tagsOf, textOf } from '../../../influx/json-object.ts';
 import type { Dbrp } from '../../../pipeline/definition.ts';
@@ -69,6 +70,7 @@ export class InfluxReader {
   /** After one timeout, later queries fail at once. */
   private timeout: Error | undefined;
   private queriesLeft = Infinity;
+  private during: string | undefined;
 
   /**
    * `detour` is where to connect instead, such as the entrance of a tunnel.
@@ -98,6 +100,11 @@ export class InfluxReader {
   /** From now on, only this many statements are sent. Any further one fails. */
   limitQueries(count: number): void {
     this.queriesLeft = count;
+  }
+
+  /** From now on, a search for tags reads only points that meet this condition on the time. */
+  limitTime(during: string): void {
+    this.during = during;
   }
 
   get remainingQueries(): number {
@@ -150,6 +157,15 @@ export class InfluxReader {
     return series.flatMap(({ values }) => values.map(([name]) => textOf(name)));
   }
 
+  /** Empty if the login may not list them, as with a token that may only read InfluxDB 3. */
+  async databaseNames({ db }: Dbrp): Promise<readonly string[]> {
+    const series = await this.series('SHOW DATABASES', db).catch((error: unknown) => {
+      if (error instanceof LoginRefused) return [];
+      throw error;
+    });
+    return series.flatMap(({ values }) => values.map(([name]) => textOf(name)));
+  }
+
   private async describe(
     version: InfluxVersion,
     place: Dbrp,
@@ -160,9 +176,9 @@ export class InfluxReader {
     const fieldSeries = await this.series(fieldKeysStatement(version, place, sources), db);
 
     const tagSeries = [];
-    for (const statement of tagKeysStatements(version, place, sources, fieldSeries))
+    for (const statement of tagKeysStatements(version, place, sources, fieldSeries, this.during))
       tagSeries.push(...(await this.series(statement, db)));
-    const tags = tagKeysIn(version, tagSeries);
+    const tags = tagKeysIn(version, tagSeries, fieldSeries);
 
     // A long answer comes in chunks, each of which repeats the name.
     return Array.from(
@@ -180,12 +196,13 @@ export class InfluxReader {
     return Array.from(seriesIn(body.toString()), (series) => ({
       name: textOf(series['name']),
       tags: tagsOf(series['tags']),
+      columns: listOf(series['columns']).map(textOf),
       values: listOf(series['values']).map(listOf),
     }));
   }
 
   async query(statement: string, db: string, mayPack: boolean, mostBytes = answerLimitBytes): Promise<RawAnswer> {
-    this.queriesLeft -= statement.split(';').length;
+    this.queriesLeft -= statementsIn(statement).length;
     if (this.isOverLimit) throw new Error('it needs too many queries');
 
     const isVersion3 = (await this.dialect()) === 3;

@@ -13,7 +13,7 @@ import type { InfluxReader } from '../backtest/influx-reader.ts';
 import { QueryRejected } from '../backtest/influx-reader.ts';
 import { RecentPoints } from '../backtest/recent-points.ts';
 import type { Holder, Supplied } from './holder.ts';
-import { budget } from './stream-sight.ts';
+import { ruleBudget } from '../../../base/sight.ts';
 import type { SightJob } from '../../../api/sight.ts';
 
 const longestReadMs = 5_000;
@@ -94,11 +94,11 @@ export class BatchSight implements Holder {
 
     for (const one of due) {
       const isOver =
-        rows >= budget.points || influx.remainingQueries <= 8 || performance.now() - startedMs > longestReadMs;
+        rows >= ruleBudget.points || influx.remainingQueries <= 8 || performance.now() - startedMs > longestReadMs;
       if (isOver || (newestKeptNs !== undefined && one.atNs < newestKeptNs)) return;
       if (this.#answers.has(one.text)) continue;
 
-      const batches = await answerQuery(influx, one, one.script.dbrps[0]?.db ?? '', 80 * budget.points);
+      const batches = await answerQuery(influx, one, one.script.dbrps[0]?.db ?? '', 80 * ruleBudget.points);
       this.#answers.set(one.text, batches);
       rows += countRows(batches);
     }

@@ -3,7 +3,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { InfluxReader } from '../backtest/influx-reader.ts';
 import { startMemoryInflux } from '../backtest/testing/memory-influx.ts';
 import { Sights } from './sights.ts';
-import { budget } from './stream-sight.ts';
+import { ruleBudget } from '../../../base/sight.ts';
 
 const toMs = Date.UTC(2026, 2, 2);
 const lines = [];
@@ -69,7 +69,7 @@ test('a draft that needs other data waits for consent, each time', async () => {
 });
 
 test('the range shrinks to fit the budget, and one group still gets all of it', async () => {
-  vi.spyOn(budget, 'points', 'get').mockReturnValue(400);
+  vi.spyOn(ruleBudget, 'points', 'get').mockReturnValue(400);
   const look = open();
   const all = await look(from + alert());
   const one = await look(from + alert(), { only: { host: 'a', other: 'x' } });
@@ -149,4 +149,39 @@ test('goes by the way that it is given, such as the entrance of a tunnel', async
 
   expect((await open(reader)(from + alert())).sight.groupCount).toBe(2);
   reader.close();
+});
+
+test('a script with digests is not replayed, although the rest of it compiles', async () => {
+  const script = `stream|from()\n// [digest ${'0'.repeat(32)}]\n${alert()}`;
+  expect(await open()(script)).toMatchObject({ kind: 'failed', cause: 'unreplayable', sent: [] });
+  expect((await open()(from + alert(), { saved: version(script) })).sight.changes).toBeNull();
+});
+
+test('a mistyped database is named as that', async () => {
+  const { sight } = await open()('', {
+    draft: { ...version(from + alert()), dbrps: [{ db: 'telegaf', rp: 'autogen' }] },
+  });
+  expect(sight.stop).toMatchObject({
+    reason: 'There is no database telegaf.',
+    remedy: 'Did you mean telegraf?',
+    isMisplaced: true,
+  });
+});
+
+test('the last value of a daily rule has not stopped', async () => {
+  const daily = query().replace('.period(1m).every(1m)', '.period(1h).every(1d).align()');
+  const { sight } = await open()(daily + alert(), { agreed: 'all', toMs: toMs + 12 * 3_600_000 });
+  expect(sight.groups).toMatchObject([{ isOld: false }, { isOld: false }]);
+});
+
+test.for([';'.repeat(100), "a\r/b.'"])('the tag %j of a selected group stays text', async (host) => {
+  const own = await startMemoryInflux(
+    [host, 'other'].map((name) => `cpu,host=${name} v=1 ${toMs - 5_000}000000\n`).join(''),
+    toMs,
+  );
+  const { sight } = await open(own.reader)(from + alert(), { only: { host } });
+  own.close();
+
+  expect(sight.groups).toMatchObject([{ name: host }]);
+  expect(own.statements.join()).not.toContain('\r');
 });

@@ -1,8 +1,9 @@
 /** Answers the questions of the rules' views from InfluxDB. It only reads, and keeps the points of the latest views. */
+import { hasHiddenParts } from '../../../api/hidden.ts';
 import type { SightJob } from '../../../api/sight.ts';
 import { errorText } from '../../../base/error-text.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import type { RuleVersion, SightAnswer } from '../../../base/sight.ts';
+import { ruleBudget, type RuleVersion, type SightAnswer } from '../../../base/sight.ts';
 import { localZone } from '../../../base/time-zone.ts';
 import { definePipeline } from '../../../pipeline/define.ts';
 import type { TaskType } from '../../../pipeline/definition.ts';
@@ -15,7 +16,7 @@ import { projectOf } from '../project/project-root.ts';
 import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
 import { BatchSight } from './batch-sight.ts';
 import type { Holder, Supplied } from './holder.ts';
-import { budget, StreamSight } from './stream-sight.ts';
+import { StreamSight } from './stream-sight.ts';
 
 export type ProgramSightJob = SightJob & { readonly project?: string | undefined };
 
@@ -34,19 +35,19 @@ export class Sights {
   readonly #views = new Map<string, View>();
 
   async answer(job: ProgramSightJob, influx: InfluxReader): Promise<SightAnswer> {
-    const refusal = udfRefusal(job.draft.script) ?? replayRefusal(job.draft);
+    const refusal = replayRefusal(job.draft);
     if (refusal !== undefined) return { kind: 'failed', cause: 'unreplayable', message: refusal };
 
     const draft = prepare(job.draft, job);
     if (!draft.ok) return { kind: 'failed', cause: 'script', message: draft.error };
 
     const { type } = draft.value.definition;
-    const saved = job.saved && prepare(job.saved, job);
+    const saved = job.saved && !hasHiddenParts(job.saved) ? prepare(job.saved, job) : null;
     const scripts =
       saved?.ok === true && saved.value.definition.type === type ? [draft.value, saved.value] : [draft.value];
     const view = this.#viewFor(job, type);
 
-    const allowed = job.agreed === 'all' ? mostOwnQueries : budget.queries;
+    const allowed = job.agreed === 'all' ? mostOwnQueries : ruleBudget.queries;
     influx.limitQueries(job.reads === 'nothing' ? 0 : allowed);
     const supplied = await view.holder.supply(job, scripts, influx).catch(failureOf);
     if (job.reads !== 'nothing') view.queries += allowed - Math.max(0, influx.remainingQueries);
@@ -81,10 +82,13 @@ export class Sights {
   }
 }
 
-function replayRefusal({ script }: RuleVersion): string | undefined {
+function replayRefusal(version: RuleVersion): string | undefined {
+  if (hasHiddenParts(version)) return 'your login may not read its script';
+
+  const { script } = version;
   const defined = definePipeline(script, { isTemplate: true });
   const refusal = defined.ok ? backtestRefusal(defined.value) : undefined;
-  return refusal?.replace('a backtest', 'a replay');
+  return udfRefusal(script) ?? refusal?.replace('a backtest', 'a replay');
 }
 
 function sideloadOf({ script, vars }: RuleVersion, { project }: ProgramSightJob): ProjectSideload {

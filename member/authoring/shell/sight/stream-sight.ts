@@ -1,4 +1,6 @@
 /** Holds the points for one stream rule's view, and decides when more may be read. */
+import { errorText } from '../../../base/error-text.ts';
+import { ruleBudget } from '../../../base/sight.ts';
 import type { Block } from '../../../influx/block.ts';
 import { PointColumns } from '../../../influx/point-columns.ts';
 import type { PreparedScript } from '../../backtest/script-run.ts';
@@ -6,15 +8,13 @@ import { sourcesIn, streamQuery, type Reader } from '../../backtest/stream-query
 import type { Tags } from '../../drill/real-series.ts';
 import { isolatingTags, leadInMs, sliceOffsetsMs } from '../../sight/rule-reading.ts';
 import type { KnownNames } from '../../sight/stop.ts';
-import { newestPoints, nsOf, streamSources, type StreamSource } from '../backtest/data-pieces.ts';
+import { during, newestPoints, nsOf, streamSources, type StreamSource } from '../backtest/data-pieces.ts';
 import type { InfluxReader } from '../backtest/influx-reader.ts';
 import { AnswerTooLarge } from '../backtest/influx-reader.ts';
 import type { Holder, Supplied } from './holder.ts';
 import { KeptPoints, type Wish } from './kept-points.ts';
 import type { SightJob } from '../../../api/sight.ts';
 
-/** What is read without the user's consent. */
-export const budget = { points: 200_000, queries: 60 } as const;
 /** What the user can agree to. */
 const mostAgreedPoints = 2_000_000;
 const minuteMs = 60_000;
@@ -40,7 +40,7 @@ export class StreamSight implements Holder {
     const isAgreed = (consent: string): boolean => job.agreed === 'all' || job.agreed.includes(consent);
 
     const isLarge = job.agreed !== 'all' && isAgreed('size');
-    const wish = { ...job, mostPoints: isLarge ? mostAgreedPoints : budget.points, leadInMs: leadInOf(scripts) };
+    const wish = { ...job, mostPoints: isLarge ? mostAgreedPoints : ruleBudget.points, leadInMs: leadInOf(scripts) };
     const held = this.#held;
     const isCovered = held !== undefined && covers(held, scripts, only, wish);
     const pauseMs = job.toMs - (held?.slices[0]?.range.toMs ?? 0);
@@ -113,7 +113,11 @@ async function readAll(
   only: Tags,
   wish: Wish,
 ): Promise<Held> {
-  const sources = await streamSources(influx, scripts, only);
+  const earliestMs = wish.toMs - wish.lengthMs - wish.leadInMs(10) - Math.max(...offsetsOf(scripts));
+  influx.limitTime(during({ fromMs: Math.floor(earliestMs), toMs: wish.toMs }));
+
+  const [place] = scripts.flatMap(({ dbrps }) => dbrps);
+  const sources = await streamSources(influx, scripts, only).catch(noneIfDatabaseIsMissing);
   const slices = offsetsOf(scripts).map((offsetMs) => new KeptPoints(sources, offsetMs));
 
   // A few queries are left for finding out why there are no points.
@@ -132,13 +136,16 @@ async function readAll(
     known: { places: [], measurements: names, fields },
   };
 
-  const [place] = scripts.flatMap(({ dbrps }) => dbrps);
   const isMissing = scripts.some(({ definition }) =>
     definition.measurements.some((name) => name !== '' && !names.includes(name)),
   );
   if (isMissing && place !== undefined) {
-    const others = await influx.measurementNames(place);
-    return { ...held, known: { ...held.known, measurements: [...new Set([...names, ...others])] } };
+    const others = await influx.measurementNames(place).catch(noneIfDatabaseIsMissing);
+    const measurements = [...new Set([...names, ...others])];
+    // InfluxDB 3 names a database like `DB/RP`.
+    const databases =
+      measurements.length > 0 ? [] : (await influx.databaseNames(place)).map((db) => db.replace(/\/[^/]*$/, ''));
+    return { ...held, known: { ...held.known, measurements, databases } };
   }
 
   const isEmpty = (index: number): boolean =>
@@ -147,6 +154,12 @@ async function readAll(
   return Object.keys(only).length > 0
     ? held
     : { ...held, rejected: await readUnfiltered(influx, filtered.slice(0, 2), wish.toMs) };
+}
+
+/** Some versions of InfluxDB refuse to describe a database that they lack, and others find nothing in it. */
+function noneIfDatabaseIsMissing(error: unknown): readonly never[] {
+  if (/database (\S+ )?not found/i.test(errorText(error))) return [];
+  throw error;
 }
 
 /** The newest point of each series in the last minutes. It shows what a filter on tags has rejected. */

@@ -23,7 +23,7 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
  * lab's recent data.
  */
 export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...props }: TickEditorProps): ReactElement {
-  const names = useDataNames();
+  const names = useDataNames(!isPlainText);
   const onCursor = useCursorWords('TICKscript');
   const [found, setFound] = useState<readonly Problem[]>([]);
   const sameVars = useStable(vars ?? {});

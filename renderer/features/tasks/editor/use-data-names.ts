@@ -11,8 +11,8 @@ const secondsBack = 60;
  * The names (measurements, fields, tags) found in the data written in the last minute, for the editor's completion.
  * They are fetched only once, because they rarely change while a script is being edited.
  */
-export function useDataNames(): DataNames {
-  const [{ bridge }, isLab, { stored }] = [useLab(), useIsLab(), useStoredMeasurements()];
+export function useDataNames(isWanted = true): DataNames {
+  const [{ bridge }, isLab, { stored }] = [useLab(), useIsLab(), useStoredMeasurements(isWanted ? [] : 'nothing')];
   const [names, setNames] = useState(noNames);
   useEffect(() => {
     let isOver = false;

@@ -8,20 +8,25 @@ interface Stored {
   readonly error: HostError | null;
 }
 
-/** The names in a connection's InfluxDB. They come from its index, so no point is read. */
-export function useStoredMeasurements(): Stored {
+/**
+ * The names in a connection's InfluxDB. A rule's page passes its own measurements, and reads nothing while replays are
+ * switched off. Only the first `ofRule` counts. With 'nothing', nothing is read.
+ */
+export function useStoredMeasurements(ofRule: readonly string[] | null | 'nothing'): Stored {
   const [{ bridge }, isLab] = [useLab(), useIsLab()];
+  const [own] = useState(ofRule === 'nothing' ? [] : ofRule);
+  const isWanted = !isLab && ofRule !== 'nothing';
   const [state, setState] = useState<Stored>({ stored: null, error: null });
   useEffect(() => {
     let isOver = false;
     const read = async (): Promise<void> => {
-      const answer = await bridge.request('connection.measurements', null);
+      const answer = await bridge.request('connection.measurements', own);
       if (!isOver) setState(answer.ok ? { stored: answer.value, error: null } : { stored: null, error: answer.error });
     };
-    if (!isLab) void read();
+    if (isWanted) void read();
     return () => {
       isOver = true;
     };
-  }, [bridge, isLab]);
+  }, [bridge, isWanted, own]);
   return state;
 }

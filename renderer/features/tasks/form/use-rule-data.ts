@@ -9,15 +9,18 @@ import { type TryDataState, useTryData } from '../view/try-data.ts';
 
 const noData = { writes: [] };
 
+/** `measurement` is null for the list of all, which is no rule's page. */
 export function useRuleData(
-  measurement: string,
+  measurement: string | null,
   seconds: number,
 ): TryDataState & { readonly known: readonly KnownMeasurement[] } {
   const isLab = useIsLab();
-  const { stored, error } = useStoredMeasurements();
+  const { stored, error } = useStoredMeasurements(measurement === null ? null : [measurement]);
   const isStored = stored?.some(({ name }) => name === measurement);
   const recent = { kind: 'recent', seconds } as const;
-  const read = useTryData(isLab ? recent : isStored === true ? { ...recent, measurements: [measurement] } : null);
+  const own =
+    isStored === true && measurement !== null ? { ...recent, measurements: [measurement], isForRule: true } : null;
+  const read = useTryData(isLab ? recent : own);
   const arrived = useStable(
     useArrivals().flatMap(({ db, rp, measurement: name }) => (rp === '' ? [] : { db, rp, name, fields: [], tags: [] })),
   );

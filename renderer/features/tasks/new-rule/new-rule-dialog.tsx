@@ -32,7 +32,7 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
   const isSearching = words.length > 0;
   const matches: Matcher = (...texts) => words.every((word) => texts.join(' ').toLowerCase().includes(word));
 
-  const { known, data, error } = useRuleData('', recentSeconds);
+  const { known, data, error } = useRuleData(null, recentSeconds);
   const isRead = data !== null && error === null;
   const measurements = useMemo(() => dataStarts(known, tasks), [known, tasks]);
   const shipped = useMemo(() => shippedStarts(isRead ? known : null, tasks), [isRead, known, tasks]);

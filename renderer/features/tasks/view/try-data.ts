@@ -17,7 +17,12 @@ import type { TryInput } from '../../../shared/try/run-try.ts';
 import { figure } from '../../../state/selectors/words.ts';
 
 export type TrySource =
-  | { readonly kind: 'recent'; readonly seconds: number; readonly measurements?: readonly string[] }
+  | {
+      readonly kind: 'recent';
+      readonly seconds: number;
+      readonly measurements?: readonly string[];
+      readonly isForRule?: boolean;
+    }
   /** Line protocol, CSV or a description of series. The task gets the points, whichever database it reads. */
   | { readonly kind: 'lines'; readonly text: string; readonly measurement?: string }
   | { readonly kind: 'recording'; readonly member: string; readonly id: string }
@@ -62,7 +67,8 @@ export async function readTryData(
     });
   }
   if (source.kind === 'recent') {
-    const answer = await bridge.request('data.recent', { seconds: source.seconds, measurements: source.measurements });
+    const { seconds, measurements, isForRule } = source;
+    const answer = await bridge.request('data.recent', { seconds, measurements, isForRule });
     return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
   }
   const answer = await memberApi(bridge).read(source.member, getRecordedData(source.id, mostPoints));

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { statementsIn } from '../../../../influx/influxql/tokens.ts';
 import { LineProtocolParser } from '../../../../influx/line-protocol/parse.ts';
 import { queryResultJson } from '../../../../influx/result-json.ts';
 import { PointStore } from '../../../select/point-store.ts';
@@ -24,7 +25,7 @@ export async function startMemoryInflux(lines: string, nowMs: number) {
   const statements: string[] = [];
   const server = createServer((request, response) => {
     void text(request).then((form) => {
-      const asked = (new URLSearchParams(form).get('q') ?? form).split(';').filter(Boolean);
+      const asked = statementsIn(new URLSearchParams(form).get('q') ?? form).filter(Boolean);
       statements.push(...asked);
 
       const results = asked.map((statement, id) => ({ statement_id: id, ...answer(statement, store, nowNs) }));
@@ -54,7 +55,10 @@ function answer(statement: string, store: PointStore, nowNs: bigint): object {
     return { series };
   }
 
-  const tables = store.tables.filter(({ name }) => statement.endsWith(`."${name}"`) || statement.endsWith('/./'));
+  if (statement === 'SHOW DATABASES') return { series: [{ name: 'databases', values: [['telegraf']] }] };
+  if (!statement.includes(' ON "telegraf"')) return {};
+
+  const tables = store.tables.filter(({ name }) => statement.includes(`."${name}"`) || statement.endsWith('/./'));
   const series = tables.map(({ name, tags, fields }) => {
     if (statement.startsWith('SHOW TAG')) return { name, values: Array.from(tags, (tag) => [tag]) };
     return { name, values: Array.from(fields, ([field, type]) => [field, typeNames[type]]) };

@@ -1,5 +1,5 @@
 /** How InfluxDB's versions arrange the JSON documents of a chunked answer to `/query`. */
-import { hideSent, type SentRequest } from '../base/hide-sent.ts';
+import { hideSent, type SentRequest } from './hide-sent.ts';
 
 /** This can't be part of a string, because its quotes would be escaped there. */
 const seam = /\}(?=\{"(?:results|error)":)/g;
