@@ -18,7 +18,7 @@ interface Target {
   /** The equivalent command line, if the caller has shown one. */
   readonly command?: string;
   /** Gets the cause if a line can't be written. That never stops the change, which may be half made by then. */
-  readonly onUnrecorded?: (cause: string) => void;
+  readonly onUnrecorded: (cause: string) => void;
 }
 
 /** Makes the audit for one member. It appends each change to `file`, with the definition before and after it. */
@@ -49,10 +49,7 @@ export function changeLog(
         error: error && cleanText(error),
         ...definition,
       });
-      await appendFile(file, `${line}\n`, { mode: 0o600 }).catch((cause: unknown) => {
-        if (onUnrecorded === undefined) throw cause;
-        onUnrecorded(errorText(cause));
-      });
+      await appendFile(file, `${line}\n`, { mode: 0o600 }).catch((cause: unknown) => onUnrecorded(errorText(cause)));
     };
   };
 }

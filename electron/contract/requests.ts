@@ -385,7 +385,10 @@ export const requests = {
       /** The cluster's name, typed by the user as confirmation. A production cluster refuses changes without it. */
       confirmed: z.string().optional(),
     }),
-    apiAnswer,
+    apiAnswer.extend({
+      /** Why the change is missing in the log of changes. */
+      unrecorded: z.string().optional(),
+    }),
     true,
   ),
   /** Answers a terminal's question with the name that the user has typed. Without one, the command is refused. */

@@ -102,7 +102,7 @@ export class RuleChanges {
 }
 
 /** Adds the note that a record of the change could not be written, unless the outcome has one. */
-function withUnrecorded(outcome: RuleOutcome, cause: string): RuleOutcome {
+export function withUnrecorded(outcome: RuleOutcome, cause: string): RuleOutcome {
   if (outcome.notes.some(({ text }) => text.startsWith(notRecorded))) return outcome;
   return { ...outcome, notes: [...outcome.notes, { text: `${notRecorded} ${cause}`, isBad: true }] };
 }

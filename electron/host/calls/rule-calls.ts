@@ -8,7 +8,7 @@ import { kapacitorCommand } from '../../contract/kapacitor-command.ts';
 import { areOriginals } from '../../contract/originals.ts';
 import { inSequence } from '../../contract/shell-word.ts';
 import type { HostState } from '../../contract/state.ts';
-import { RuleChanges, type UnfinishedRecord } from '../../deploy/rules/rule-changes.ts';
+import { RuleChanges, withUnrecorded, type UnfinishedRecord } from '../../deploy/rules/rule-changes.ts';
 import type { RuleCluster } from '../../deploy/rules/rule-run.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
@@ -27,25 +27,27 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
     inSequence(commands.map((words) => kapacitorCommand(memberNamed(member), ...words)));
 
   const transportTo =
-    (member: string, confirmed: string | undefined): Transport =>
+    (member: string, confirmed: string | undefined, unrecorded: string[]): Transport =>
     async (request, { commands = [] }) => {
       try {
         if (request.method === 'GET') return ok(await api['api.read']({ member, path: request.path }));
 
         const { method, path, json } = request;
         const body = json === undefined ? null : JSON.stringify(json);
-        return ok(
-          await api['api.change']({ member, method, path, body, command: lineOf(member, commands), confirmed }),
-        );
+        const command = lineOf(member, commands);
+        const answer = await api['api.change']({ member, method, path, body, command, confirmed });
+        if (answer.unrecorded !== undefined) unrecorded.push(answer.unrecorded);
+        return ok(answer);
       } catch (error) {
         if (error instanceof HostFailure) return err(error.message);
         throw error;
       }
     };
 
-  const clusterFor = (confirmed?: string): RuleCluster => ({
+  /** `unrecorded` gets the reasons why requests are missing in the log of changes. */
+  const clusterFor = (confirmed?: string, unrecorded: string[] = []): RuleCluster => ({
     answering: () => state().members.flatMap(({ name, process }) => (process === 'running' ? name : [])),
-    api: (member) => new ApiClient(member, transportTo(member, confirmed)),
+    api: (member) => new ApiClient(member, transportTo(member, confirmed, unrecorded)),
     isOriginal(member) {
       const host = state();
       if (host.connection === null) return !host.lab.plan.isBundled;
@@ -65,9 +67,12 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
       throw new HostFailure('unreachable', plan.error.message, plan.error.member);
     },
     async 'rule.run'({ fingerprint, choice, confirmed }) {
-      const outcome = await changes.run(clusterFor(confirmed), fingerprint, choice);
+      const unrecorded: string[] = [];
+      const outcome = await changes.run(clusterFor(confirmed, unrecorded), fingerprint, choice);
       if (outcome === null) throw new HostFailure('not-found', 'this change is no longer planned, so begin it again');
-      return outcome;
+
+      const [cause] = unrecorded;
+      return cause === undefined ? outcome : withUnrecorded(outcome, cause);
     },
     'rule.unfinished': () => changes.unfinished(),
     'rule.dismiss': ({ id }) => record.forget(id).then(() => null),

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -40,7 +40,12 @@ afterEach(async () => {
 });
 
 /** Connects a page through a ConnectionGateway. Resolves as soon as the member responds, or is in the given state. */
-async function page(part: Partial<ConnectionSettings>, network = realNetwork, process = 'running') {
+async function page(
+  part: Partial<ConnectionSettings>,
+  network = realNetwork,
+  process = 'running',
+  onTrouble = (message: string): void => expect.unreachable(message),
+) {
   const gateway = new ConnectionGateway({
     settings: aConnection({ urls: [member.url], ...part }),
     secrets: () => Promise.resolve({}),
@@ -51,7 +56,7 @@ async function page(part: Partial<ConnectionSettings>, network = realNetwork, pr
     programs: { resources: '', checkScripts: '' },
     checksOutputs: true,
     network,
-    onTrouble: (message) => expect.unreachable(message),
+    onTrouble,
   });
   gateways.push(gateway);
   const waiting = new Map<number, (answer: Answer<unknown>) => void>();
@@ -110,6 +115,16 @@ describe('a connection', () => {
       kind: 'task',
       id: 'cpu',
     });
+  });
+
+  it('makes a change that it cannot record, and says so', async () => {
+    await mkdir(join(folder, 'changes.jsonl'));
+
+    const onTrouble = vi.fn();
+    const { ask } = await page({ isReadOnly: false }, realNetwork, 'running', onTrouble);
+    const answer = await ask('api.change', { ...change, confirmed: 'prod-eu' });
+    expect(answer).toMatchObject({ ok: true, value: { unrecorded: expect.any(String) } });
+    expect(onTrouble).toHaveBeenCalledOnce();
   });
 });
 

@@ -43,6 +43,7 @@ import { withoutLogin, type AskInflux } from '../../watch/subscriptions.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
 import type { CallGroup } from '../calls/call-group.ts';
 import { browse, exportFrom } from '../calls/project-calls.ts';
+import { notRecorded } from '../../contract/rule-change.ts';
 import { ruleCalls } from '../calls/rule-calls.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
@@ -359,8 +360,9 @@ export class ConnectionGateway implements WireServer {
 
   private reached(): RemoteMembers {
     const { changesFile, settings } = this.options;
+    const onUnrecorded = (cause: string): void => this.rollouts.log(`${notRecorded} ${cause}`);
     return (
-      this.cluster?.reached((member) => changeLog(changesFile, settings, { member })) ?? {
+      this.cluster?.reached((member) => changeLog(changesFile, settings, { member, onUnrecorded })) ?? {
         reached: [],
         away: [],
         isCluster: false,
@@ -408,7 +410,12 @@ export class ConnectionGateway implements WireServer {
     const json = parseJson(body ?? 'null');
     const intended = path === intendedPath && json.ok ? intention.safeParse(json.value).data?.tasks : undefined;
     if (intended !== undefined && this.surveys?.accept(member, intended) === true) return { status: 204, body: '' };
-    const audit = changeLog(this.options.changesFile, this.options.settings, { member, command: line });
+    let unrecorded: string | undefined;
+    const onUnrecorded = (cause: string): void => {
+      unrecorded = cause;
+      this.options.onTrouble(`${notRecorded} ${cause}`);
+    };
+    const audit = changeLog(this.options.changesFile, this.options.settings, { member, command: line, onUnrecorded });
     const ended = await audit(api, { method, path, json: json.ok ? json.value : null });
     const at = Date.now();
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });
@@ -418,7 +425,7 @@ export class ConnectionGateway implements WireServer {
     this.store.change({ part: 'command', value: { at, line, outcome: error === null ? 'done' : 'failed', error } });
     await ended(error);
     if (!answer.ok) throw new HostFailure('unreachable', answer.error);
-    return { status: answer.value.status, body: answer.value.body };
+    return { status: answer.value.status, body: answer.value.body, ...(unrecorded !== undefined && { unrecorded }) };
   }
 }
 

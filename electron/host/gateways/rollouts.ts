@@ -107,6 +107,11 @@ export class Rollouts {
     else current.pause(order === 'pause');
   }
 
+  /** Adds a line to the log of the running rollout. */
+  log(text: string): void {
+    this.current?.logOnce(text);
+  }
+
   private async create(order: RequestInput<'rollout.start'>): Promise<Rollout> {
     const { lab, items, watchMs } = order;
     const { members, changes, record, alerts, routes } = await this.prepare(order);

@@ -7,10 +7,12 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import { checkedAnswer } from '../../../electron/contract/api-answers.ts';
 import { needsConfirmation } from '../../../electron/contract/connections.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import { notRecorded } from '../../../electron/contract/rule-change.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import type { ChangeRequest, ReadRequest } from '../../../member/api/routes/route.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
+import { showNote } from '../../ui/toasts.tsx';
 import { useLab } from '../app/lab-context.tsx';
 import { session } from '../app/session.ts';
 import { confirmation, type AskedChange } from './confirm-change.ts';
@@ -60,6 +62,8 @@ export function memberApi(
         const { method, path, json, command } = change;
         const body = json === undefined ? null : JSON.stringify(json);
         const answer = await bridge.request('api.change', { member, method, path, body, command, ...confirmed });
+        if (answer.ok && answer.value.unrecorded !== undefined)
+          showNote({ title: notRecorded, original: answer.value.unrecorded, tone: 'bad' });
         last = answer.ok ? checkedAnswer(answer.value, change) : err(answer.error);
         if (!last.ok) break;
       }
