@@ -70,7 +70,7 @@ const steps = fc.oneof(
 const fresh = { ...withField(freshRule, 'v'), measurement: 'm', topic: 't', isPercent: false };
 
 test('a saved rule does what its fields have shown, and shows the same when it is opened again', () => {
-  const property = fc.property(fc.array(steps, { minLength: 4, maxLength: 10 }), (sequence) => {
+  const play = (sequence) => {
     let form = open(fresh);
 
     for (const [name, text] of [...sequence, ['save']]) {
@@ -78,13 +78,15 @@ test('a saved rule does what its fields have shown, and shows the same when it i
       if (name !== 'save') form.enter(name, text);
       else if (missingIn(form.rule).length === 0) form = saveAndReopen(form);
 
-      const isChoice = name === 'Is';
+      // Until there is a threshold, a field proposes a comparison.
+      const isChoice = name === 'Is' || name === 'Field';
       expect(isChoice ? before.Is : form.shown().Is).toBe(before.Is);
     }
-  });
+  };
 
-  const addedWarning = [['Is', 'above'], ['Critical at', '900'], ['save'], ['Warning at', '600']];
-  fc.assert(property, { numRuns: 25, examples: [[addedWarning], [[['Is', 'not arriving']]]] });
+  play([['Is', 'above'], ['Critical at', '900'], ['save'], ['Warning at', '600']]);
+  play([['Is', 'not arriving']]);
+  fc.assert(fc.property(fc.array(steps, { minLength: 4, maxLength: 10 }), play), { numRuns: 25 });
 });
 
 function saveAndReopen({ rule, shown }) {

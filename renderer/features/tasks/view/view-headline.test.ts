@@ -41,9 +41,10 @@ function page(script, { open = [], changes = [], startedMs = 0, isUnseen, ...mor
   const edit = more.saved && { isRedirected: false };
   const { title, text } = viewHeadline({ sight, claims, record, source: 'the lab', isLive: true, edit, isUnseen });
 
-  const rows = claims
-    .map((claim) => [claim.name, rowWords(claim, sight)])
-    .map(([name, words]) => `${name}: ${words.strong ?? ''}${words.text}`);
+  const rows = claims.map((claim) => {
+    const words = rowWords(claim, sight);
+    return `${claim.name}: ${words.strong ?? ''}${words.text}`;
+  });
   return { headline: `${title} ${text}`.replace(/ +/g, ' ').trim(), rows, remarks: sight.remarks };
 }
 
@@ -91,9 +92,8 @@ test.for([
   [{ changes: [change('a', 'OK', toMs + 5_000)] }, ', because the level has only just changed.'],
   [{ changes: [change('a', 'OK', minute(9), { isCleared: true })] }, ', because somebody has cleared the alert.'],
 ])('a replayed alert that the members lack gets its cause: %j', ([record, cause]) => {
-  expect(page(from + alert(), record).headline).toBe(
-    `Nothing is firing on the members. The replay differs for a${cause}`,
-  );
+  const { headline } = page(from + alert(), record);
+  expect(headline.split(' The replay differs for a')).toEqual(['Nothing is firing on the members.', cause]);
 });
 
 test('a value that the members have tested, and the replay lacks, shows that points were late', () => {
