@@ -9,7 +9,7 @@ import { errorText } from '../base/error-text.ts';
 import { formatRfc3339, parseRfc3339 } from '../base/rfc3339.ts';
 import type { WireValue } from '../base/wire-value.ts';
 import { onOneLine, print } from '../base/terminal-text.ts';
-import type { Dbrp } from '../pipeline/definition.ts';
+import type { Dbrp } from '../pipeline/task-types.ts';
 import { firedEvents } from '../authoring/preview/fired-events.ts';
 import type { PreviewAlert } from '../authoring/preview/outcome.ts';
 import { preview } from '../authoring/preview/preview.ts';

@@ -1,7 +1,7 @@
 /** Reads the parts of the configuration that apply to all tasks. */
 import { ok, type Result } from '../base/result.ts';
 import { udfFunctions, type MemberConfig } from '../config/config.ts';
-import type { DeadmanSettings } from '../pipeline/definition.ts';
+import type { DeadmanSettings } from '../pipeline/task-types.ts';
 import type { Log } from '../shell/log/log.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { UdfService } from '../shell/udf/udf-service.ts';

@@ -5,32 +5,15 @@
 import type { Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { TimeZone } from '../base/time-zone.ts';
-import type { InfluxQuery } from '../influx/query.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
 import type { Position } from '../tick/syntax/node.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import type { PipelineNode } from './graph/node.ts';
 import type { UdfInfo } from './nodes/udf/messages.ts';
-import type { PipelineRun, RunWatch } from './run.ts';
-
-export type TaskType = 'stream' | 'batch';
-
-/** What a project's task reads if nothing names a database. A lab's sample data goes there. */
-export const defaultPlace: Dbrp = { db: 'telegraf', rp: 'autogen' };
-
-export interface Dbrp {
-  readonly db: string;
-  readonly rp: string;
-}
-
-/** The `[deadman]` section: settings for the alert nodes that `deadman()` creates. */
-export interface DeadmanSettings {
-  readonly isGlobal: boolean;
-  readonly threshold: number;
-  readonly intervalNs: bigint;
-  readonly id: string;
-  readonly message: string;
-}
+import type { PipelineRun } from './run.ts';
+import type { RunWatch } from './engine/machine.ts';
+import type { Dbrp, DeadmanSettings, TaskType } from './task-types.ts';
+import type { PlanOptions, QueryPlan } from './nodes/query/query-plan.ts';
 
 export interface DefineOptions {
   /** Values for the script's variables. */
@@ -44,16 +27,6 @@ export interface DefineOptions {
   readonly deadman?: DeadmanSettings;
   /** User-defined functions, with the information that each reports about itself. */
   readonly udfs?: ReadonlyMap<string, UdfInfo>;
-}
-
-/** An error in a script, worded as in Kapacitor 1.5.4 but without the prefix that the API adds. */
-export interface DefineError {
-  /** For `script` errors, the API's message begins with `invalid TICKscript: `. For `type` errors, it has no prefix. */
-  readonly kind: 'script' | 'type';
-  readonly message: string;
-  /** 0 if the error has no position. */
-  readonly line: number;
-  readonly char: number;
 }
 
 export interface PipelineDefinition {
@@ -85,30 +58,6 @@ export interface PipelineDefinition {
    * Starts a new, independent run. On failure, returns a complete error message, such as `endpoint 'x' does not exist`.
    */
   start(environment: PipelineEnvironment, options: StartOptions): Result<PipelineRun, string>;
-}
-
-export interface PlanOptions {
-  /** The databases and retention policies that the task may query. */
-  readonly dbrps: readonly Dbrp[];
-  readonly startNs: bigint;
-  readonly stopNs: bigint;
-  /** The current wall-clock time. Queries never extend into the future. */
-  readonly nowNs: bigint;
-  /** True to plan the queries of a running task, which applies `alignGroup`. A recording does not. */
-  readonly isLive?: boolean;
-}
-
-export interface QueryPlan {
-  readonly cluster: string;
-  readonly isByMeasurement: boolean;
-  /** True if a batch takes its time from its newest point, rather than from the end of the queried range. */
-  readonly keepsBatchTime: boolean;
-  readonly ranges: Iterable<QueryRange>;
-}
-
-export interface QueryRange {
-  readonly stopNs: bigint;
-  readonly statement: InfluxQuery;
 }
 
 export interface StartOptions {

@@ -4,12 +4,8 @@ import type { JsonValue } from '../base/store.ts';
 import type { WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';
-import type { Batch } from './engine/batch.ts';
-import type { MachineContext } from './engine/machine.ts';
 import type { LastError, PointError } from './engine/node-errors.ts';
-import type { Rows } from './engine/rows.ts';
 import type { Bookmark } from './engine/slices.ts';
-import type { PipelineEnvironment } from './environment.ts';
 import type { Growth } from './engine/group-growth.ts';
 import type { RunCounters } from './run-counters.ts';
 import type { Selection, SkippedPoints } from './selections.ts';
@@ -76,13 +72,6 @@ export interface PipelineRun {
   snapshot(): JsonValue | null;
   /** Flushes all buffered data, releases the task's alert topics, and stops inhibiting other alerts. */
   close(): void;
-}
-
-/** Observes a running pipeline, so that a preview can show each node's results. It must not change anything. */
-export interface RunWatch {
-  environmentOf?(node: string): PipelineEnvironment;
-  rows(of: MachineContext, rows: Rows, selected: Int32Array, count: number): void;
-  batch(of: MachineContext, batch: Batch): void;
 }
 
 export type DotView = 'attributes' | 'labels';

@@ -1,4 +1,4 @@
-import type { Dbrp } from './definition.ts';
+import type { Dbrp } from './task-types.ts';
 import type { Block } from '../influx/block.ts';
 
 /**

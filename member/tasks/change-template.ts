@@ -1,6 +1,7 @@
 /** Creates, updates and deletes templates. An update is applied to every task that uses the template. */
 import { err, ok, type Result } from '../base/result.ts';
-import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
+import type { PipelineDefinition } from '../pipeline/definition.ts';
+import type { Dbrp } from '../pipeline/task-types.ts';
 import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
 import { inOrder, replaced, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
 import { compileTask, defineMessage, startProblem } from './change-task.ts';

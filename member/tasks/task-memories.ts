@@ -1,7 +1,7 @@
 /** The rows that tasks keep in the store across restarts. What they mean is up to `pipeline/memory/`. */
 import { isObject } from '../base/shape.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../base/store.ts';
-import type { MemoryPort } from '../pipeline/live-task.ts';
+import type { MemoryPort } from '../pipeline/ports/live-task.ts';
 
 export const memoryTable = 'task-memory';
 

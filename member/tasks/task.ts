@@ -2,7 +2,7 @@
 import { isPattern } from '../base/placement.ts';
 import { isObject } from '../base/shape.ts';
 import type { JsonValue } from '../base/store.ts';
-import type { Dbrp, TaskType } from '../pipeline/definition.ts';
+import type { Dbrp, TaskType } from '../pipeline/task-types.ts';
 import { rowOfVars, varsOfRow, type TaskVars } from './task-vars.ts';
 import { isWireObject } from '../base/wire-value.ts';
 

@@ -1,7 +1,7 @@
 /** Answers a rule's view from the sample data, with the core that the host's program uses. */
 import type { SightAnswer } from '../../member/base/sight.ts';
 import { seeSample } from '../../member/authoring/sight/see-sample.ts';
-import { defaultPlace } from '../../member/pipeline/definition.ts';
+import { defaultPlace } from '../../member/pipeline/task-types.ts';
 import { sampleWrites } from './sample-writes.ts';
 import type { SightJob } from '../../member/api/sight.ts';
 

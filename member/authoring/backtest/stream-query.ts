@@ -3,7 +3,7 @@ import { isObject } from '../../base/shape.ts';
 import { hasInOrder } from '../../base/text-search.ts';
 import type { FieldType } from '../../influx/block.ts';
 import { printExpression } from '../../influx/influxql/print.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { FromNode } from '../../pipeline/nodes/from.ts';

@@ -9,7 +9,7 @@ import { groupNames } from '../../../e2e/recordings/packs.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import type { HttpPort } from '../../pipeline/environment.ts';
-import type { RunWatch } from '../../pipeline/run.ts';
+import type { RunWatch } from '../../pipeline/engine/machine.ts';
 import { FakeWorld } from '../../pipeline/testing/fake-world.ts';
 import { needsMore } from '../../pipeline/testing/play-case.ts';
 import type { CaseSpec } from '../../pipeline/testing/play-case.ts';

@@ -3,7 +3,7 @@ import { ok } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
 import type { EffectPorts, HttpRequest } from '../../pipeline/environment.ts';
-import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../pipeline/ports/node-ports.ts';
 import type { SideloadFolders } from './input.ts';
 import type { Watcher } from './watcher.ts';
 

@@ -1,8 +1,8 @@
 /** The input to a preview. Plain data, so that it can be sent to a worker. */
 import type { Var } from '../../tick/evaluate/vars.ts';
-import type { Dbrp, TaskType } from '../../pipeline/definition.ts';
+import type { Dbrp, TaskType } from '../../pipeline/task-types.ts';
 import type { ServerInfo } from '../../pipeline/environment.ts';
-import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../pipeline/ports/node-ports.ts';
 
 /** The files for `sideload` nodes, by the text in their `source()`. */
 export type SideloadFolders = ReadonlyMap<string, SideloadFiles>;

@@ -2,7 +2,7 @@
 import type { Level } from '../../alerts/model/publication.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { ResultValue } from '../../influx/result.ts';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import type { LogEntry } from '../../pipeline/environment.ts';
 
 export type PreviewOutcome = PreviewRefusal | PreviewShown;

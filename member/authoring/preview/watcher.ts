@@ -9,7 +9,7 @@ import { isPresent } from '../../pipeline/engine/rows.ts';
 import type { Rows } from '../../pipeline/engine/rows.ts';
 import type { LogEntry } from '../../pipeline/environment.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
-import { besideAlerts } from '../../pipeline/outline/alert-feeders.ts';
+import { besideAlerts } from '../../pipeline/graph/alert-feeders.ts';
 import type { NodeStats } from '../../pipeline/run.ts';
 import type { Bounds } from './bounds.ts';
 import type { PreviewLimits } from './input.ts';

@@ -1,5 +1,5 @@
 /** Creates the files for a new TICKscript test. */
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import type { RecordedData } from '../../tasks/recordings/recorded-data.ts';
 import { writeScriptTest, type TestAlert } from './script-test.ts';
 import { writeTestData } from './test-data.ts';

@@ -7,7 +7,7 @@ import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isObject, list, record, text, type Check } from '../../base/shape.ts';
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import {
   commonSettings,
   readPlace,

@@ -10,7 +10,7 @@ import { isObject, list, matching, record, shape, text, words, type Check } from
 import { parseYamlWith } from '../../base/text-checks.ts';
 import { isZone } from '../../base/time-zone.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
 import type { TestPoint } from './test-points.ts';
 import { asRfc3339 } from './test-time.ts';

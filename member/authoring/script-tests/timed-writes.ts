@@ -1,6 +1,6 @@
 /** Puts the points of a project's test into the order of their times, as a member would get them. */
 import { err, ok, type Result } from '../../base/result.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import type { TestWrite } from './test-data.ts';
 
 export interface TimedWrite {

@@ -1,6 +1,6 @@
 /** One measurement's points in memory, by series and time. As in InfluxDB, points with the same series and time merge. */
 import type { FieldType, FieldValue } from '../../influx/block.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 
 export interface Series {
   readonly tags: ReadonlyMap<string, string>;

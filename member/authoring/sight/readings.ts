@@ -2,7 +2,7 @@
 import { grouped } from '../../base/grouped.ts';
 import type { Result } from '../../base/result.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import type { Batch } from '../../pipeline/engine/batch.ts';
 import { Expressions } from '../../pipeline/engine/expressions.ts';
 import { Grouper, groupingOf } from '../../pipeline/engine/grouper.ts';

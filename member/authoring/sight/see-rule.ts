@@ -13,7 +13,8 @@ import {
 import type { WireValue } from '../../base/wire-value.ts';
 import { joinsWithItself, selfJoinText } from '../../pipeline/check/change-traps.ts';
 import { definePipeline } from '../../pipeline/define.ts';
-import type { Dbrp, PipelineDefinition } from '../../pipeline/definition.ts';
+import type { PipelineDefinition } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { jsonVars } from '../../tasks/json-vars.ts';
 import { pathTo } from '../drill/alert-path.ts';

@@ -4,7 +4,7 @@ import type { SightStop, StepInput } from '../../base/sight.ts';
 import { errorParts } from '../../base/error-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { nearest } from '../../base/nearest.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import { partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { ancestorsOf } from '../../pipeline/graph/walk.ts';

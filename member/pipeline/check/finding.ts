@@ -1,7 +1,8 @@
 /** What a check finds in a script. Plain data, so that it can be sent to an editor. */
 import { everyWayVersion } from '../../base/format-version.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
-import type { Dbrp, PipelineDefinition } from '../definition.ts';
+import type { PipelineDefinition } from '../definition.ts';
+import type { Dbrp } from '../task-types.ts';
 import type { DataNames } from '../editing/data-names.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import type { Shape } from './shapes.ts';

@@ -3,7 +3,7 @@ import { textHash } from '../../alerts/model/murmur3.ts';
 import { isObject } from '../../base/shape.ts';
 import { spend } from '../../base/work.ts';
 import { statefulFunctions } from '../../tick/lambda/program.ts';
-import type { Dbrp } from '../definition.ts';
+import type { Dbrp } from '../task-types.ts';
 import type { PipelineNode } from './node.ts';
 
 export interface Parameters {

@@ -5,18 +5,17 @@
  * `live-run.ts` calls both sides. The run that stops leaves its nodes in memory, and the next run goes on with their
  * state and their table of groups. Nothing of this is written to disk.
  */
-import type { Dbrp } from '../definition.ts';
+import type { Dbrp } from '../task-types.ts';
 import type { GroupTable } from '../engine/groups.ts';
 import type { Machine } from '../engine/machine.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, stateHashes } from '../graph/parameters.ts';
 import { JoinNode } from '../nodes/join/join.ts';
+import type { StoppedRun } from '../ports/live-task.ts';
 import type { RunCopy } from './copy/run-copy.ts';
 
 /** What a stopped run leaves for the task's next run. */
-export interface CarriedOverState {
-  /** See `RunOptions`. */
-  readonly edition: string;
+export interface CarriedOverState extends StoppedRun {
   /** The next run must use this table, because the nodes know their groups by number. */
   readonly groups: GroupTable;
   /** True if the task had never run here before, so that the run has missed no data before its start. */
@@ -25,6 +24,10 @@ export interface CarriedOverState {
   readonly copy: RunCopy | undefined;
   /** Each hash covers the node and all nodes above it. */
   readonly nodes: readonly { readonly hash: string; readonly machine: Machine }[];
+}
+
+export function isCarriedOverState(left: StoppedRun | undefined): left is CarriedOverState {
+  return left !== undefined && 'nodes' in left;
 }
 
 /** The nodes that a later run may go on with. `machines` must list parents before children. */

@@ -6,7 +6,7 @@
 import { grown } from '../../base/grown.ts';
 import type { JsonValue } from '../../base/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
-import { formatPage, groupRowKey, namesOf, pageKey } from './stored-groups.ts';
+import { formatPage, groupRowKey, namesOf, pageKey } from '../engine/stored-groups.ts';
 
 export interface GroupStoreOptions {
   /** The number by which rows refer to the node. See `NodeRecord`. */

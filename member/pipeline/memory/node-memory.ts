@@ -6,24 +6,19 @@
 import type { JsonValue } from '../../base/store.ts';
 import { GroupSet } from '../engine/group-set.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
+import type { NodeMemoryPort } from '../engine/node-state.ts';
 import { GroupPages, GroupRows, type GroupStore, type GroupStoreOptions } from './group-store.ts';
-import { groupFrom, type StoredGroup } from './stored-groups.ts';
+import { groupFrom, type StoredGroup } from '../engine/stored-groups.ts';
 
-/** A remembered group that has had no point for this long is gone. A weekly series may miss one report. */
-export const restoredLastsMs = 15 * 24 * 3_600_000;
-
-export interface NodeMemoryOptions extends Omit<GroupStoreOptions, 'stateOf'> {
+export interface NodeMemoryOptions
+  extends Omit<GroupStoreOptions, 'stateOf'>, Pick<NodeMemoryPort, 'lastRun' | 'upstreamHash'> {
   /** Whether healthy groups have state too. */
   readonly isPaged: boolean;
-  /** `same` if the node has run here before, `edited` if it had other lambdas or parameters then, and else `none`. */
-  readonly lastRun: 'none' | 'same' | 'edited';
-  /** Equal for two nodes that get the same points in the same groups. */
-  readonly upstreamHash: string;
   /** Asks the run for a save within seconds. */
   readonly saveSoon: () => void;
 }
 
-export class NodeMemory {
+export class NodeMemory implements NodeMemoryPort {
   readonly lastRun: NodeMemoryOptions['lastRun'];
   readonly upstreamHash: string;
   /** The groups from the earlier run, until `restore` takes them. */

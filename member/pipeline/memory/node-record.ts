@@ -4,7 +4,7 @@
  * own parameters, and those of the nodes above it.
  */
 import { integer, list, shape, text } from '../../base/shape.ts';
-import type { Dbrp } from '../definition.ts';
+import type { Dbrp } from '../task-types.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, type Parameters } from '../graph/parameters.ts';
 import { ancestorsOf } from '../graph/walk.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parsePage } from '../memory/stored-groups.ts';
+import { parsePage } from '../engine/stored-groups.ts';
 import { CopyingScript } from '../testing/copying-script.ts';
 
 test.each([

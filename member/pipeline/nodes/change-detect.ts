@@ -12,7 +12,7 @@ import type { Rows } from '../engine/rows.ts';
 import { addingAll, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
-import { restoredLastsMs } from '../memory/node-memory.ts';
+import { restoredLastsMs } from '../engine/node-state.ts';
 
 const changeDetectDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ChangeDetectNode' });
 

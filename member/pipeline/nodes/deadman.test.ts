@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DeadmanSettings } from '../definition.ts';
+import type { DeadmanSettings } from '../task-types.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
 import { RunningScript } from '../testing/run-script.ts';
 

@@ -20,7 +20,7 @@ import { KapacitorLoopbackNode } from '../nodes/kapacitor-loopback.ts';
 import { ScheduledQueryNode } from '../nodes/query/scheduled-query.ts';
 import { UdfNode } from '../nodes/udf/udf.ts';
 import { WindowNode } from '../nodes/window.ts';
-import { alertFeeders } from './alert-feeders.ts';
+import { alertFeeders } from '../graph/alert-feeders.ts';
 import { idParts } from './id-parts.ts';
 import { defineWithStandIns } from './stand-ins.ts';
 

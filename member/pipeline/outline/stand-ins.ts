@@ -3,7 +3,8 @@ import type { Result } from '../../base/result.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { parseScript } from '../../tick/syntax/parser.ts';
 import { definePipeline } from '../define.ts';
-import type { DefineError, DefineOptions, PipelineDefinition } from '../definition.ts';
+import type { DefineOptions, PipelineDefinition } from '../definition.ts';
+import type { DefineError } from '../task-types.ts';
 import type { UdfInfo } from '../nodes/udf/messages.ts';
 import { UdfNode } from '../nodes/udf/udf.ts';
 

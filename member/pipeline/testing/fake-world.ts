@@ -12,8 +12,8 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { InfluxQuery } from '../../influx/query.ts';
-import type { ScalingCluster, SideloadFiles, SideloadSource } from '../node-ports.ts';
-import type { UdfPort } from '../nodes/udf/udf-port.ts';
+import type { ScalingCluster, SideloadFiles, SideloadSource } from '../ports/node-ports.ts';
+import type { UdfPort } from '../ports/udf-port.ts';
 import type {
   AlertPort,
   AnswerReceiver,

@@ -3,7 +3,7 @@ import type { QueryResult } from '../../influx/result.ts';
 import { queryResultJson } from '../../influx/result-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';
-import type { Dbrp } from '../definition.ts';
+import type { Dbrp } from '../task-types.ts';
 import type { PipelineRun } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
 

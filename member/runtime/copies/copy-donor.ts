@@ -4,7 +4,7 @@
  * page, in one *pass*.
  */
 import type { CopyName, CopyOffer, PageQuestion } from '../../alerts/publishing/copy-messages.ts';
-import type { CopyableRun } from '../../pipeline/live-task.ts';
+import type { CopyableRun } from '../../pipeline/ports/attached-run.ts';
 import type { ClockPort, Timer } from '../ports.ts';
 import type { SourceProgress } from './source-progress.ts';
 

@@ -9,7 +9,7 @@ import type { DataStart, PageQuestion } from '../../alerts/publishing/copy-messa
 import type { Source } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';
-import type { TakeResult } from '../../pipeline/live-task.ts';
+import type { TakeResult } from '../../pipeline/ports/attached-run.ts';
 import { askOne, type OpinionPeers } from '../questions/opinion-peers.ts';
 import { getCopyOffers, getCopyPage } from '../questions/questions.ts';
 import type { ClockPort, Timer } from '../ports.ts';

@@ -1,6 +1,6 @@
 /** Reads and patches the `scale` resource in `extensions/v1beta1` of the Kubernetes API, as Kapacitor 1.5.4 does. */
 import { err, ok, type Result } from '../../base/result.ts';
-import type { ScaledResource } from '../../pipeline/node-ports.ts';
+import type { ScaledResource } from '../../pipeline/ports/node-ports.ts';
 import { jsonObject } from '../json/json-object.ts';
 import type { OutgoingOutcome } from '../outgoing/http-sender.ts';
 import { askInTurn, below, textBelow, type ScalingClient, type ServersOptions } from './scaling-client.ts';

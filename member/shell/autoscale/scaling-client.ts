@@ -1,7 +1,7 @@
 /** Code shared by the Kubernetes, Swarm and EC2 clients. */
 import { type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
-import type { ScaledResource } from '../../pipeline/node-ports.ts';
+import type { ScaledResource } from '../../pipeline/ports/node-ports.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
 
 export interface ScalingClient {

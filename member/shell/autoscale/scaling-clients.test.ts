@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { ScaledResource } from '../../pipeline/node-ports.ts';
+import type { ScaledResource } from '../../pipeline/ports/node-ports.ts';
 import { createHttpSender, type HttpSender } from '../outgoing/http-sender.ts';
 import { createEc2Client } from './ec2-client.ts';
 import { createKubernetesClient } from './kubernetes-client.ts';

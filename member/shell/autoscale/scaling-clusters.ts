@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
-import type { AutoscalePort, ScalingSystem } from '../../pipeline/node-ports.ts';
+import type { AutoscalePort, ScalingSystem } from '../../pipeline/ports/node-ports.ts';
 import { createEc2Client } from './ec2-client.ts';
 import { createKubernetesClient } from './kubernetes-client.ts';
 import type { ScalingClient } from './scaling-client.ts';

@@ -5,7 +5,7 @@
 import { quoteName } from '../../base/influx-schema.ts';
 import { quoteText } from '../../influx/influxql/print.ts';
 import { isUuid } from '../../base/ids.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 
 export interface Subscription {
   readonly db: string;

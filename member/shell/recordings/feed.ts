@@ -2,7 +2,7 @@
 import { parseBatch } from '../../influx/batch-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import { DataReader, type RecordedData } from '../../tasks/recordings/recorded-data.ts';
 import { BatchTimes, PointTimes, type Due, type ReplayTimes } from '../../tasks/recordings/replay-times.ts';
 import type { ReplayClock } from '../../tasks/recordings/recording.ts';

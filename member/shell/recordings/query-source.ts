@@ -4,7 +4,8 @@ import { parseSelect } from '../../influx/influxql/parse.ts';
 import { measurementsIn } from '../../influx/influxql/tree.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import { readerFor, type InfluxQuery } from '../../influx/query.ts';
-import type { Dbrp, QueryPlan } from '../../pipeline/definition.ts';
+import type { QueryPlan } from '../../pipeline/nodes/query/query-plan.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';
 
 export type QueryPort = Pick<InfluxPort, 'check' | 'select'>;

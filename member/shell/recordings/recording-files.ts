@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
 import { readZip } from './zip-reader.ts';
 import { ZipWriter } from './zip-writer.ts';

@@ -5,7 +5,7 @@
 import { errorParts } from '../../base/error-words.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { alertServices } from '../../handlers/registry.ts';
-import type { ScalingSystem } from '../../pipeline/node-ports.ts';
+import type { ScalingSystem } from '../../pipeline/ports/node-ports.ts';
 import type { TestDefaults } from './service-test-options.ts';
 import { plainObject } from '../../base/wire-value.ts';
 import type { AlertHandlers } from '../handlers/alert-handlers.ts';

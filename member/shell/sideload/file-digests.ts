@@ -1,7 +1,7 @@
 /** Digests of a sideload folder, by which members and projects are compared. Comments and layout don't count. */
 import { createHash } from 'node:crypto';
 import { objectWithoutSecrets } from '../../base/find-secrets.ts';
-import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../pipeline/ports/node-ports.ts';
 
 /** By path. A file without values is left out. So is what looks like a secret, or a digest could confirm a guess. */
 export function fileDigests(files: SideloadFiles): Record<string, string> {

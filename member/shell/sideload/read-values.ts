@@ -4,7 +4,7 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import { parseJson } from '../../base/text-checks.ts';
-import type { SideloadFiles, SideloadValue } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles, SideloadValue } from '../../pipeline/ports/node-ports.ts';
 import { firstDocument } from '../yaml/go-yaml.ts';
 
 export type Values = ReadonlyMap<string, SideloadValue>;

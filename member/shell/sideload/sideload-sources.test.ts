@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
-import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../pipeline/ports/node-ports.ts';
 import type { Logger } from '../log/log.ts';
 import { savedForms } from '../testing/saved-forms.ts';
 import { createSideloadSources } from './sideload-sources.ts';

@@ -11,7 +11,7 @@ import { sizeLimits } from '../../base/size-limits.ts';
 import { withWarnings } from '../../base/text-checks.ts';
 import type { DecodedText } from '../../base/text-decoding.ts';
 import { readTextFile } from '../../base/text-file.ts';
-import type { SideloadFiles, SideloadPort } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles, SideloadPort } from '../../pipeline/ports/node-ports.ts';
 import type { Logger } from '../log/log.ts';
 import { laterDocuments } from '../yaml/go-yaml.ts';
 import { readValues, syntaxOf, type Values } from './read-values.ts';

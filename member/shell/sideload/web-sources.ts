@@ -4,7 +4,7 @@
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { SideloadFiles, SideloadPort } from '../../pipeline/node-ports.ts';
+import type { SideloadFiles, SideloadPort } from '../../pipeline/ports/node-ports.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
 import type { Endpoint } from '../outgoing/outgoing-ports.ts';
 import { readFiles } from './read-values.ts';

@@ -9,7 +9,7 @@ import { ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { integer, shape, type Check } from '../../base/shape.ts';
 import type { StoreWrite } from '../../base/store.ts';
-import type { CarriedPort } from '../../pipeline/nodes/alert/carried-levels.ts';
+import type { CarriedPort } from '../../pipeline/ports/carried-port.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 

@@ -5,7 +5,7 @@
 import { ok, type Result } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import { definePipeline } from '../../pipeline/define.ts';
-import type { DeadmanSettings } from '../../pipeline/definition.ts';
+import type { DeadmanSettings } from '../../pipeline/task-types.ts';
 import type { UdfInfo } from '../../pipeline/nodes/udf/messages.ts';
 import type { ScriptPrinter } from './task-api.ts';
 import type { TaskLanguage } from '../../tasks/catalog.ts';

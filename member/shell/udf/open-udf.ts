@@ -2,7 +2,7 @@
 import type { Writable } from 'node:stream';
 import { timerMs } from '../../base/duration.ts';
 import type { UdfFunction } from '../../config/config.ts';
-import type { UdfConnection, UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
+import type { UdfConnection, UdfReceiver } from '../../pipeline/ports/udf-port.ts';
 
 export interface UdfEnds {
   /** Logs that the UDF did not exit in time and is being killed. */

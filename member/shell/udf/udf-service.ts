@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { UdfConversation, type UdfInstant } from '../../pipeline/nodes/udf/conversation.ts';
 import type { UdfInfo } from '../../pipeline/nodes/udf/messages.ts';
-import type { UdfConnection, UdfPort, UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
+import type { UdfConnection, UdfPort, UdfReceiver } from '../../pipeline/ports/udf-port.ts';
 import type { Logger } from '../log/log.ts';
 import type { OpenUdf, UdfEnds } from './open-udf.ts';
 import { UdfProcess } from './udf-process.ts';

@@ -1,7 +1,7 @@
 /** A UDF that listens on a Unix socket and is not started by the member. Each node opens its own connection to it. */
 import { connect, type Socket } from 'node:net';
 import type { UdfFunction } from '../../config/config.ts';
-import type { UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
+import type { UdfReceiver } from '../../pipeline/ports/udf-port.ts';
 import { goReason, OpenUdf, type UdfEnds } from './open-udf.ts';
 
 /** If the socket does not exist yet, the member retries for up to five minutes, as in 1.5.4. */

@@ -1,7 +1,7 @@
 /** The content of a recording, for clients that use it to run scripts themselves. */
 import type { Result } from '../../base/result.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 
 export interface RecordedWrite {
   readonly db: string;

@@ -1,7 +1,7 @@
 /** Reads the requests that start recordings and replays. Checks run in the same order as in Kapacitor 1.5.4. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339, zeroTimeNs } from '../../base/rfc3339.ts';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import { badRequest, invalidId, type ApiError } from '../api-error.ts';
 import { isValidId } from '../task.ts';
 import { readBody, type RequestBody } from '../task-request.ts';

@@ -1,7 +1,7 @@
 /** Recordings and replays as the member stores them (http-api.md#recordings). */
 import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { TaskType } from '../../pipeline/definition.ts';
+import type { TaskType } from '../../pipeline/task-types.ts';
 import type { RunStats } from '../../pipeline/run.ts';
 import { isWireObject, type WireObject } from '../../base/wire-value.ts';
 

@@ -1,7 +1,7 @@
 import { runsOf, timeNs } from '../../influx/block.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
-import type { Dbrp } from '../../pipeline/definition.ts';
+import type { Dbrp } from '../../pipeline/task-types.ts';
 import { WantedPoints } from '../../pipeline/wanted-points.ts';
 import { DataReader } from './recorded-data.ts';
 

@@ -7,7 +7,7 @@ import { readJsonPoints, readPackedPoints, seriesIn } from '../../../influx/sele
 import { PointColumns } from '../../../influx/point-columns.ts';
 import { listOf } from '../../../influx/json-object.ts';
 import type { QueriedBatch } from '../../../influx/queried-batch.ts';
-import type { QueryPlan, QueryRange } from '../../../pipeline/definition.ts';
+import type { QueryPlan, QueryRange } from '../../../pipeline/nodes/query/query-plan.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
 import { streamQuery, sourcesIn, type StoredMeasurement } from '../../backtest/stream-query.ts';
 import { AnswerTooLarge, QueryRejected, type RawAnswer, type InfluxReader } from './influx-reader.ts';

@@ -16,7 +16,7 @@ import type { FieldType } from '../../../influx/block.ts';
 import { statementsIn } from '../../../influx/influxql/tokens.ts';
 import { seriesIn } from '../../../influx/select-answer.ts';
 import { listOf, parseObject, tagsOf, textOf } from '../../../influx/json-object.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { Dbrp } from '../../../pipeline/task-types.ts';
 import type { StoredMeasurement } from '../../backtest/stream-query.ts';
 
 export interface RawAnswer {

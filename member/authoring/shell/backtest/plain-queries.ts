@@ -2,7 +2,7 @@
 import { parseSelect } from '../../../influx/influxql/parse.ts';
 import { printExpression } from '../../../influx/influxql/print.ts';
 import { isSubquery, operandsOf, type Expression, type SelectStatement } from '../../../influx/influxql/tree.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { Dbrp } from '../../../pipeline/task-types.ts';
 import { QueryNode } from '../../../pipeline/nodes/query/query.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
 import { quoted, type StoredMeasurement } from '../../backtest/stream-query.ts';

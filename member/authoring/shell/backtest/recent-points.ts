@@ -4,7 +4,7 @@
  */
 import type { Block } from '../../../influx/block.ts';
 import { PointColumns } from '../../../influx/point-columns.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { Dbrp } from '../../../pipeline/task-types.ts';
 import { wholeQuery, type StoredMeasurement } from '../../backtest/stream-query.ts';
 import { describeSeries, type RealSeries, type Tags } from '../../drill/real-series.ts';
 import { newestPoints } from './data-pieces.ts';

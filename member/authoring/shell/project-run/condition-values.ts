@@ -6,7 +6,7 @@ import { AlertNode } from '../../../pipeline/nodes/alert/alert.ts';
 import { namesIn } from '../../../pipeline/nodes/alert/terms.ts';
 import { StateNode } from '../../../pipeline/nodes/state-tracking.ts';
 import { WhereNode } from '../../../pipeline/nodes/where.ts';
-import type { RunWatch } from '../../../pipeline/run.ts';
+import type { RunWatch } from '../../../pipeline/engine/machine.ts';
 import type { LambdaNode } from '../../../tick/syntax/node.ts';
 import { formatExpression } from '../../../tick/syntax/printer.ts';
 

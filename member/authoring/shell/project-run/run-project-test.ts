@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { passesOn, routesOf, wiringOf } from '../../../handlers/routes/routes.ts';
 import { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { Dbrp } from '../../../pipeline/task-types.ts';
 import { outlineOfDefinition } from '../../../pipeline/outline/outline.ts';
 import { readSilence } from '../../../shell/silences/silence-request.ts';
 import { requestOfTyped } from '../../../shell/silences/typed-silence.ts';

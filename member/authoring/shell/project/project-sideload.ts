@@ -5,7 +5,7 @@ import type { ProjectFile, SideloadCopy } from '../../../api/project.ts';
 import { isInside } from '../../../base/project-files.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import { definePipeline } from '../../../pipeline/define.ts';
-import type { SideloadFiles } from '../../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../../pipeline/ports/node-ports.ts';
 import { SideloadNode } from '../../../pipeline/nodes/sideload/sideload.ts';
 import type { SideloadFolders } from '../../preview/input.ts';
 import { jsonVars } from '../../../tasks/json-vars.ts';

@@ -2,7 +2,7 @@
 import { errorText } from '../../../base/error-text.ts';
 import { fitsPieces, templateAction } from '../../../base/text-search.ts';
 import { defaultsOf } from '../../../pipeline/nodes/default.ts';
-import type { SideloadFiles } from '../../../pipeline/node-ports.ts';
+import type { SideloadFiles } from '../../../pipeline/ports/node-ports.ts';
 import { converted } from '../../../pipeline/nodes/sideload/convert.ts';
 import { cleanPath } from '../../../pipeline/nodes/sideload/lookup.ts';
 import type { SideloadNode } from '../../../pipeline/nodes/sideload/sideload.ts';

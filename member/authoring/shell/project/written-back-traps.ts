@@ -1,7 +1,7 @@
 /** Every member writes its own copy of a task's points. InfluxDB stores them as one, but sends each copy to its subscribers. */
 import { later } from '../../../pipeline/check/finding.ts';
 import { offsetOf } from '../../../pipeline/check/script-text.ts';
-import type { Dbrp } from '../../../pipeline/definition.ts';
+import type { Dbrp } from '../../../pipeline/task-types.ts';
 import { ancestorsOf } from '../../../pipeline/graph/walk.ts';
 import { FromNode } from '../../../pipeline/nodes/from.ts';
 import { writtenBy } from '../../../pipeline/task-data.ts';

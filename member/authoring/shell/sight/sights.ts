@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { ruleBudget, type RuleVersion, type SightAnswer } from '../../../base/sight.ts';
 import { localZone } from '../../../base/time-zone.ts';
 import { definePipeline } from '../../../pipeline/define.ts';
-import type { TaskType } from '../../../pipeline/definition.ts';
+import type { TaskType } from '../../../pipeline/task-types.ts';
 import { backtestRefusal, prepareScript, ScriptRun, type PreparedScript } from '../../backtest/script-run.ts';
 import { seeRule, type ReplayData, type Replayed } from '../../sight/see-rule.ts';
 import { udfRefusal } from '../../sight/see-sample.ts';

@@ -9,7 +9,7 @@ import { encodeCell } from '../../engine/json-cells.ts';
 import type { Group } from '../../engine/groups.ts';
 import { groupBytes } from '../../engine/retained-bytes.ts';
 import { JoinMachine } from '../../nodes/join/join-machine.ts';
-import { namesOf } from '../stored-groups.ts';
+import { namesOf } from '../../engine/stored-groups.ts';
 import type { CopiedRun } from './copied-run.ts';
 import { packPoints } from './packed-points.ts';
 import type { CopyRecord, EndRecord, GroupRecord, StartRecord } from './records.ts';

@@ -42,7 +42,7 @@ test.each([
     1_060,
   ],
 ])("%s set a host's clock back", (_what, version, points, time) => {
-  const live = { clusterVersion: () => version, wallNs: () => 1_000_000_000_000n };
+  const live = { cluster: { version: () => version, wallNs: () => 1_000_000_000_000n } };
   const state = new AlertState({ usesFlapping: false }, {}, 'm', 'a');
   for (const [seconds, nowMs] of [[1_060, 0], ...points]) state.hear(0, seconds, nowMs, live);
   expect(state.time).toBe(time);

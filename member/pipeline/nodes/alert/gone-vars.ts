@@ -4,7 +4,7 @@
  */
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { Evaluation } from '../../../tick/evaluate/evaluate.ts';
-import type { TaskType } from '../../definition.ts';
+import type { TaskType } from '../../task-types.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import { StatsNode } from '../stats.ts';
 import { AlertNode } from './alert.ts';

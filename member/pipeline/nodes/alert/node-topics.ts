@@ -4,19 +4,8 @@ import { scriptTopicOf } from '../../../alerts/model/script-topic.ts';
 import { since } from '../../../base/cluster-version.ts';
 import { inlineSpecs } from '../../../handlers/routes/inline-specs.ts';
 import type { PipelineEnvironment } from '../../environment.ts';
+import type { NodeTopics } from '../../ports/attached-run.ts';
 import type { AlertNode } from './alert.ts';
-
-/** Each name is empty if there is no such topic. */
-export interface NodeTopics {
-  readonly inlineTopic: string;
-  readonly scriptTopic: string;
-  /** The shared topic that the node compares itself with: that of `.topic()`, or else its script topic. */
-  readonly topic: string;
-  /** See `Publication`. */
-  readonly node: number;
-  /** True if the handlers would be shared, had the cluster been new enough when the task started. */
-  readonly awaitsSharing: boolean;
-}
 
 /** The name of the topic that holds the handlers in an alert node's script. */
 export function inlineTopicOf({ taskMaster, taskId }: PipelineEnvironment, node: string): string {
@@ -31,7 +20,7 @@ export function alertNodesOf(
   const inlineTopic = inlineTopicOf(environment, node.name);
   const specs = inlineSpecs(node.handlers, alerts.globalHandlers(), inlineTopic);
   const wanted = specs.filter(({ kind }) => sharesHandler?.(kind) === true);
-  const shared = (live?.clusterVersion() ?? 0) >= since.scriptTopics ? wanted : [];
+  const shared = (live?.cluster.version() ?? 0) >= since.scriptTopics ? wanted : [];
   const scriptTopic = shared.length === 0 ? '' : scriptTopicOf(taskId, node.mark, shared);
   return {
     handlers: specs.map((spec) => (shared.includes(spec) ? { ...spec, scriptTopic } : spec)),

@@ -6,7 +6,7 @@ import type { Machine, MachineContext } from '../../engine/machine.ts';
 import { durationField, intField, lambdaField, textField } from '../../graph/own-field.ts';
 import { PipelineNode } from '../../graph/node.ts';
 import type { EdgeType, Graph } from '../../graph/node.ts';
-import type { ScaledResource, ScalingSystem } from '../../node-ports.ts';
+import type { ScaledResource, ScalingSystem } from '../../ports/node-ports.ts';
 import { AutoscaleMachine } from './autoscale-machine.ts';
 import { ReplicasExpression } from './replicas-expression.ts';
 

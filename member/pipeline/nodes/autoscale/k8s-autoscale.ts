@@ -1,7 +1,7 @@
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import { adding, chainMethod, nodeDefinition } from '../../graph/chain-node.ts';
 import { textField } from '../../graph/own-field.ts';
-import type { ScaledResource } from '../../node-ports.ts';
+import type { ScaledResource } from '../../ports/node-ports.ts';
 import { AutoscaleNode, scalingHelp, scalingProperties } from './autoscale-node.ts';
 
 const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinition({

@@ -5,8 +5,8 @@
 import type { PartialResult, WritesAnswer, WritesQuestion } from '../../../alerts/publishing/opinions.ts';
 import { never, type Millis } from '../../../base/deadline.ts';
 import type { MachineContext } from '../../engine/machine.ts';
-import type { LiveTask } from '../../live-task.ts';
-import type { NodeWarmUp } from '../../memory/warm-up.ts';
+import type { LiveTask } from '../../ports/live-task.ts';
+import type { NodeWarmUp } from '../../engine/node-state.ts';
 
 const askAgainMs = 1_000;
 const resultsPerQuestion = 2_000;
@@ -38,7 +38,7 @@ export class PartialWindows {
   }
 
   isPartial(group: number, time: number): boolean {
-    return this.options.live.isClustered() && this.options.warmUp.isCold(group, time);
+    return this.options.live.cluster.isClustered() && this.options.warmUp.isCold(group, time);
   }
 
   /** Calls `write` later, unless another member writes the whole result. */
@@ -61,7 +61,7 @@ export class PartialWindows {
     while (unasked.length > 0) {
       const asked = unasked.splice(0, resultsPerQuestion);
       const question = { task: context.environment.taskId, writer, results: asked.map(({ result }) => result) };
-      live.askWriters(question, (answers) => context.outside(() => this.decide(asked, answers)));
+      live.peers.askWriters(question, (answers) => context.outside(() => this.decide(asked, answers)));
     }
   }
 

@@ -1,5 +1,5 @@
 import { RangeQuery } from '../../../influx/influxql/range-query.ts';
-import type { Dbrp } from '../../definition.ts';
+import type { Dbrp } from '../../task-types.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import { QueryNode } from './query.ts';
 

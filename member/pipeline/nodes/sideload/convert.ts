@@ -7,7 +7,7 @@ import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
 import { parseFloat64 } from '../../../tick/text/number.ts';
-import type { SideloadValue } from '../../node-ports.ts';
+import type { SideloadValue } from '../../ports/node-ports.ts';
 
 /**
  * Converts a value from a sideload file to the type of the default value given in the script. Error messages match

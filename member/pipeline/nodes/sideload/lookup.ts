@@ -1,4 +1,4 @@
-import type { SideloadFiles, SideloadValue } from '../../node-ports.ts';
+import type { SideloadFiles, SideloadValue } from '../../ports/node-ports.ts';
 
 /** Searches the files in the given order and returns the first value found for the key, even if it is null. */
 export function lookUp(files: SideloadFiles, order: readonly string[], key: string): SideloadValue {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SideloadValue } from '../../node-ports.ts';
+import type { SideloadValue } from '../../ports/node-ports.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';
 import { RunningScript } from '../../testing/run-script.ts';
 import { converted } from './convert.ts';

@@ -7,7 +7,7 @@ import { RowsBuilder } from '../../engine/rows-builder.ts';
 import { FrameReader } from './frame-reader.ts';
 import { readRequest } from './testing/function-messages.ts';
 import { UdfInput } from './udf-input.ts';
-import type { UdfConnection } from './udf-port.ts';
+import type { UdfConnection } from '../../ports/udf-port.ts';
 
 /** A fake connection that accepts a few chunks and then reports that it is full until the test makes room. */
 class Pipe implements UdfConnection {

@@ -9,7 +9,7 @@ import { Queue } from '../../engine/queue.ts';
 import { allRows, compacted } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { PointWriter, writeBegin, writeEnd } from './requests.ts';
-import type { UdfConnection } from './udf-port.ts';
+import type { UdfConnection } from '../../ports/udf-port.ts';
 
 /**
  * If the queued rows make up less than 1/`sparseFactor` of their block, they are copied, so that the block is not kept

@@ -18,7 +18,7 @@ import type { UdfInstant } from './conversation.ts';
 import type { UdfNode } from './udf.ts';
 import { UdfInput } from './udf-input.ts';
 import { UdfOutput } from './udf-output.ts';
-import type { UdfConnection, UdfReceiver } from './udf-port.ts';
+import type { UdfConnection, UdfReceiver } from '../../ports/udf-port.ts';
 
 /**
  * The task fails if more than this many points are queued. HTTP writers are throttled long before that, but other

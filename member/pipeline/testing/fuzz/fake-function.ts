@@ -6,7 +6,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { never } from '../../../base/deadline.ts';
 import { FrameReader } from '../../nodes/udf/frame-reader.ts';
-import type { UdfConnection, UdfReceiver } from '../../nodes/udf/udf-port.ts';
+import type { UdfConnection, UdfReceiver } from '../../ports/udf-port.ts';
 import type { FakeWorld } from '../fake-world.ts';
 import { changedMark, changedPoint } from './fuzz-change.ts';
 import type { Change } from './fuzz-change.ts';

@@ -1,9 +1,8 @@
 /** Records everything that a run's nodes emit, as text. */
 import type { Batch } from '../../engine/batch.ts';
-import type { MachineContext } from '../../engine/machine.ts';
+import type { MachineContext, RunWatch } from '../../engine/machine.ts';
 import type { Rows } from '../../engine/rows.ts';
 import type { PipelineEnvironment } from '../../environment.ts';
-import type { RunWatch } from '../../run.ts';
 import { edgeBatchText, rowText } from './point-text.ts';
 
 export class RunRecord implements RunWatch {

@@ -3,7 +3,7 @@ import { FlaskConical } from 'lucide-react';
 import { useState, type ComponentProps, type ReactElement } from 'react';
 import type { Sight } from '../../../../member/base/sight.ts';
 import { err, ok } from '../../../../member/base/result.ts';
-import { defaultPlace } from '../../../../member/pipeline/definition.ts';
+import { defaultPlace } from '../../../../member/pipeline/task-types.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
 import { placesOf } from '../../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';

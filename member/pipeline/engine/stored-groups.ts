@@ -11,7 +11,7 @@ import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
 import { remembered } from '../../base/remembered.ts';
 import { flag, integer, list, shape, text } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
-import type { Group, GroupSpace, GroupTable } from '../engine/groups.ts';
+import type { Group, GroupSpace, GroupTable } from './groups.ts';
 
 /** One group and its state. A null state says that the group has none, although a page still lists it. */
 export type GroupRow = WatchedGroup & { readonly slot: number; readonly state: JsonValue };

@@ -5,8 +5,8 @@
  * compare the count with a number, so all counts above that number mean the same.
  */
 import { isObject } from '../../base/shape.ts';
-import type { PipelineNode } from '../graph/node.ts';
-import { ancestorsOf } from '../graph/walk.ts';
+import type { PipelineNode } from './node.ts';
+import { ancestorsOf } from './walk.ts';
 
 const comparisons = new Set<unknown>(['==', '!=', '<', '>', '<=', '>=']);
 

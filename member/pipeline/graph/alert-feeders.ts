@@ -1,5 +1,5 @@
-import type { PipelineNode } from '../graph/node.ts';
-import { ancestorsOf } from '../graph/walk.ts';
+import type { PipelineNode } from './node.ts';
+import { ancestorsOf } from './walk.ts';
 
 /** The alert nodes, and all nodes whose output they depend on. An error in any other node costs no alert. */
 export function alertFeeders(nodes: readonly PipelineNode[]): ReadonlySet<PipelineNode> {

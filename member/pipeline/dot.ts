@@ -1,7 +1,7 @@
-import { byteOrder } from '../../base/byte-order.ts';
-import { formatGoDuration } from '../../base/duration.ts';
-import type { TaskType } from '../definition.ts';
-import type { DotView, NodeStats, RunStats } from '../run.ts';
+import { byteOrder } from '../base/byte-order.ts';
+import { formatGoDuration } from '../base/duration.ts';
+import type { TaskType } from './task-types.ts';
+import type { DotView, NodeStats, RunStats } from './run.ts';
 
 /**
  * Graphviz text for a running task: its nodes with their statistics, and how many points or batches have passed along
