@@ -17,7 +17,7 @@ import { wholeHash } from './graph/parameters.ts';
 import { timeFunction } from './graph/time-dimension.ts';
 import { graphText, walkOrder } from './graph/walk.ts';
 import { numberAlerts } from './nodes/alert/alert.ts';
-import { applyGoneVars } from './nodes/alert/gone-vars.ts';
+import { applyGoneVars } from './nodes/alert/definition/gone-vars.ts';
 import { BatchNode } from './nodes/batch.ts';
 import { addDeadman } from './nodes/deadman.ts';
 import { measurementsOf } from './nodes/from.ts';

@@ -11,7 +11,7 @@ import {
   type Trace,
   type TracedAlert,
 } from '../../base/sight.ts';
-import { expressionText } from '../../pipeline/nodes/alert/terms.ts';
+import { expressionText } from '../../pipeline/nodes/alert/definition/terms.ts';
 import { pathTo } from '../drill/alert-path.ts';
 import type { Tags } from '../drill/real-series.ts';
 import { tickSeconds } from '../drill/timing.ts';

@@ -4,7 +4,7 @@ import type { PipelineDefinition } from '../../pipeline/definition.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { ancestorsOf, totalShiftSeconds } from '../../pipeline/graph/walk.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
-import { expressionText, findTerms, type Term } from '../../pipeline/nodes/alert/terms.ts';
+import { expressionText, findTerms, type Term } from '../../pipeline/nodes/alert/definition/terms.ts';
 import { DefaultNode } from '../../pipeline/nodes/default.ts';
 import { DeleteNode } from '../../pipeline/nodes/delete.ts';
 import { EvalNode } from '../../pipeline/nodes/eval.ts';

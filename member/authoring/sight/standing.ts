@@ -3,7 +3,7 @@ import type { Standing } from '../../base/sight.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Curve, Spell, Threshold } from '../../base/sight.ts';
 import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
-import { expressionText, type Term } from '../../pipeline/nodes/alert/terms.ts';
+import { expressionText, type Term } from '../../pipeline/nodes/alert/definition/terms.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { curveOf, type GroupReadings, type Reading } from './readings.ts';
 import type { Charted } from './rule-reading.ts';

@@ -1,5 +1,5 @@
 /** Finds the step at which a script's points stop, and says why if the points prove it. */
-import { namesIn } from '../../pipeline/nodes/alert/terms.ts';
+import { namesIn } from '../../pipeline/nodes/alert/definition/terms.ts';
 import type { SightStop, StepInput } from '../../base/sight.ts';
 import { errorParts } from '../../base/error-words.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
@@ -8,7 +8,7 @@ import type { Dbrp } from '../../pipeline/task-types.ts';
 import { partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../pipeline/graph/node.ts';
 import { ancestorsOf } from '../../pipeline/graph/walk.ts';
-import { expressionText } from '../../pipeline/nodes/alert/terms.ts';
+import { expressionText } from '../../pipeline/nodes/alert/definition/terms.ts';
 import { FromNode } from '../../pipeline/nodes/from.ts';
 import { JoinNode } from '../../pipeline/nodes/join/join.ts';
 import { QueryNode } from '../../pipeline/nodes/query/query.ts';

@@ -7,7 +7,7 @@ import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';
 import { anyMap, goStruct } from '../../template/value.ts';
 import { AlertNode } from '../nodes/alert/alert.ts';
-import { topicProblem } from '../nodes/alert/topic-problem.ts';
+import { topicProblem } from '../nodes/alert/definition/topic-problem.ts';
 import { insertion, later, warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { ungroupedIdTags } from './group-traps.ts';
 import { levelTraps } from './level-traps.ts';

@@ -1,6 +1,6 @@
 /** Traps in the vars that end the alerts of gone series. Any var may be unused, so a mistake there raises no error. */
 import { AlertNode } from '../nodes/alert/alert.ts';
-import { goneVars } from '../nodes/alert/gone-vars.ts';
+import { goneVars } from '../nodes/alert/definition/gone-vars.ts';
 import { warning, type Checked, type Finding } from './finding.ts';
 
 export function* goneTraps({

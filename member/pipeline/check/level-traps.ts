@@ -1,6 +1,6 @@
 /** Traps in the conditions of an alert node. They cause no error, so the alert just stays silent. */
 import type { AlertNode } from '../nodes/alert/alert.ts';
-import { expressionText, findTerms } from '../nodes/alert/terms.ts';
+import { expressionText, findTerms } from '../nodes/alert/definition/terms.ts';
 import { warning, type Checked, type Finding } from './finding.ts';
 
 const levelNames = ['info', 'warn', 'crit'] as const;

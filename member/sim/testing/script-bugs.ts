@@ -11,7 +11,7 @@ export const scriptBugs: readonly PlantedBug[] = [
   },
   {
     name: 'members share the handlers in scripts without the option (rule D13)',
-    file: 'pipeline/nodes/alert/node-topics.ts',
+    file: 'pipeline/nodes/alert/definition/node-topics.ts',
     right: 'sharesHandler?.(kind) === true',
     wrong: 'true',
     seed: 11,
@@ -32,7 +32,7 @@ export const scriptBugs: readonly PlantedBug[] = [
   },
   {
     name: "a script topic's name has the number of its node (rule D13)",
-    file: 'pipeline/nodes/alert/node-topics.ts',
+    file: 'pipeline/nodes/alert/definition/node-topics.ts',
     right: 'taskId, node.mark, shared',
     wrong: 'taskId, node.name, shared',
     seed: 34,

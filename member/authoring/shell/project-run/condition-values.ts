@@ -3,7 +3,7 @@ import { valueAt } from '../../../pipeline/engine/result-rows.ts';
 import { tagsAt, type RowSelection } from '../../../pipeline/engine/rows.ts';
 import type { PipelineNode } from '../../../pipeline/graph/node.ts';
 import { AlertNode } from '../../../pipeline/nodes/alert/alert.ts';
-import { namesIn } from '../../../pipeline/nodes/alert/terms.ts';
+import { namesIn } from '../../../pipeline/nodes/alert/definition/terms.ts';
 import { StateNode } from '../../../pipeline/nodes/state-tracking.ts';
 import { WhereNode } from '../../../pipeline/nodes/where.ts';
 import type { RunWatch } from '../../../pipeline/engine/machine.ts';

@@ -1,0 +1,41 @@
+/** What the member can ask of a running alert node, and tell it. */
+import { never } from '../../../../base/deadline.ts';
+import type { AttachedAlert } from '../../../ports/attached-run.ts';
+import type { AlertScope } from '../definition/alert-scope.ts';
+import { critical } from '../definition/levels.ts';
+import type { AlertEvents } from '../events/alert-events.ts';
+import type { AlertGroups } from '../groups/alert-groups.ts';
+import { opinionOf } from './opinion.ts';
+
+interface AttachedParts extends Pick<AttachedAlert, 'globals' | 'tagNames'> {
+  readonly groups: AlertGroups;
+  readonly events: AlertEvents;
+}
+
+export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNames }: AttachedParts): AttachedAlert {
+  const { context, topics } = scope;
+  const { states } = groups;
+
+  return {
+    ...topics,
+    name: context.name,
+    globals,
+    tagNames,
+    isCritical: () => [...states.values()].some(({ published }) => published.sent === critical),
+    opinion: (question) => opinionOf(scope, groups, question),
+    absentMs: (group) => groups.find(group)?.data.absentMs ?? never,
+    reportingGroups: (nowMs) => groups.reporting(nowMs),
+    waiting: (listed) => groups.carried?.waiting(listed) ?? [],
+    *known() {
+      for (const { identity, group } of states.peekAll()) yield { id: identity.id, tags: group.tags.toRecord() };
+    },
+    inhibitsUntilMs: (nowMs) => groups.inhibitsUntilMs(nowMs),
+    judgeHeld: (held, lastNotified) => events.judgeHeld(groups.find(held.group), held, lastNotified),
+    isCatchingUp: (group) => groups.find(group)?.consultation.isIdle === false,
+    borrowInhibitors: () => groups.borrowInhibitors(),
+    noteJoined: () => {
+      for (const { published } of states.values()) published.noteJoined();
+    },
+    forget: (topic, event, clearNs) => context.outside(() => groups.forgetCleared(topic, event, clearNs)),
+  };
+}

@@ -1,0 +1,27 @@
+/** Says whether a group's results may be wrong, because this member lacks some of their data (rules D32 and D33). */
+import type { MachineContext } from '../../../engine/machine.ts';
+import { isMisdated } from '../../../engine/misdated.ts';
+import type { AlertScope } from '../definition/alert-scope.ts';
+import type { AlertState } from '../state/alert-state.ts';
+
+/** Whether the group's evaluation with this time depends on state that has not filled yet, such as a window. */
+export function isColdAt(context: MachineContext, state: AlertState, time: number): boolean {
+  return predatesCopy(context, state, time) || context.warmUp?.isCold(state.group.number, time) === true;
+}
+
+/** Whether the evaluation was made from cold state, which a copy has replaced since. */
+export function predatesCopy({ environment }: MachineContext, state: AlertState, time: number): boolean {
+  const { coldUntil } = state.data;
+  return coldUntil !== 0 && time <= coldUntil && !isMisdated(coldUntil, time, environment.clock);
+}
+
+/** Whether there was earlier data that this member lacks. On a task's first run, results are cold without that. */
+export function hasMissedData({ memory, warmUp }: MachineContext, state: AlertState): boolean {
+  const wasAway = memory !== undefined && memory.lastRun !== 'none' && warmUp?.isGapless() !== true;
+  return state.published.isAdopted || wasAway || warmUp?.hadGap() === true;
+}
+
+/** Whether the node's window spans a pause in only this member's data. Those points may have got lost. */
+export function mayHaveHole({ context, traits: { windowMs } }: AlertScope): boolean {
+  return windowMs !== null && windowMs > 0 && context.environment.live?.peers.mayHaveHole(windowMs) === true;
+}
