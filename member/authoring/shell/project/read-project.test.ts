@@ -135,12 +135,17 @@ const outline = ({ files: read, ignored }) =>
     ...read.map(({ path, kind, error }) => [path, error ?? kind]),
     ...ignored.map(({ path, reason }) => [path, `ignored: ${reason}`]),
   ]);
+/** The tasks here share their alerts' ID, which `route-traps.test.ts` covers. */
+const isAboutFile = ({ rule }) => rule !== 'same-id';
+
 const found = (dir) =>
   checkFiles(filesBelow(dir).found, {}).flatMap(({ file, text, findings }) =>
-    findings.map(
-      ({ from, severity, message }) =>
-        `${basename(file)}:${text.slice(0, from).split('\n').length} ${severity} ${message}`,
-    ),
+    findings
+      .filter(isAboutFile)
+      .map(
+        ({ from, severity, message }) =>
+          `${basename(file)}:${text.slice(0, from).split('\n').length} ${severity} ${message}`,
+      ),
   );
 
 it('loads subfolders, and says why it leaves a file out', () => {
@@ -408,7 +413,9 @@ it('gives a plan every finding of check', () => {
     'disabled/x.tick': 'stream|form()',
     'tasks/a.yaml': 'x: 1',
   });
-  const { findings } = projectFor({ dir, check: { isCluster: false } }).value;
+  const all = projectFor({ dir, check: { isCluster: false } }).value.findings;
+  const findings = all.filter(({ text }) => !text.includes('can have the same ID'));
+  expect(all).toHaveLength(findings.length + 2);
   expect(findings).toHaveLength(found(dir).length);
   expect(findings.map(({ path, isWarning, isPartial }) => [path, isWarning, isPartial])).toEqual([
     ['tasks/a.yaml', true, true],

@@ -162,7 +162,7 @@ test.for([
   {
     ...handler({}),
     'tasks/a.tick': script('', ".category('app')"),
-    'tasks/b.tick': script('', ".inhibit('app', 'host')"),
+    'tasks/b.tick': script('', ".id('b:{{ .Group }}').inhibit('app', 'host')"),
   },
 ])('nothing is wrong with %j', (files) => {
   expect(found(files)).toEqual([]);
@@ -187,7 +187,9 @@ test.for([
 });
 
 describe('a rule that only warns', () => {
-  const warns = (more = '') => ({ 'tasks/b.tick': script('', more).replace('.crit(', '.warn(') });
+  const warns = (more = '') => ({
+    'tasks/b.tick': script('', `.id('b:{{ .Group }}')${more}`).replace('.crit(', '.warn('),
+  });
   const paging = (more = {}) => matching('level() == CRITICAL', { options: { url, 'until-ok': true }, ...more });
 
   test.for([
@@ -212,5 +214,53 @@ describe('a rule that only warns', () => {
     paging({ match: "taskName() == 'a'" }),
   ])('gets no warning with %j', (files) => {
     expect(found({ ...warns(), ...files })).toEqual([]);
+  });
+});
+
+describe('two tasks in one topic', () => {
+  const withId = (id: string, above = '') => script(above, `.id('${id}')`);
+  const perHost = 'm:{{ index .Tags "host" }}';
+  const joined = `dbrp "d"."r"
+var now = stream|from().measurement('m').groupBy('host')
+now|join(now|shift(1m)).as('a', 'b')|alert().crit(lambda: "a.v" > "b.v").topic('hosts')`;
+  const queried = `batch|query('SELECT v FROM "d"."r"."m"').period(1m).every(1m).groupBy('host')|alert().crit(lambda: "v" > 1.0).topic('hosts')`;
+  const notesOn = (a: string, b: string) =>
+    found({ 'tasks/a.tick': a, 'tasks/b.tick': b }).filter((line) => line.includes('same-id'));
+
+  test.for([
+    ['neither has an ID', script(), script()],
+    ['one is a join', script(), joined],
+    ['one is a query', script(), queried],
+    ['one spells out the default', script(), withId('m:host={{ .Tags.host }}')],
+    ['one spells out a host', withId(perHost), withId('m:web-01')],
+  ])('get a note if %s', ([, a = '', b = '']) => {
+    expect(notesOn(a, b).at(-1)).toBe(
+      "tasks/b.tick note same-id: In the topic hosts, alerts of the task a can have the same ID as this task's, so one task's OK can end the other's alert. Unless they watch different series, put {{ .TaskName }} into .id().",
+    );
+  });
+
+  test('a template gives each of its tasks one note, unless it turns that off', () => {
+    const tasks = Object.fromEntries(['a', 'b', 'c'].map((id) => [`tasks/${id}.yaml`, 'template-id: t\n']));
+    const findingsOf = (template: string) =>
+      checkFiles(filesBelow(projectFolder({ ...tasks, 'templates/t.tick': template })).found, {}).flatMap(
+        ({ findings }) => findings.map(({ message }) => /the tasks.*? more/.exec(message)?.[0]),
+      );
+
+    expect(findingsOf(script())).toEqual([
+      'the tasks b and 1 more',
+      'the tasks a and 1 more',
+      'the tasks a and 1 more',
+    ]);
+    expect(findingsOf(`// check-ignore: same-id\n${script()}`)).toEqual([]);
+  });
+
+  test.for([
+    ['their IDs name the task', withId('{{ .TaskName }}:{{ .Group }}'), withId('{{ .TaskName }}:{{ .Group }}')],
+    ['they read other measurements', script(), script().replace("'m'", "'n'")],
+    ['their topics differ', script(), script().replace("'hosts'", "'racks'")],
+    ['one ID is only a tag', withId('{{ index .Tags "host" }}'), withId('heartbeat')],
+    ['a comment turns it off', `// check-ignore: same-id\n${script()}`, `// check-ignore: same-id\n${script()}`],
+  ])('get no note if %s', ([, a = '', b = '']) => {
+    expect(notesOn(a, b)).toEqual([]);
   });
 });

@@ -16,6 +16,7 @@ import { listOf, textOf } from '../../../handlers/json-parts.ts';
 import { routesFrom, wiringOf, type Wiring } from '../../../handlers/routes/routes.ts';
 import type { DataNames } from '../../../pipeline/editing/data-names.ts';
 import { withExampleValues } from './read-handler.ts';
+import { SameIds } from './same-ids.ts';
 import { idOf, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
 type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message' | 'since'> & { readonly key: string };
@@ -42,6 +43,7 @@ export class RouteTraps {
   /** Its routes end at a group or a summary, which may report an alert at the level of another one. */
   readonly #direct: Wiring;
   #alerts: { readonly all: readonly OutlinedAlert[] | undefined; readonly hasUdf: boolean } | undefined;
+  #sameIds = new SameIds([]);
   #sourcesOf: ReturnType<typeof topicSources> | undefined;
 
   constructor(facts: RouteFacts) {
@@ -55,6 +57,7 @@ export class RouteTraps {
   get #known(): readonly OutlinedAlert[] | undefined {
     if (this.#alerts !== undefined) return this.#alerts.all;
     const outlines = this.#specs.length === this.#facts.handlers.length ? this.#facts.outlines() : undefined;
+    this.#sameIds = new SameIds(outlines ?? []);
     const hasUdf = outlines?.some(({ known }) => known === 'partly') === true;
     this.#alerts = { all: outlines?.flatMap(({ alerts }) => alerts), hasUdf };
     return this.#alerts.all;
@@ -108,9 +111,22 @@ export class RouteTraps {
     // A script and the file beside it are one task.
     if (file.text !== script && file.definition?.body['template-id'] === '') return file;
     const inhibition = /\.\s*(category|inhibit)\b/.test(script) ? this.#inhibition(idOf(file.path)) : [];
-    return placed(file, this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]), (key) =>
-      new RegExp(`\\.${key}\\(`).exec(file.text),
-    );
+    const traps = this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]);
+    // One comment in a template covers all its tasks.
+    const sharedIds = ignoredRules({ text: script }).includes('same-id') ? [] : this.#sharedIds(idOf(file.path));
+    return placed(file, [...traps, ...sharedIds], (key) => new RegExp(`\\.${key}\\(`).exec(file.text));
+  }
+
+  /** This is only ever a note, because the tasks' filters may keep their series apart. */
+  #sharedIds(id: string): readonly Trap[] {
+    if (this.#known === undefined) return [];
+
+    return [...this.#sameIds.rivalsOf(id)].map(([topic, [first, ...more]]) => {
+      const others = more.length === 0 ? `the task ${first}` : `the tasks ${first} and ${more.length} more`;
+      const cause = `In the topic ${topic}, alerts of ${others} can have the same ID as this task's, so one task's OK can end the other's alert.`;
+      const remedy = 'Unless they watch different series, put {{ .TaskName }} into .id().';
+      return { severity: 'note', rule: 'same-id', key: 'topic', message: `${cause} ${remedy}` };
+    });
   }
 
   #inhibition(id: string): readonly Trap[] {
