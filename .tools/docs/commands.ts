@@ -4,7 +4,7 @@ import type { CommandHelp, OptionHelp, ProgramHelp } from '../../member/base/com
 import { kapacitorHelp } from '../../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../../member/cli/kapacitord-help.ts';
-import { blocks, code, codeBlock, codeList, prose, table } from './markdown.ts';
+import { blocks, code, codeBlock, prose, table } from './markdown.ts';
 
 const programs: readonly ProgramHelp[] = [labHelp, kapacitorHelp, kapacitorctlHelp, kapacitordHelp];
 
@@ -60,8 +60,6 @@ function commandText(program: ProgramHelp, name: string, command: CommandHelp, c
     others.some((other) => isSameOption(option, other));
 
   const ownOptions = options.filter((option) => !isAmong(option, common.options));
-  const sharedOptions = options.filter((option) => !isAmong(option, ownOptions) && !isAmong(option, program.options));
-  const sharedNames = sharedOptions.map((option) => program.dashes + option.name);
 
   // Rows and commands are laid out for a terminal. Sentences are not.
   const lines = more.filter((line) => line !== '' && !common.lines.has(line));
@@ -75,7 +73,6 @@ function commandText(program: ProgramHelp, name: string, command: CommandHelp, c
     prose([text, ...sentences].join(' ')),
     rows.length === 0 ? '' : codeBlock('text', rows.join('\n')),
     optionTable(program, 'Flag', ownOptions),
-    sharedNames.length === 0 ? '' : `Common flags: ${codeList(sharedNames)}.`,
   );
 }
 

@@ -3,10 +3,12 @@ import { parse } from 'yaml';
 import { emptyEvent } from '../../member/alerts/model/event.ts';
 import { utc } from '../../member/base/time-zone.ts';
 import { loadConfig } from '../../member/config/load.ts';
+import { sections } from '../../member/config/schema.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import { definePipeline } from '../../member/pipeline/define.ts';
 import { exampleFiles } from './handler-examples.ts';
 import { generators, listGeneratedPages, regenerated } from './pages.ts';
+import { sectionExample, topExample } from './section-examples.ts';
 
 const pages = listGeneratedPages();
 
@@ -37,4 +39,12 @@ test.each(handlerKinds)('the example of $kind works', (kind) => {
   );
   expect(requests).not.toContain(null);
   if (example.script !== null) valueOf(definePipeline(example.script));
+});
+
+const withEffect = Object.entries(sections).filter(([, { hasEffect }]) => hasEffect);
+
+test('the examples of all sections load together, without a warning', () => {
+  const file = [topExample, ...withEffect.map(([name, section]) => sectionExample(name, section))].join('\n');
+  const { warnings } = valueOf(loadConfig({ file, dataDirWithoutFile: '/data', environment: {}, flags: {} }));
+  expect(warnings).toEqual([]);
 });
