@@ -31,7 +31,7 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
   alert: {
     example: `${totalCpu}
     |alert()
-        .id('cpu:{{ index .Tags "host" }}')
+        .id('{{ .TaskName }}:{{ index .Tags "host" }}')
         .warn(lambda: "usage_idle" < 20.0)
         .crit(lambda: "usage_idle" < 10.0)
         .stateChangesOnly()
@@ -68,7 +68,7 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
         .measurement('system')
         .groupBy('host')
     |deadman(0.0, 5m, lambda: isPresent("host"))
-        .id('no_data:{{ index .Tags "host" }}')
+        .id('{{ .TaskName }}:{{ index .Tags "host" }}')
         .stateChangesOnly()
         .topic('infra')`,
     notes: `| Argument | Type | Meaning |
@@ -81,6 +81,7 @@ It takes all the properties of [\`alert\`](#alert). The default ID and message c
 
 - It only watches groups that it has seen, and remembers them across restarts. When you retire a host, [clear its alert](../guides/on-call.md#what-is-firing).
 - Until the first point arrives, it alerts for a group with no tags. The condition in the example suppresses that; leave it out if you want to hear about a task that has never had data.
+- If InfluxDB is down, every deadman fires. [One alert can hold them all back](../guides/recipes.md#one-page-instead-of-every-deadman-when-influxdb-is-down).
 - It counts points, not reports. Telegraf writes three \`system\` points each time.
 - It counts what the node before it passes on, by the clock and not by timestamps. Against false alerts, make the interval at least twice the longest gap between writes, or twice the \`.every()\` of a \`window\` or a \`query\` before it.
 - It is an alert itself, with the level CRITICAL, so no \`|alert()\` follows it. To check a threshold too, keep \`from()\` in a variable, and [branch](tickscript.md#variables) there.
@@ -187,9 +188,12 @@ today
     |join(last_week)
         .as('today', 'last_week')
     |alert()
+        .id('{{ .TaskName }}')
         .warn(lambda: float("today.count") < 0.5 * float("last_week.count"))
         .topic('infra')
-\`\`\``,
+\`\`\`
+
+That alert ends by itself after a week, even if the count stays low.`,
   },
   kapacitorLoopback: {
     notes:
@@ -241,6 +245,7 @@ recent
       '`.groupBy()`. If points reach InfluxDB late, add `.offset()`. In a cluster, add `.align()`, so that all members ' +
       'query the same range.\n\n' +
       `- Each run reads from \`offset\` plus \`period\` ago until \`offset\` ago. A negative offset reads the future, as for forecasts. The first run comes up to one \`.every()\` after the task starts.
+- An alert has the time of its data, and not of the query. InfluxDB dates an aggregate at the start of its range, so such a page is dated \`offset\` plus \`period\` before its query ran. An OK, and an alert with \`.all()\`, have the end of the range, or with \`time()\` the time of the last row.
 - A column is named after its function, such as \`"mean"\`, unless it has \`AS\`. Tags reach the script only through \`.groupBy()\`.
 - For \`GROUP BY time(1m), host\`, write \`.groupBy(time(1m), 'host')\`. \`.fill()\` fills those intervals, but a series without any point in the range gives no rows at all.
 - \`.cron('0 8 * * *')\` runs daily at 08:00 in [the member's time zone](tickscript.md#time-of-day). Its five fields are minute, hour, day, month and weekday. A sixth is the year, and with seven, the first is the second.
@@ -268,6 +273,7 @@ ${totalCpu}
         .unit(1m)
         .as('minutes')
     |alert()
+        .id('{{ .TaskName }}:{{ index .Tags "host" }}')
         .crit(lambda: "minutes" >= 5)
         .stateChangesOnly()
         .topic('infra')`,

@@ -94,7 +94,12 @@ test.for([
     [200, 500, ...times(7, 200)].map((status) => request(status)),
     ['CRITICAL at 2', 'OK at 7'],
   ],
-  ['several-hosts-at-once', [rack(95, 50), rack(95, 95), ...times(3, rack(50, 95))], ['CRITICAL at 2', 'OK at 3']],
+  ['several-hosts-at-once', [rack(95, 50), rack(95, 95), ...times(7, rack(50, 95))], ['CRITICAL at 2', 'OK at 7']],
+  [
+    'a-warning-that-becomes-critical-after-a-while',
+    [50, ...times(32, 95), 50].map((value) => mem(value)),
+    ['WARNING at 1', 'CRITICAL at 31', 'OK at 33'],
+  ],
   [
     'two-measurements-or-series-with-different-intervals',
     [['thermostat,room=a celsius=20', room(20)], ...[21, 25, 25, 20, 20].map((celsius) => room(celsius))],

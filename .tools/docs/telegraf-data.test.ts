@@ -2,38 +2,18 @@
  * Runs every script that we show to users on Telegraf's data. One series has a fault that lasts, and the others are
  * healthy, so no alert may end. The lessons run the samples.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
-import { editedScript, scriptsOf } from '../../e2e/fixtures/guide-page.ts';
 import { preview } from '../../member/authoring/preview/preview.ts';
 import { starterScript } from '../../renderer/features/tasks/project/starter-script.ts';
 import { hostMark, reportLines } from '../bench/telegraf-report.ts';
-
-const resources = join(import.meta.dirname, '../../resources');
-const files = readdirSync(resources, { recursive: true }).map((file) => file.replaceAll('\\', '/'));
-const read = (file) => readFileSync(join(resources, file), 'utf8');
-
-/** Many code blocks are only a node or two. */
-const isWholeRule = (script) => /\|(from|query)\(/.test(script) && /\|(alert|deadman)\(/.test(script);
-
-function scriptsIn(file) {
-  if (file.startsWith('samples/') && file.endsWith('.tick')) return [read(file)];
-  // This guide begins with a script that has the fault, and then mends it.
-  if (file.endsWith('/write-a-rule.md')) return [editedScript(read(file)), ...scriptsOf(read(file)).slice(1)];
-  if (file.endsWith('.md')) return scriptsOf(read(file));
-  if (file.endsWith('.kaplab')) return parse(read(file)).tasks?.map(({ script }) => script) ?? [];
-  if (file !== 'server/kubernetes.yml') return [];
-
-  const entries = parseAllDocuments(read(file)).flatMap((document) => Object.entries(document.toJS().data ?? {}));
-  return entries.filter(([name]) => name.endsWith('.tick')).map(([, script]) => script);
-}
+import { listShownScripts } from '../../e2e/fixtures/shown-scripts.ts';
 
 const shown = [
-  ...files.flatMap((file) => scriptsIn(file).map((script, index) => [`${file}, script ${index + 1}`, script])),
+  ...listShownScripts()
+    .filter(({ file }) => !file.startsWith('rules/'))
+    .map(({ file, number, script }) => [`${file}, script ${number}`, script]),
   ['a new file in a project', starterScript('var crit = 10.0')],
-].filter(([, script]) => isWholeRule(script));
+];
 
 /** A host's series, each with its measurement and tags, and the names of its fields. It also pings a second address. */
 const hostSeries = reportLines(true, 1_700_000_000, () => 0.5).flatMap((line) => {
@@ -113,10 +93,5 @@ test.for([
 });
 
 test.for(shown)("no series ends another's alert in %s", ([, script]) => {
-  // The guide's template is meant for measurements with one series for each host.
-  const runnable = script
-    .replace(/^var measurement string$/m, '')
-    .replace('measurement(measurement)', "measurement('swap')");
-
-  expect(listFalseOks(runnable)).toEqual([]);
+  expect(listFalseOks(script)).toEqual([]);
 });
