@@ -1,4 +1,4 @@
-/** `GET /cluster/handler-checks`: whether a member's configuration lets a kind of handler send (http-api.md#alert-topics). */
+/** `GET /cluster/handler-checks`: whether a member's configuration lets a kind of handler send (app-routes.md). */
 
 export const handlerChecksPath = '/cluster/handler-checks';
 

@@ -258,7 +258,7 @@ function isRefilled({ task }: Story, { actions, faults }: Plan): boolean {
   return isEdited && ['window', 'longWindow'].includes(task);
 }
 
-/** "Duplicated" in delivery-guarantees.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
+/** "Duplicated" in rare-cases.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
 function isRevived({ task, id }: Story, { actions, faults }: Plan): boolean {
   const isStopped = (second: number): boolean =>
     faults.some(({ kind, from, to }) => kind === 'stop' && from <= second && second < to);
@@ -324,7 +324,7 @@ function hasNoLastingFalseOk({ handler, id, task, told, expected }: Story, { pla
   return undefined;
 }
 
-/** "Late" in delivery-guarantees.md: a silence was ended on a member that is out of reach, so the others still obey it. */
+/** "Late" in rare-cases.md: a silence was ended on a member that is out of reach, so the others still obey it. */
 function isSilenceKept({ faults, actions, good }: Plan, second: number): boolean {
   const away = faults.find(
     ({ kind, member, from, to }) => member === good && outages.includes(kind) && from <= second && second < to,
