@@ -15,7 +15,7 @@ async function labOf(statuses, { isOwner = true, holdsProduction = false, store 
     name,
     async send(write) {
       got.push(write);
-      return ok({ status: await (status ?? new Promise(() => undefined)), body: 'why' });
+      return ok({ status: await Promise.resolve(status ?? new Promise(() => undefined)), body: 'why' });
     },
   }));
   const shared = { store: store ?? (async (name, input) => ok(await points[name](input))), influx: () => null };
