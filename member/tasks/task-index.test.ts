@@ -5,6 +5,12 @@ import { definePipeline } from '../pipeline/define.ts';
 import { FakeWorld } from '../pipeline/testing/fake-world.ts';
 import { TaskRunner } from './task-runner.ts';
 
+/** Without the index, `from` also finds fields in the points that are meant for other tasks. */
+const comparable = (stats) => ({
+  ...stats,
+  nodes: stats.nodes.map((node) => (node.name.startsWith('from') ? { ...node, neverFound: undefined } : node)),
+});
+
 function member(scripts: readonly string[], isIndexed: boolean) {
   const [runner, world, parser] = [new TaskRunner(), new FakeWorld(), new LineProtocolParser()];
   const start = (id: string, script: string) => {
@@ -26,10 +32,13 @@ function member(scripts: readonly string[], isIndexed: boolean) {
       world.nowMs += ms;
       runner.wake(world.nowMs);
     },
+    neverFound: (id: string) => runner.stats(id).nodes.flatMap(({ neverFound = [] }) => neverFound),
     seen: () => ({
       alerts: world.publications.map(({ task, event, level, timeNs }) => [task, event, level, timeNs]),
       errors: world.logs,
-      tasks: runner.executingIds().map((id) => [id, runner.stats(id), runner.counters(id), runner.working(id)]),
+      tasks: runner
+        .executingIds()
+        .map((id) => [id, comparable(runner.stats(id)), runner.counters(id), runner.working(id)]),
     }),
   };
 }
@@ -107,4 +116,17 @@ test("a host's write visits only its own tasks, unless it lacks the tag", () => 
   expect(write('cpu,cpu=total,host=a v=1 1')).toEqual(['t0', 't3']);
   expect(write('cpu,cpu=cpu0,host=a v=1 1\nmem,host=a v=1 1')).toEqual(['t4']);
   expect(write('cpu,cpu=total v=1 1')).toEqual(['t0', 't1', 't2', 't3']);
+});
+
+test("a tag that only other tasks' points have had doesn't count as never found", () => {
+  const scripts = ['a', 'b', 'c'].map(
+    (name) => `stream|from().measurement('cpu').where(lambda: "host" == '${name}')|log()`,
+  );
+  const { write, neverFound } = member(scripts, true);
+
+  write('cpu v=1 1');
+  expect(neverFound('t1')).toEqual(['host']);
+
+  expect(write('cpu,host=a v=1 2')).toEqual(['t0']);
+  expect(neverFound('t1')).toEqual([]);
 });

@@ -1,7 +1,8 @@
 /** Finds the tasks that a write concerns: by its measurements, and by a tag's value where a task's filter demands one. */
 import { remembered } from '../base/remembered.ts';
 import type { Block, WriteBody } from '../influx/block.ts';
-import { keyOf, type Selection, type TagFilter } from '../pipeline/selections.ts';
+import { keyOf, type TagFilter } from '../pipeline/nodes/tag-filter.ts';
+import type { Selection } from '../pipeline/selections.ts';
 
 /** The tasks of one measurement whose filters compare the same tags. Tasks are known by their position. */
 interface Family extends Omit<TagFilter, 'values'> {

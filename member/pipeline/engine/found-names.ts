@@ -32,6 +32,15 @@ export class FoundNames {
     if (!isFound) this.#neverFoundCount++;
   }
 
+  /** Some point that the node was not given has had this name. */
+  noteFound(name: string): void {
+    this.#firstFields.push(name);
+    if (this.#missed?.get(name) !== 'never') return;
+
+    this.#missed.set(name, 'found');
+    this.#neverFoundCount--;
+  }
+
   /** Call it after the node has had these rows. */
   seeRows(rows: Rows, selected: Int32Array, count: number): void {
     if (this.#blocksLeft > 0) this.#noteFields(rows, selected, count);

@@ -16,6 +16,7 @@ import type { Times } from '../engine/times.ts';
 import { nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { Graph } from '../graph/node.ts';
+import { comparedTags } from './tag-filter.ts';
 
 const fromDefinition: ObjectDefinition<FromNode> = nodeDefinition({
   goType: '*pipeline.FromNode',
@@ -106,6 +107,7 @@ export class FromNode extends PipelineNode {
 
 class FromMachine extends Machine<FromNode> {
   private readonly condition: Predicate | undefined;
+  private hasUnseen = false;
   private readonly grouper = new Grouper(
     this.context.groups,
     groupingOf(this.node.dimensions, [], this.node.isByMeasurement),
@@ -117,6 +119,14 @@ class FromMachine extends Machine<FromNode> {
     // Stateful functions in the condition, such as `count()`, share one state across all groups, because Kapacitor
     // 1.5.4 evaluates the condition before it groups points.
     if (condition !== undefined) condition.isGrouped = false;
+  }
+
+  /** Only points that have the filter's tags are left out for their values. */
+  protected override onUnseen(): void {
+    if (this.hasUnseen) return;
+
+    this.hasUnseen = true;
+    for (const tag of comparedTags(this.node.condition?.expression)) this.errors.names.noteFound(tag);
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
