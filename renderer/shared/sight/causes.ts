@@ -48,8 +48,10 @@ export function causeOf(difference: Difference): Cause {
 
   if (record.isDisabled) return { kind: 'disabled' };
 
-  // The history is read less often than the open alerts, so it may not have the recovery yet.
-  const hasJustEnded = alert === undefined && (changes[0]?.level ?? 'OK') !== 'OK' && !lacksRecoveries;
+  // The history is read less often than the open alerts, so it may not have the recovery yet. The recovery of a
+  // shared alert may be another group's, and then this group never gets one.
+  const lacksOwnRecovery = alert === undefined && (changes[0]?.level ?? 'OK') !== 'OK';
+  const hasJustEnded = lacksOwnRecovery && !lacksRecoveries && !isShared;
   if (recordedMs > sight.toMs || hasJustEnded) return { kind: 'newer' };
   if (alert === undefined && changes.slice(0, 2).some(({ isCleared }) => isCleared)) return { kind: 'cleared' };
   if (sight.lacksLeadIn) return { kind: 'short' };

@@ -38,6 +38,8 @@ export interface Claim extends Pick<SightGroup, 'id' | 'key' | 'tags' | 'name'> 
   readonly cause: Cause | undefined;
   /** How many other groups have the same alert ID. */
   readonly sharers: number;
+  /** True if an alert that it shares with them is open. The record then can't say that this group is OK. */
+  readonly mayBeInOpenAlert?: boolean;
 }
 
 /** What is known about one group of the members' version. */
@@ -53,6 +55,7 @@ interface Evidence {
 /** One topic and ID that several groups or nodes send to. */
 interface SharedAlert {
   readonly groupCount: number;
+  readonly isOpen: boolean;
   /** Whether it is open, at a level that one of them has in the replay. */
   readonly isAsReplayed: boolean;
 }
@@ -173,6 +176,7 @@ function testedClaim(evidence: Evidence, group: SightGroup | undefined, record: 
     replayed,
     cause: undefined,
     sharers: (shared?.groupCount ?? 1) - 1,
+    mayBeInOpenAlert: shared !== undefined && shared.isOpen && shared.groupCount > 1,
   };
   if (claim.verdict === 'untested') return claim;
 
@@ -204,7 +208,8 @@ function sharedAlertsOf(traces: readonly Trace[], { open }: RuleRecord): Readonl
 
     const alert = open.find((one) => isSameAlert(senders[0], one));
     const isAsReplayed = senders.some(({ level }) => level === alert?.level);
-    shared.set(outlet, { groupCount: new Set(senders.map(({ key }) => key)).size, isAsReplayed });
+    const groupCount = new Set(senders.map(({ key }) => key)).size;
+    shared.set(outlet, { groupCount, isOpen: alert !== undefined, isAsReplayed });
   }
 
   return shared;

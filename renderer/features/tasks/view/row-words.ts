@@ -19,7 +19,10 @@ export function rowWords(claim: Claim, sight: Sight | undefined): RowWords {
   const { group, level, verdict, cause, tested, alertCount, sharers } = claim;
   if (verdict === 'differs' && cause !== undefined) {
     const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
-    return { strong: 'OK on the members', ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}` };
+    const strong = claim.mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members';
+    const field = claim.value === null ? null : (group?.field ?? null);
+    const shown = field === null ? '' : `; this row shows ${field}`;
+    return { strong, ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}${shown}` };
   }
   if (sight === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
 

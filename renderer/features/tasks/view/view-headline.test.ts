@@ -111,6 +111,23 @@ test('groups that share an ID show their replayed levels, but none below its own
   expect(shared('c').rows[1]).toMatch(/^c: Warning since 14:06; /);
 });
 
+test('a group is not called OK while an alert that it shares is open', () => {
+  const script = `${from}|window().period(5m).every(10s).align()|last('v').as('v')|alert().id('cpu').crit(lambda: "v" > 90).topic('t')`;
+  const { rows } = page(script, { open: [firing('cpu', { tags: { host: 'a' } })], startedMs: minute(19) });
+
+  expect(rows.find((row) => row.startsWith('b:'))).toMatch(/^b: May be part of an open alert; the task started only/);
+});
+
+test("an alert that another group's OK has ended is explained by the shared ID", () => {
+  const script = `${from}|alert().id('cpu').crit(lambda: "v" > 92).stateChangesOnly().topic('t')`;
+  const changes = [change('b', 'OK', minute(9)), change('a', 'CRITICAL', minute(8))].map((one) => ({
+    ...one,
+    id: 'cpu',
+  }));
+
+  expect(page(script, { changes }).rows[0]).toMatch(/^a: OK on the members; .*\bID\b/);
+});
+
 test('only the record says when it last fired', () => {
   const at = (minutes) => [`cpu,host=a v=${minutes > 3 && minutes < 5 ? 99 : 50}`];
   const changes = [change('a', 'OK', minute(9)), change('a', 'CRITICAL', minute(8))];
