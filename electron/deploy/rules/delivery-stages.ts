@@ -79,7 +79,8 @@ export function resendStages(cleared: readonly AlertName[], tasks: readonly stri
     const waiting = delivery.value === 'hidden' ? [] : delivery.value.filter(({ state }) => state !== 'stuck');
     if (waiting.length > 0) return waiting.map(asFailure);
 
-    const { sent, failures } = await resendMoved(cluster.answering().map(cluster.api), cleared, new Set(tasks));
+    const apis = cluster.answering().map(cluster.api);
+    const { sent, failures } = await resendMoved(apis, cleared, new Set(tasks), cluster.clock);
     if (failures.length > 0) return failures.map((message) => ({ member: null, message }));
 
     if (sent.length > 0) {

@@ -1,6 +1,6 @@
 /** Plans a rename: the new handler and silences, the task's new ID, the chosen clears, and then the old handler. */
-import { isDeepStrictEqual } from 'node:util';
 import type { ApiClient } from '../../../member/api/client.ts';
+import type { HistoryChange } from '../../../member/api/history.ts';
 import { updateTask } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
@@ -18,6 +18,7 @@ import { clearReasons, strandedBy, type OpenAlert } from '../../contract/strande
 import { isSameDefinition } from '../definition.ts';
 import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
+import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { probeReplacement } from '../write/writer.ts';
 import { afterStop, chosenAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';
@@ -121,20 +122,20 @@ function inheritedStage(intent: Rename): Stage {
     const [member = ''] = intent.members;
     if (intent.isForced === true || cluster.isOriginal(member)) return [];
 
-    const old = await fetchTask(cluster.api(member), id);
-    if (!old.ok) return [{ member, message: old.error }];
-
     await awaitSpread(cluster, { ...intent, id: newName });
-    const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [id, newName], topics: [] }, [member]);
+    const { alerts, unknown } = await fetchRuleAlerts(cluster, { tasks: [newName], topics: [] }, [member]);
     if (unknown !== null) return [unknown];
 
-    // An alert from before the old name's time is over, unless the rule has it open anywhere else.
-    const isInherited = ({ topic, since = '' }: RuleAlert): boolean =>
-      taskOfTopic(topic) === newName && Date.parse(since) < Date.parse(old.value?.created ?? '');
-    const others = alerts.filter((alert) => !isInherited(alert));
-    const isOpenElsewhere = (alert: RuleAlert): boolean =>
-      others.some((other) => other.id === alert.id || isDeepStrictEqual(other.tags, alert.tags));
-    const over = alerts.filter((alert) => isInherited(alert) && !isOpenElsewhere(alert));
+    // Only an OK that the rule has sent under its present name shows that the receiver has seen such an alert end.
+    const over: RuleAlert[] = [];
+    for (const alert of alerts.filter(({ topic }) => taskOfTopic(topic) === newName)) {
+      const changes = await fetchLastChanges(cluster.api(member), { task: id, id: alert.id });
+      if (!changes.ok) return [{ member, message: failureCause(changes.error) }];
+
+      const isLaterOk = ({ level, time }: HistoryChange): boolean =>
+        level === 'OK' && Date.parse(time) > Date.parse(alert.since ?? '');
+      if (changes.value.length > 0 && changes.value.every(isLaterOk)) over.push(alert);
+    }
 
     const [clear] = clearStages(over, { reasonFor: () => clearReasons.renamed(id, newName) });
     return clear?.run(current) ?? [];

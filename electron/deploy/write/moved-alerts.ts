@@ -2,15 +2,20 @@
  * A pager knows an incident only by its alert's ID. If a rule moves to another topic, the OK in the old topic also ends
  * the incident that the new topic has opened there. Nobody can tell whether two handlers are one receiver, so the open
  * alert is always sent again after that OK.
+ *
+ * Sending again ignores a handler's `match`, so only the handlers that the history names get the alert.
  */
 import type { ApiClient } from '../../../member/api/client.ts';
 import { firingKey } from '../../../member/api/firing-account.ts';
 import type { FiringAlert } from '../../../member/api/firing.ts';
+import type { HandlerResult } from '../../../member/api/history.ts';
 import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
-import { levelsOfMatch } from '../../../member/handlers/routes/routes.ts';
+import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { operands } from '../../contract/kapacitor-command.ts';
+import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
+import type { Clock } from './undelivered.ts';
 
 interface AlertName {
   readonly topic: string;
@@ -23,51 +28,114 @@ interface Resent {
   readonly failures: readonly string[];
 }
 
-const forwardingKinds: readonly string[] = ['publish', 'group', 'aggregate'];
+/** An open alert in a new topic, and how far it has got. */
+interface Resend {
+  readonly api: ApiClient;
+  readonly alert: FiringAlert;
+  /** The handlers that have queued it again. */
+  readonly sentTo: Set<string>;
+  /** Why a receiver may lack it, as of the last round. */
+  failures: readonly string[];
+  /** True while a handler is sending it for the first time. If that lasts, it arrives after the OK anyway. */
+  isOnItsWay: boolean;
+}
+
+/** A member refuses to repeat an alert until its owners have settled the last send, which takes up to two seconds. */
+const mostRounds = 20;
+const roundMs = 250;
+
+const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
 
 /** Sends again the open alerts of these tasks that have the ID of a cleared one. Call it once the OKs are delivered. */
 export async function resendMoved(
   apis: readonly ApiClient[],
   cleared: readonly AlertName[],
   tasks: ReadonlySet<string>,
+  clock: Clock,
 ): Promise<Resent> {
+  const { resends, unread } = await findResends(apis, cleared, tasks);
+
+  let open = resends;
+  for (let round = 0; round < mostRounds && open.length > 0; round++) {
+    if (round > 0) await clock.wait(roundMs);
+
+    for (const resend of open) await advance(resend);
+    open = open.filter(({ failures, isOnItsWay }) => failures.length > 0 || isOnItsWay);
+  }
+
+  return {
+    sent: resends.filter(({ sentTo }) => sentTo.size > 0).map(({ alert }) => alert),
+    failures: [...new Set([...unread, ...open.flatMap(({ failures }) => failures)])],
+  };
+}
+
+async function findResends(apis: readonly ApiClient[], cleared: readonly AlertName[], tasks: ReadonlySet<string>) {
   const clearedIds = new Set(cleared.map(({ id }) => id));
-  const done = new Set(cleared.map(firingKey));
-  const sent: AlertName[] = [];
-  const failures: string[] = [];
+  const known = new Set(cleared.map(firingKey));
+  const resends: Resend[] = [];
+  const unread: string[] = [];
 
   for (const api of apis) {
     const firing = await api.send(listFiring);
-    if (!firing.ok) failures.push(failureCause(firing.error));
+    if (!firing.ok) unread.push(failureCause(firing.error));
 
     for (const alert of firing.ok ? firing.value.alerts : []) {
-      if (!clearedIds.has(alert.id) || !tasks.has(alert.task ?? '') || done.has(firingKey(alert))) continue;
-      done.add(firingKey(alert));
+      if (!clearedIds.has(alert.id) || !tasks.has(alert.task ?? '') || known.has(firingKey(alert))) continue;
 
-      const failure = await resend(api, alert);
-      if (failure === null) sent.push(alert);
-      else failures.push(failure);
+      // Each member has sent its own alert, so each must repeat it.
+      if (alert.local !== true) known.add(firingKey(alert));
+      resends.push({ api, alert, sentTo: new Set(), failures: [], isOnItsWay: false });
     }
   }
-  return { sent, failures: [...new Set(failures)] };
+  return { resends, unread };
 }
 
-/** Returns why a handler may lack the alert, or null. */
-async function resend(api: ApiClient, { topic, id, task, level }: FiringAlert): Promise<string | null> {
-  const list = await api.send(listHandlers(topic));
-  if (!list.ok) return failureCause(list.error);
+/** Sends the alert to each handler that has had it and has not had it again. */
+async function advance(resend: Resend): Promise<void> {
+  const { api, alert, sentTo } = resend;
+  const { topic, id } = alert;
 
-  let failure: string | null = null;
-  for (const { id: handler, kind, match } of list.value.handlers) {
-    // The topics that a handler feeds list the alert themselves.
-    if (forwardingKinds.includes(kind) || !levelsOfMatch(match, task).includes(level)) continue;
+  const changes = await fetchLastChanges(api, { topic, id });
+  if (!changes.ok || changes.value.length === 0) {
+    resend.failures = [changes.ok ? `the history doesn't say who has had ${id}` : failureCause(changes.error)];
+    return;
+  }
+
+  const raised = changes.value.filter(({ level }) => level !== 'OK');
+  const accepted = raised.flatMap(({ handlers }) => handlers).filter(({ outcome }) => outcome === 'accepted');
+  const failures = await findEndedBehind(resend, accepted);
+  if (raised.some(({ outcome }) => outcome === 'unknown')) failures.push(`it is unknown who has had ${id}`);
+
+  for (const { handler, kind } of accepted) {
+    if (forwardingKinds.has(kind) || sentTo.has(handler)) continue;
 
     const commands = [['send-again', ...operands(topic, id, handler)]];
     const answer = await api.send(sendAgain({ topic, id, handler }), { commands });
-    if (!answer.ok && !isStillToCome.test(answer.error.message)) failure ??= failureCause(answer.error);
+    if (answer.ok) sentTo.add(handler);
+    else if (!isHeldBack.test(answer.error.message)) failures.push(failureCause(answer.error));
   }
-  return failure;
+
+  resend.failures = failures;
+  resend.isOnItsWay = raised.some(({ outcome }) => outcome === 'waiting');
 }
 
-/** A member refuses to repeat an alert that the handler has yet to send. That one arrives after the OK anyway. */
-const isStillToCome = /is still trying to send this alert|is sent when that ends/;
+/** The alert has another level by now, which is sent when its silence ends. */
+const isHeldBack = /is sent when that ends/;
+
+/** A `publish` handler can't send again. If the old topic feeds the same topic, its OK has ended the alert there. */
+async function findEndedBehind({ api, alert }: Resend, accepted: readonly HandlerResult[]): Promise<string[]> {
+  const publishers = new Set(accepted.filter(({ kind }) => kind === 'publish').map(({ handler }) => handler));
+  if (publishers.size === 0) return [];
+
+  const list = await api.send(listHandlers(alert.topic));
+  if (!list.ok) return [failureCause(list.error)];
+  const firing = await api.send(listFiring);
+  if (!firing.ok) return [failureCause(firing.error)];
+
+  const open = new Set(firing.value.alerts.map(firingKey));
+  const fed = list.value.handlers.filter(({ id }) => publishers.has(id)).flatMap(fedTopics);
+
+  return fed
+    .filter((topic) => !open.has(firingKey({ topic, id: alert.id })))
+    .map((topic) => `${topic} shows ${alert.id} as ended; clear it in ${alert.topic}, so that it fires again`);
+}

@@ -1,0 +1,105 @@
+/** Changes whose OK reaches a receiver that another topic or another name of the rule also pages. */
+import { expect, test } from 'vitest';
+import { RuleChanges } from '../../electron/deploy/rules/rule-changes.ts';
+import { resendMoved } from '../../electron/deploy/write/moved-alerts.ts';
+import { createTask, replaceTask } from '../../member/api/routes/tasks.ts';
+import { clearEvent, createHandler } from '../../member/api/routes/topics.ts';
+import { changes, taskOf } from './rules.ts';
+import { Site } from './site.ts';
+
+const [first] = changes.limit;
+const id = 'job:steady';
+const post = (name, match = '') => ({ id: name, kind: 'post', match, options: { url: `http://pager/${name}` } });
+const publish = { id: 'onward', kind: 'publish', match: '', options: { topics: ['paging'] } };
+const levelsAt = (site, name) =>
+  site.pages.filter(({ url }) => url === `http://pager/${name}`).map(({ event }) => event.level);
+
+async function openSite(count = 3) {
+  const site = await Site.open({ count, sharesTasks: true, hasGlobal: false });
+  const api = site.client(site.names[0]);
+  const send = async (request) => expect((await site.finish(api.send(request))).error).toBeUndefined();
+  return { site, send };
+}
+
+/** A firing rule moves from the topic `ops` to `night` or into its script, and its old alert is cleared. */
+async function move(handlers, { route = 'direct', count = 3, alsoCleared = [] } = {}) {
+  const { site, send } = await openSite(count);
+  for (const [topic, handler] of handlers) await send(createHandler(topic, handler));
+  await send(createTask(taskOf(first, { route: 'direct' })));
+  site.fail('steady');
+  await site.pass(10_000);
+
+  await send(replaceTask(first.id, taskOf({ ...first, topic: 'night' }, { route })));
+  await site.pass(10_000);
+  for (const topic of ['ops', ...alsoCleared]) await send(clearEvent(topic, id));
+  await site.pass(2_000);
+
+  const apis = site.names.map((name) => site.client(name));
+  const resent = await site.finish(resendMoved(apis, [{ topic: 'ops', id }], new Set([first.id]), site));
+  await site.pass(5_000);
+  return { site, ...resent };
+}
+
+test('a moved alert goes again to each handler that has had it, and to no other', async () => {
+  const night = [post('chat'), post('first'), post('boss', 'alertDuration() > 1h'), post('db', `"host" == 'db'`)];
+  const { site, failures } = await move([['ops', post('first')], ...night.map((handler) => ['night', handler])]);
+
+  expect(failures).toEqual([]);
+  expect(levelsAt(site, 'first')).toEqual(['CRITICAL', 'CRITICAL', 'OK', 'CRITICAL']);
+  expect(levelsAt(site, 'chat')).toEqual(['CRITICAL', 'CRITICAL']);
+  expect([...levelsAt(site, 'boss'), ...levelsAt(site, 'db')]).toEqual([]);
+});
+
+test('a moved alert goes again to the handler in its script', async () => {
+  const { site, failures } = await move([['ops', post('first')]], { route: 'script' });
+
+  expect(failures).toEqual([]);
+  expect(levelsAt(site, 'first').slice(-2)).toEqual(['OK', 'CRITICAL']);
+});
+
+const behindPublish = [
+  ['ops', publish],
+  ['night', publish],
+  ['paging', post('first')],
+];
+
+test('a moved alert that is still open behind publish goes again from there', async () => {
+  const { site, failures } = await move(behindPublish);
+
+  expect(failures).toEqual([]);
+  expect(levelsAt(site, 'first').at(-1)).toBe('CRITICAL');
+});
+
+test('a moved alert that has ended behind publish is named, and not called sent', async () => {
+  const { sent, failures } = await move(behindPublish, { count: 1, alsoCleared: ['paging'] });
+
+  expect(sent).toEqual([]);
+  expect(failures).toEqual(['paging shows job:steady as ended; clear it in night, so that it fires again']);
+});
+
+test('a rule that gets its name back before it has evaluated under the other one sends no OK', async () => {
+  const { site, send } = await openSite();
+  const task = taskOf(first, { route: 'script', hasWindow: true });
+  await send(createTask({ ...task, script: task.script.replaceAll('2s', '20s') }));
+  site.fail('steady');
+  await site.pass(42_000);
+
+  const cluster = {
+    answering: () => site.names,
+    api: (name) => site.client(name),
+    isOriginal: () => false,
+    clock: site,
+  };
+  const engine = new RuleChanges({ list: () => [], note: async () => undefined, forget: async () => undefined });
+  const rename = async (from, newName) => {
+    const targets = { id: from, members: site.names.slice(0, 1), isShared: true, topics: [`main:${from}:alert4`] };
+    const plan = await engine.plan(cluster, { ...targets, kind: 'rename', newName }, () => '');
+    return engine.run(cluster, plan.value.fingerprint, { shown: [], alerts: 'keep' });
+  };
+  expect((await site.finish(rename(first.id, 'builds'))).retry).toBeNull();
+  await site.pass(2_000);
+  expect((await site.finish(rename('builds', first.id))).retry).toBeNull();
+  await site.pass(5_000);
+
+  expect(new Set(levelsAt(site, 'first'))).toEqual(new Set(['CRITICAL']));
+});
