@@ -23,6 +23,8 @@ interface NamedServers {
 export const newCaAdvice =
   'the CA has changed. Let InfluxDB and your other clients trust the new ca.pem before you install it';
 
+const repeatWithQuestions = 'repeat this command in a terminal, without --yes';
+
 export async function confirmName(
   { name, servers }: NamedServers,
   interview: Interview,
@@ -61,9 +63,8 @@ export async function firstCertificates(
     if (!kept.ok) return kept;
     if (kept.value !== null) return ok(kept.value);
 
-    return err(
-      `the folder ${name} has a ca-key.pem that belongs to no connection; move that folder away, or choose another name`,
-    );
+    const cure = `choose another name, or move that folder away and ${repeatWithQuestions}`;
+    return err(`the folder ${name} has a ca-key.pem that belongs to no connection; ${cure}`);
   }
 
   if (saved === undefined) return ok(newCertificates(servers, Date.now()));
@@ -74,7 +75,7 @@ export async function firstCertificates(
     'With a new folder, the app no longer trusts servers that you have installed from the old one. Start again?';
   const startsAgain = await askYesOrNo(question, interview);
   if (!startsAgain.ok) return startsAgain;
-  if (!startsAgain.value) return err(nameIsTaken(name));
+  if (!startsAgain.value) return err(`${nameIsTaken(name)}. To start again, ${repeatWithQuestions}`);
 
   return ok({ ...newCertificates(servers, Date.now()), warnings: [newCaAdvice] });
 }

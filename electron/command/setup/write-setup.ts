@@ -64,7 +64,7 @@ async function writeNew(job: SetupJob, context: Context): Promise<Result<void, s
   const { signal } = longWork(context);
   if (servers === undefined)
     return err(
-      `there is no folder ${name} here. For a new cluster, name its servers too, as in kapacitor-1 kapacitor-2 kapacitor-3`,
+      `there is no folder ${join(name, 'server')} here. For a new cluster, name its servers too, as in kapacitor-1 kapacitor-2 kapacitor-3`,
     );
 
   output.text(`The cluster ${name} gets ${counted(servers.length, 'server')}: ${servers.join(', ')}.`);
