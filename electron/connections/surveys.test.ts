@@ -74,7 +74,7 @@ test('names each trouble once, shows no login, and only reads', async () => {
       "unknown: a and b do not report deliveries.",
       "note: Both servers send every alert of 8 tasks.",
       "note: InfluxDB also sends points to a subscriber that is not one of these servers: 127.0.0.1:8087.",
-      "note: 3 tasks have had no data yet: batch_empty, hides_errors, jobs.",
+      "note: 3 tasks have had no data to alert on yet: batch_empty, hides_errors, jobs.",
       "note: The topic test has no handler.",
     ]
   `);

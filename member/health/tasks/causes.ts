@@ -114,7 +114,7 @@ const idle = {
     ...listed,
   },
   wording({ source, supply }: TaskRecord): Wording {
-    if (source === null) return { says: has(`had no data ${supply === 'waiting' ? 'yet' : 'lately'}`) };
+    if (source === null) return { says: has(`had no data ${supply === 'waiting' ? 'to alert on yet' : 'lately'}`) };
 
     const when = source.state === 'unwritten' ? 'since the start' : 'lately';
     return { code: dataAwaited.code, says: `no data has come for ${source.name} ${when}`, impact: 'none' };
