@@ -69,7 +69,9 @@ export function* judgePages(course: Course): Generator<string> {
   yield* judgeTwin(course);
 
   const isSaid = said.some((text) => text.includes('not recorded'));
-  if (cell.isDiskFull && !isSaid && !user.hasStopped && !cell.interruption)
+  // A script with its own handler has no topic, so moving it sends no request.
+  const isChange = !isDeepStrictEqual(definitionsOf(course.from, cell.wiring), definitionsOf(course.to, cell.wiring));
+  if (cell.isDiskFull && isChange && !isSaid && !user.hasStopped && !cell.interruption)
     yield 'nothing says that the change was not recorded';
 
   // Which of the two rules pages for the host that they share is not the change's doing.
@@ -186,7 +188,8 @@ const clears = ({ client, answers }: Cell): boolean => clients[client].clears &&
 /** Judges what one pager has been told about one alert. */
 function* judgeIncident(course: Course, name: string, told: readonly Page[]): Generator<string> {
   const { cell, site, said, user, excused, clearedAtMs } = course;
-  const host = told[0].event.tags['host'];
+  // The OK of a clear may have no tags.
+  const host = told.map(({ event }) => event.tags['host']).find(Boolean) ?? told[0].event.id.split(':').at(-1);
 
   // A group tells of each change in its count, and an alert that was left behind is raised anew.
   const hadTrouble = excused.some(({ why }) => why === 'died' || why === 'refused');
