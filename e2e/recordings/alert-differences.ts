@@ -167,7 +167,9 @@ export const alertDifferences: readonly IntendedDifference[] = [
     recordings: 'api/task-14-stats',
     where: { 'stats.node-stats.eval2.errors': 1 },
     field: 'last-errors',
-    value: { eval2: { message: 'error evaluating expression', error: '@STR@', count: 1, time: '@TIME@' } },
+    value: {
+      eval2: { message: 'error evaluating expression', error: '@STR@', count: 1, time: '@TIME@', 'never-found': [] },
+    },
     reason: 'A task shows the last error of each node.',
   },
 ];

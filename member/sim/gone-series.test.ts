@@ -87,7 +87,10 @@ test("it waits for the cluster's version", async () => {
   const { tasks } = bench.cluster.member(0);
   const liveOf = tasks.liveOf.bind(tasks);
   let version = 6;
-  vi.spyOn(tasks, 'liveOf').mockImplementation((...given) => ({ ...liveOf(...given), clusterVersion: () => version }));
+  vi.spyOn(tasks, 'liveOf').mockImplementation((...given) => {
+    const live = liveOf(...given);
+    return { ...live, cluster: { ...live.cluster, version: () => version } };
+  });
   bench.cluster.define('t', script, [0]);
   await bench.feed(3, full);
   await bench.feed(25, sibling);
