@@ -19,6 +19,8 @@ interface Receiver {
 const dbrps = [{ db: 'bench', rp: 'autogen' }];
 /** Each host reports once in this time. */
 const roundMs = 30_000;
+/** Work that comes once a minute, and the collection of garbage, would distort a single round. */
+const measuredRounds = 4;
 
 const hostOf = (index: number): string => `host-${String(index).padStart(4, '0')}`;
 
@@ -92,8 +94,12 @@ export async function manyTasks(
     ]);
   // The first round creates the groups.
   await round();
-  const fedMs = await cpuMsOf(round);
-  const restMs = await cpuMsOf(() => sleep(roundMs));
+  const allFedMs = await cpuMsOf(async () => {
+    for (let done = 0; done < measuredRounds; done++) await round();
+  });
+  const allRestMs = await cpuMsOf(() => sleep(measuredRounds * roundMs));
+  const fedMs = allFedMs / measuredRounds;
+  const restMs = allRestMs / measuredRounds;
   const rssMiB = server.memoryMiB();
 
   const handler = { id: 'storm', kind: 'post', options: { url: receiver.url } };
