@@ -11,8 +11,9 @@ import type { FiringAlert } from '../../../member/api/firing.ts';
 import type { HandlerResult } from '../../../member/api/history.ts';
 import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
-import { fedTopics } from '../../../member/handlers/check/routes.ts';
+import { topicsFrom } from '../../../member/handlers/routes/routes.ts';
 import { operands } from '../../contract/kapacitor-command.ts';
+import { wiringFor } from '../routes/outlines.ts';
 import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
 import type { Clock } from './undelivered.ts';
@@ -133,7 +134,9 @@ async function findEndedBehind({ api, alert }: Resend, accepted: readonly Handle
   if (!firing.ok) return [failureCause(firing.error)];
 
   const open = new Set(firing.value.alerts.map(firingKey));
-  const fed = list.value.handlers.filter(({ id }) => publishers.has(id)).flatMap(fedTopics);
+  const handlers = list.value.handlers.filter(({ id }) => publishers.has(id));
+  const wiring = wiringFor(handlers.map((handler) => ({ ...handler, topic: alert.topic, match: '' })));
+  const fed = topicsFrom(alert.topic, wiring).slice(1);
 
   return fed
     .filter((topic) => !open.has(firingKey({ topic, id: alert.id })))
