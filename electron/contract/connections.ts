@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { skippedTrial } from '../../member/api/trial.ts';
 import { acknowledgementsPath } from '../../member/api/paths.ts';
+import { fewNames } from '../../member/base/few-names.ts';
 
 /** Also used as the name of the connection's tab, so it must differ from the names of all labs. */
 export const connectionName = z
@@ -258,8 +259,7 @@ export function changeName({ kind, id, topic }: ShownName): string {
 }
 
 export function namesOf(names: readonly ShownName[], most = 10): string {
-  const more = names.length > most ? ` and ${names.length - most} more` : '';
-  return `${names.slice(0, most).map(changeName).join(', ')}${more}`;
+  return fewNames(names.map(changeName), most);
 }
 
 export function isSameName(a: DefinitionName, b: DefinitionName): boolean {

@@ -1,6 +1,6 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
 import type { FiringAlert } from '../../member/api/firing.ts';
-import { taskOfTopic } from '../../member/base/script-topic.ts';
+import { inlineTopicName, taskOfTopic } from '../../member/base/script-topic.ts';
 import { fitsPieces } from '../../member/base/text-search.ts';
 import { alertsIn, topicsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
 
@@ -21,7 +21,7 @@ export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
  */
 export function alertTopicsOf({ id, outline }: Outlined, hasGlobals = false): readonly string[] {
   const inScript = alertsIn(outline).filter(({ handlers }) => hasGlobals || handlers.length > 0);
-  return [...topicsIn(outline), ...inScript.map(({ node }) => `main:${id}:${node}`)];
+  return [...topicsIn(outline), ...inScript.map(({ node }) => inlineTopicName(id, node))];
 }
 
 /** The options that say where a handler sends. The others only shape its message. */

@@ -1,4 +1,5 @@
 /** Words the question that the app asks before it stops labs or loses work. */
+import { listed } from '../../member/base/few-names.ts';
 
 /** What would end or be lost. */
 export interface Stakes {
@@ -15,8 +16,6 @@ export interface Question {
   /** The label of the button that goes ahead. */
   readonly yes: string;
 }
-
-const listed = (names: readonly string[]): string => new Intl.ListFormat('en-GB').format(names);
 
 /** Null if nothing is at stake. */
 export function leaveQuestion(act: 'quit' | 'close', { labs, rollouts, unsaved }: Stakes): Question | null {

@@ -27,6 +27,11 @@ export function withoutHandlersHash(topic: string): string {
   return isScriptTopic(topic) ? topic.slice(0, -hashLength) : topic;
 }
 
+/** The topic that holds the handlers in an alert node's script. In a replay, `taskMaster` is the replay's ID. */
+export function inlineTopicName(task: string, node: string, taskMaster = 'main'): string {
+  return `${taskMaster}:${task}:${node}`;
+}
+
 /** The task whose script has the handlers of `main:TASK:NODE` or `script:TASK`. */
 export function taskOfTopic(shown: string): string | undefined {
   const [, own, shared] = /^(?:main:(.+):alert\d+|script:([^:]+))$/.exec(shown) ?? [];

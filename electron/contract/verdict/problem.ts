@@ -1,5 +1,5 @@
 /** One thing that is wrong with a cluster, as the verdict lists it. */
-import { fewNames } from '../../../member/base/few-names.ts';
+import { listed } from '../../../member/base/few-names.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { CauseName } from '../../../member/health/warnings/warning.ts';
@@ -52,8 +52,7 @@ export function tasksOf({ code, subjects }: Pick<Problem, 'code' | 'subjects'>):
 
 /** Joins names for a sentence, such as `a, b and c`. A long list is shortened. */
 export function inList(names: readonly string[]): string {
-  if (names.length > 3 || names.length < 2) return fewNames(names);
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  return listed(names, { most: 3 });
 }
 
 /** Joins names, and adds the verb that fits their number, such as `a is` or `a and b are`. */

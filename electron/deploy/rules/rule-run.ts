@@ -3,6 +3,7 @@
  * takes nothing back that has worked. The outcome says what is left, and planning the same intent again finishes it.
  */
 import type { ApiClient } from '../../../member/api/client.ts';
+import { listed } from '../../../member/base/few-names.ts';
 import type {
   MemberOutcome,
   RuleChoice,
@@ -153,10 +154,5 @@ function forcedIntent(
 
 /** Names a few things in a sentence. */
 export function fewOf(names: Iterable<string>): string {
-  const distinct = [...new Set(names)];
-  const more = distinct.length - 5;
-  if (more > 0) return `${distinct.slice(0, 5).join(', ')} and ${more} more`;
-
-  const last = distinct.pop() ?? '';
-  return distinct.length === 0 ? last : `${distinct.join(', ')} and ${last}`;
+  return listed([...new Set(names)], { most: 5 });
 }

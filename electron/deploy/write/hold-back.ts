@@ -2,6 +2,7 @@
  * While an owner of a topic is away, the topic's handlers can't be changed (rule D24). What needs such a change must
  * wait too, or its alerts would go to the old receiver, or to none.
  */
+import { inlineTopicName } from '../../../member/base/script-topic.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { canRollOut } from '../../contract/connections.ts';
@@ -60,7 +61,7 @@ function topicsAfterHandler(handler: HandlerDefinition, wiring: Wiring): readonl
 
 /** The topics that a rule's alerts reach, directly or not. */
 function topicsAfterRule({ id, outline }: Outlined, wiring: Wiring): readonly string[] {
-  const firstTopics = alertsIn(outline).flatMap(({ topic, node }) => [topic, `main:${id}:${node}`]);
+  const firstTopics = alertsIn(outline).flatMap(({ topic, node }) => [topic, inlineTopicName(id, node)]);
   return firstTopics.flatMap((topic) => topicsFrom(topic, wiring));
 }
 

@@ -1,6 +1,7 @@
 /** Replays a rule, and its saved version, on the same points, and says what it sees. Nothing is sent. */
 import { present } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
+import { inlineTopicName } from '../../base/script-topic.ts';
 import {
   traceFinder,
   type RuleVersion,
@@ -200,7 +201,7 @@ function alertsAsWritten({ script, vars }: RuleVersion, replayed: PipelineDefini
 }
 
 function topicsOf({ name, topic, handlers }: AlertNode, task: string): readonly string[] {
-  return [...(topic === '' ? [] : [topic]), ...(handlers.length > 0 ? [`main:${task}:${name}`] : [])];
+  return [...(topic === '' ? [] : [topic]), ...(handlers.length > 0 ? [inlineTopicName(task, name)] : [])];
 }
 
 function shownEvent(

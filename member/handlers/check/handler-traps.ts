@@ -4,6 +4,7 @@
  */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { levels } from '../../alerts/model/publication.ts';
+import { listed } from '../../base/few-names.ts';
 import { utc } from '../../base/time-zone.ts';
 import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';
@@ -229,7 +230,5 @@ export function passing(
 }
 
 function named(all: readonly string[], word: 'and' | 'or'): string {
-  const distinct = [...new Set(all)];
-  const shown = distinct.length > 5 ? [...distinct.slice(0, 4), `${distinct.length - 4} more`] : distinct;
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} ${word} ${shown.at(-1) ?? ''}`;
+  return listed([...new Set(all)], { most: 5, kept: 4, beforeLast: ` ${word} ` });
 }

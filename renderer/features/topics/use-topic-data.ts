@@ -6,7 +6,7 @@ import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { mentionsRule } from '../../../member/base/rule-name.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { inlineTopicName, taskOfTopic } from '../../../member/base/script-topic.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { inlineSpecs } from '../../../member/handlers/routes/inline-specs.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
@@ -221,7 +221,7 @@ function listInlineHandlers(
     .flatMap((task) =>
       alertsIn(factsOf(task).outline).flatMap((alert) => {
         const shared = `script:${task.id}`;
-        return inlineSpecs(alert.handlers, [], names.has(shared) ? shared : `main:${task.id}:${alert.node}`);
+        return inlineSpecs(alert.handlers, [], names.has(shared) ? shared : inlineTopicName(task.id, alert.node));
       }),
     );
   return grouped(handlers, ({ topic }) => topic);

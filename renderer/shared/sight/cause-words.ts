@@ -41,8 +41,7 @@ const mostCauses = 2;
 /** As in `a, b and 4 more`. */
 export function namesOf(claims: readonly Claim[]): string {
   const names = claims.map(({ name }) => name);
-  const shown = mostNames - 1;
-  return listed(names.length > mostNames ? [...names.slice(0, shown), `${figure(names.length - shown)} more`] : names);
+  return listed(names, { most: mostNames, kept: mostNames - 1, formatCount: figure });
 }
 
 /** A sentence for each of the commonest causes. An unknown one comes first. Empty if no claim has a cause. */

@@ -109,7 +109,12 @@ test('figures, lists and names', () => {
     '2 deliveries',
   ]);
   expect([inWords(3), inWords(20)]).toEqual(['three', '20']);
-  expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(listed)).toEqual(['', 'a', 'a and b', 'a, b and c']);
+  expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map((names) => listed(names))).toEqual([
+    '',
+    'a',
+    'a and b',
+    'a, b and c',
+  ]);
   expect(['kapacitor-12', 'alpha'].map(numberOf)).toEqual(['12', 'alpha']);
   expect([percent(0.2), capital('three')]).toEqual(['20 %', 'Three']);
 });

@@ -170,12 +170,7 @@ export function timesWord(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`;
 }
 
-/** Joins names into a list: `a`, `a and b`, or `a, b and c`. */
-export function listed(names: readonly string[]): string {
-  const last = names.at(-1);
-  if (last === undefined) return '';
-  return names.length === 1 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
-}
+export { listed } from '../../../member/base/few-names.ts';
 
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,4 +1,5 @@
 /** Explains why a `from` or `where` node has let no point through, if the reason lies in the tags. */
+import { fewNames } from '../../../base/few-names.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { utc } from '../../../base/time-zone.ts';
 import { nearest } from '../../../base/nearest.ts';
@@ -65,7 +66,6 @@ function factsAbout(name: string, { series, fields }: FilterInput): string {
     const meant = nearest(name, [...new Set(series.flatMap(Object.keys)), ...fields]);
     return `They have no tag or field "${name}".${meant === null ? '' : ` Did you mean "${meant}"?`}`;
   }
-  const rest = values.length > mostValues ? ` and ${values.length - mostValues} more` : '';
-  const shown = values.slice(0, mostValues).map((value) => `'${value}'`);
-  return `The tag "${name}" has the ${values.length === 1 ? 'value' : 'values'} ${shown.join(', ')}${rest}.`;
+  const quoted = values.map((value) => `'${value}'`);
+  return `The tag "${name}" has the ${values.length === 1 ? 'value' : 'values'} ${fewNames(quoted, mostValues)}.`;
 }

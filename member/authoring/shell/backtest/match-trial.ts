@@ -1,6 +1,7 @@
 /** Tries the old and the new `match` of a handler on the tags of recent points, for a plan. */
 import { levels } from '../../../alerts/model/publication.ts';
 import type { TrialJob, TrialResult } from '../../../api/trial.ts';
+import { listed } from '../../../base/few-names.ts';
 import { utc } from '../../../base/time-zone.ts';
 import { MatchOutcome } from '../../../handlers/check/match-outcome.ts';
 import { compileMatch } from '../../../handlers/match.ts';
@@ -30,8 +31,8 @@ export async function tryMatch(texts: Matches, places: TrialJob['places'], recen
     return noRecentData(`no recent point has ${names.map((name) => `the tag "${name}"`).join(' and ')}`);
   const lost = lostSeries(texts, series);
   if (lost.length === 0) return { result: 'good', text: `Its match was tried on ${series.length} recent series.` };
-  const rest = lost.length > mostNamed ? ` and ${lost.length - mostNamed} more` : '';
-  const text = `It no longer gets the alerts of ${lost.slice(0, mostNamed).join('; ')}${rest}, which the recent points have.`;
+  const lostNames = listed(lost, { most: mostNamed, separator: '; ', beforeLast: '; ', beforeMore: ' and ' });
+  const text = `It no longer gets the alerts of ${lostNames}, which the recent points have.`;
   return { result: 'note', text };
 }
 

@@ -5,6 +5,7 @@ import type { ReachJob } from '../../../api/trial.ts';
 import { errorText } from '../../../base/error-text.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { ownOf } from '../../../base/own-members.ts';
+import { inlineTopicName } from '../../../base/script-topic.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import { anyAlert } from '../../../handlers/check/match-outcome.ts';
 import { optionOf } from '../../../handlers/check/routes.ts';
@@ -143,7 +144,7 @@ function alertsOf(
     if (!(node instanceof AlertNode)) return [];
     const topics = [
       node.topic,
-      node.topic === '' || node.handlers.length > 0 ? `main:${task}:${node.name}` : '',
+      node.topic === '' || node.handlers.length > 0 ? inlineTopicName(task, node.name) : '',
     ].filter(Boolean);
     const template = compileTemplate(node.messageId, { name: 'id', html: false });
     return series.map((one) => {

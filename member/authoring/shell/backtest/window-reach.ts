@@ -2,6 +2,7 @@
 import { pattern, type Match } from '../../../alerts/matchers/matching.ts';
 import { tagTermsOf, type TagTerm } from '../../../alerts/matchers/tag-terms.ts';
 import type { ReachJob, WindowFinding } from '../../../api/trial.ts';
+import { fewNames } from '../../../base/few-names.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { nearest } from '../../../base/nearest.ts';
@@ -30,7 +31,7 @@ export async function windowReach(
       ...reachOf(selected, terms, failure),
       ...(foreign.length === 0
         ? []
-        : [{ text: `It may also select tasks that have no file here: ${listed(foreign)}.` }]),
+        : [{ text: `It may also select tasks that have no file here: ${named(foreign)}.` }]),
       ...misses.map((text) => ({ text, rule: 'selects-nothing', isUnproven }) as const),
       ...(misses.length > 0 ? [] : lackingTags(scope, terms)),
       ...widthOf(match, alerts, selected),
@@ -49,11 +50,7 @@ function distinct(texts: readonly string[]): readonly string[] {
   return [...new Set(texts)].filter((text) => text !== '' && !text.includes(unknownText)).sort();
 }
 
-function listed(texts: readonly string[]): string {
-  return (
-    texts.slice(0, mostNamed).join(', ') + (texts.length > mostNamed ? ` and ${texts.length - mostNamed} more` : '')
-  );
-}
+const named = (texts: readonly string[]): string => fewNames(texts, mostNamed);
 
 /** Of a text that is partly unknown, only the start can contradict a pattern. */
 function mayFit(wanted: string, text: string): boolean {
@@ -77,14 +74,14 @@ function reachOf(selected: Alerts, terms: readonly TagTerm[], failure: string | 
     const own = valuesOf(seen, tag);
     return own.length === 0
       ? []
-      : [` Their ${tag} is ${own.length > 1 ? `one of these ${own.length}: ` : ''}${listed(own)}.`];
+      : [` Their ${tag} is ${own.length > 1 ? `one of these ${own.length}: ` : ''}${named(own)}.`];
   });
   const cause = failure ?? 'no series of the last day are known for them';
   return [
-    ...(seen.length === 0 ? [] : [`It selects alerts of ${listed(rulesOf(seen))}.${values.join('')}`]),
+    ...(seen.length === 0 ? [] : [`It selects alerts of ${named(rulesOf(seen))}.${values.join('')}`]),
     ...(unseen.length === 0
       ? []
-      : [`It may select alerts of ${listed(rulesOf(unseen))}. Their hosts are unknown, because ${cause}.`]),
+      : [`It may select alerts of ${named(rulesOf(unseen))}. Their hosts are unknown, because ${cause}.`]),
   ].map((text) => ({ text }));
 }
 
@@ -92,12 +89,12 @@ function reachOf(selected: Alerts, terms: readonly TagTerm[], failure: string | 
 function missesOf(match: Match, alerts: Alerts, scope: Alerts, selected: Alerts): readonly string[] {
   const but = (wanted: string, known: readonly string[]): string => {
     const meant = nearest(wanted, known);
-    return meant === null ? (known.length === 0 ? '' : ` They have ${listed(known)}.`) : ` Did you mean ${meant}?`;
+    return meant === null ? (known.length === 0 ? '' : ` They have ${named(known)}.`) : ` Did you mean ${meant}?`;
   };
   let left = alerts;
   for (const key of scopes) {
     const known = distinct(left.flatMap((one) => textsOf(one, key)));
-    const among = left.length < alerts.length ? ` of ${listed(rulesOf(left))}` : '';
+    const among = left.length < alerts.length ? ` of ${named(rulesOf(left))}` : '';
     left = left.filter((one) => textsOf(one, key).some((text) => mayFit(match[key], text)));
     if (left.length === 0 && match[key] !== '')
       return [`It selects no alert, because none${among} has the ${key} ${match[key]}.${but(match[key], known)}`];
@@ -107,9 +104,9 @@ function missesOf(match: Match, alerts: Alerts, scope: Alerts, selected: Alerts)
     if (evidence.some((one) => hasTags(one, [[name, '=', value]]))) return [];
     const [values, names] = [valuesOf(evidence, name), distinct(evidence.flatMap(({ tags }) => Object.keys(tags)))];
     return values.length > 0
-      ? [`${name}=${value} matches no series of the last day. The tag has the values ${listed(values)}.`]
+      ? [`${name}=${value} matches no series of the last day. The tag has the values ${named(values)}.`]
       : [
-          `It selects no alert, because those of ${listed(rulesOf(evidence)) || 'this project'} have no tag "${name}".${but(name, names)}`,
+          `It selects no alert, because those of ${named(rulesOf(evidence)) || 'this project'} have no tag "${name}".${but(name, names)}`,
         ];
   });
   const isEmpty = !selected.some((one) => hasData(one) || evidence === scope);
@@ -124,7 +121,7 @@ function lackingTags(scope: Alerts, terms: readonly TagTerm[]): readonly WindowF
   return [...new Set(terms.map(([name]) => name))].flatMap((name) => {
     const having = new Set(rulesOf(ofTasks.filter(({ tags, isOpen }) => isOpen || Object.hasOwn(tags, name))));
     const lacking = rulesOf(ofTasks).filter((rule) => !having.has(rule));
-    const text = `The alerts of ${listed(lacking)} have no tag "${name}", so they are still sent.`;
+    const text = `The alerts of ${named(lacking)} have no tag "${name}", so they are still sent.`;
     return lacking.length === 0 ? [] : [{ text, rule: 'missing-tag', isUnproven: true }];
   });
 }

@@ -1,6 +1,7 @@
 /** Names what differs between two versions of a handler or of its request. It never shows a value, which may be a secret. */
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import type { CaughtRequest } from '../../../api/caught-request.ts';
+import { fewNames } from '../../../base/few-names.ts';
 import { parseJson } from '../../../base/text-checks.ts';
 import { variablesIn } from '../project/read-handler.ts';
 import { nameOfHandler } from './project-run.ts';
@@ -23,8 +24,7 @@ export function differingParts(before: Request, after: Request): string {
   const headersOf = ({ headers }: Request) => new Map(headers.filter(([name]) => name !== 'Content-Length'));
   const headers = differingKeys(headersOf(before), headersOf(after)).map((name) => `the header ${name}`);
   const parts = [...bodyParts(before.body, after.body), ...headers];
-  const more = parts.length > mostNamed ? ` and ${parts.length - mostNamed} more` : '';
-  return parts.slice(0, mostNamed).join(', ') + more;
+  return fewNames(parts, mostNamed);
 }
 
 function bodyParts(before: string, after: string): readonly string[] {

@@ -4,6 +4,7 @@ import { isErrorOf } from '../../../base/error-words.ts';
 import { everyWayVersion } from '../../../base/format-version.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
+import { inlineTopicName } from '../../../base/script-topic.ts';
 import { isWireObject, plainJson, type WireObject, type WireValue } from '../../../base/wire-value.ts';
 import { nearest } from '../../../base/nearest.ts';
 import type { KnownOutline } from '../../../health/routes/outline.ts';
@@ -302,7 +303,7 @@ function withTemplateAdvice(finding: FileFinding): FileFinding {
 /** A member checks a script's own handlers when it starts the task. */
 function inlineRefusals(script: string, { nodes, places }: PipelineDefinition): readonly FileFinding[] {
   return nodes.flatMap((node) => {
-    const specs = node instanceof AlertNode ? inlineSpecs(node.handlers, [], 'main:task:node') : [];
+    const specs = node instanceof AlertNode ? inlineSpecs(node.handlers, [], inlineTopicName('task', 'node')) : [];
     const { line = 1, char = 1 } = places.get(node.name) ?? {};
     const from = offsetOf(script, line, char);
     const refusals = specs.flatMap((spec) => handlerRefusal(spec) ?? []);

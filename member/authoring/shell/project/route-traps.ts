@@ -4,6 +4,7 @@ import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
 import { everyWayVersion } from '../../../base/format-version.ts';
 import { grouped } from '../../../base/grouped.ts';
+import { inlineTopicName } from '../../../base/script-topic.ts';
 import { blankComments } from '../../../base/yaml-comments.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { handlerTraps, passing, type HandlerTrap } from '../../../handlers/check/handler-traps.ts';
@@ -143,7 +144,7 @@ export class RouteTraps {
     return (this.#known ?? []).flatMap((alert): readonly Trap[] => {
       const { task, node, topic, levels, inhibits, handlers: own } = alert;
       if (task !== id || topic === '' || inhibits.length > 0 || own.some(({ kind }) => kind !== 'log')) return [];
-      if (this.#wiring.handlersOf(`main:${id}:${node}`)?.length !== 0) return [];
+      if (this.#wiring.handlersOf(inlineTopicName(id, node))?.length !== 0) return [];
       if (routesFrom(topic, alert, this.#direct).some(mayBeSent)) return [];
       const open = levels.filter((level) => level !== 'OK');
       const wanted = anyAlert.levels.filter((level) =>

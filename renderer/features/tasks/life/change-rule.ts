@@ -87,7 +87,7 @@ function showOpened(alerts: readonly RuleAlert[]): void {
   if (alerts.length === 0) return;
 
   const ids = [...new Set(alerts.map(({ id }) => id))];
-  const names = ids.length > 3 ? `${ids.slice(0, 3).join(', ')} and ${ids.length - 3} more` : listed(ids);
+  const names = listed(ids, { most: 3 });
   showNote({
     title: `${names} opened during the change, and no rule will send the OK.`,
     text: 'Use Clear in Alerts. If Alerts doesn’t offer that, end it at the receiver.',

@@ -88,7 +88,7 @@ const sinceText = (at: number): string => (wallNow() - at < dayMs / 2 ? hourMinu
 
 function receiversText(receivers: readonly TaskReceiver[]): string {
   const titles = [...new Set(receivers.map(({ title }) => title))];
-  return listed(titles.length > 3 ? [...titles.slice(0, 2), `${titles.length - 2} more`] : titles);
+  return listed(titles, { most: 3, kept: 2 });
 }
 
 function StatusLink({

@@ -3,6 +3,7 @@ import type { HandlerSpec } from '../../../../alerts/model/event.ts';
 import type { EventOrigin } from '../../../../alerts/model/register.ts';
 import { scriptTopicOf } from '../../../../alerts/model/script-topic.ts';
 import { since } from '../../../../base/cluster-version.ts';
+import { inlineTopicName } from '../../../../base/script-topic.ts';
 import { inlineSpecs } from '../../../../handlers/routes/inline-specs.ts';
 import type { PipelineEnvironment } from '../../../environment.ts';
 import type { NodeTopics } from '../../../ports/attached-run.ts';
@@ -11,7 +12,7 @@ import type { AlertScope } from './alert-scope.ts';
 
 /** The name of the topic that holds the handlers in an alert node's script. */
 export function inlineTopicOf({ taskMaster, taskId }: PipelineEnvironment, node: string): string {
-  return `${taskMaster}:${taskId}:${node}`;
+  return inlineTopicName(taskId, node, taskMaster);
 }
 
 export function alertNodesOf(
