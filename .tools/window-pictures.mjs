@@ -115,6 +115,11 @@ const shots = {
     (page) => page.getByRole('row', { name: /^host_threshold/ }).click(),
   ],
   'tasks-list': ['scene=topology&still&screen=tasks'],
+  'tasks-connection': ['scene=remote&still&screen=tasks'],
+  rule: ['scene=topology&still&screen=tasks', openRule],
+  'rule-connection': ['scene=remote&still&screen=tasks', openRule],
+  'rule-rename': ['scene=topology&still&screen=tasks', chooseRuleAction('Rename')],
+  'rule-delete': ['scene=topology&still&screen=tasks', chooseRuleAction('Delete')],
   'try-points': ['scene=topology&still&screen=tasks', tryScript('Steps')],
   'try-events': ['scene=topology&still&screen=tasks', tryScript('Events')],
   'try-lines': ['scene=topology&still&screen=tasks', tryScript('Events', 'cpu,cpu=cpu-total,host=a usage_idle=5')],
@@ -247,10 +252,22 @@ function startLab(ms) {
   };
 }
 
+async function openRule(page) {
+  await page.getByRole('row', { name: /^cpu_high/ }).click();
+  await page.waitForTimeout(1_500);
+}
+
+function chooseRuleAction(action) {
+  return async (page) => {
+    await openRule(page);
+    await chooseInMenu(page, 'Actions for cpu_high', action);
+    await page.waitForTimeout(400);
+  };
+}
+
 async function openScript(page) {
   await page.getByRole('row', { name: /^cpu_high/ }).click();
   await page.getByRole('tab', { name: 'Script', exact: true }).click();
-  await openIfClosed(page, 'inspector');
 }
 
 async function chooseInMenu(page, button, item) {
@@ -359,7 +376,7 @@ async function typeInTerminals(page) {
   await page.waitForTimeout(400);
 }
 
-/** Small windows start with the inspector and the dock closed. */
+/** Small windows start with the dock closed. */
 async function openIfClosed(page, pane) {
   const button = page.getByRole('button', { name: new RegExp(`^(Open|Close) ${pane}$`) }).first();
   if ((await button.getAttribute('aria-label')) === `Open ${pane}`) await button.click();
