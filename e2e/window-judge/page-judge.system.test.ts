@@ -11,10 +11,10 @@ test.for(seeds)('each page agrees with the receiver in seed %i', async (seed) =>
   expect(judgePages(await casesOf(seed))).toEqual([]);
 });
 
-const withSight = (input, part) => ({ ...input, sight: { ...input.sight, ...part } });
-const withRunning = (input, part) => withSight(input, { running: { ...input.sight.running, ...part } });
+const withView = (input, part) => ({ ...input, view: { ...input.view, ...part } });
+const withRunning = (input, part) => withView(input, { running: { ...input.view.running, ...part } });
 const withTraces = (input, part) =>
-  withRunning(input, { traces: input.sight.running.traces.map((trace) => ({ ...trace, ...part })) });
+  withRunning(input, { traces: input.view.running.traces.map((trace) => ({ ...trace, ...part })) });
 
 /** Each gives the page what it would have if one step were missing. */
 const bugs = {
@@ -26,8 +26,8 @@ const bugs = {
   'overlooks late points': (input) => withTraces(input, { lateMs: 0 }),
   'overlooks a recent start': (input) => ({ ...input, startedMs: 0 }),
   'shows the charted value for every alert': (input) =>
-    withSight(input, {
-      groups: input.sight.groups.map((group) =>
+    withView(input, {
+      groups: input.view.groups.map((group) =>
         group.field === null ? group : { ...group, value: group.curve.at(-1)[1] },
       ),
     }),

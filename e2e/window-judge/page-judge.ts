@@ -4,7 +4,7 @@
  */
 import { mergeFiring, type Firing } from '../../member/api/firing-account.ts';
 import { startMemoryInflux } from '../../member/authoring/shell/backtest/testing/memory-influx.ts';
-import { Sights } from '../../member/authoring/shell/sight/sights.ts';
+import { RuleViews } from '../../member/authoring/shell/rule-view/rule-views.ts';
 import { taskOfTopic } from '../../member/base/script-topic.ts';
 import { readPage, type PageInput, type ShownPage, type ShownRow } from './page-reader.ts';
 import { PageRun, place, scriptOf } from './page-run.ts';
@@ -39,7 +39,7 @@ export async function playPages(seed: number): Promise<readonly PageCase[]> {
 
   try {
     for (const shape of shapes) {
-      const sights = new Sights();
+      const views = new RuleViews();
       const version = { task: shape.name, script: scriptOf(shape), dbrps: [place], vars: {} };
       const job = { influx: influx.url, skipVerify: false, toMs, lengthMs: 180_000, isLive: true } as const;
       const own = firing.filter(({ task }) => task === shape.name);
@@ -52,9 +52,9 @@ export async function playPages(seed: number): Promise<readonly PageCase[]> {
       const inputFor = async (isEdited: boolean): Promise<PageInput> => {
         const draft = isEdited ? { ...version, script: `// edited\n${version.script}` } : version;
         const question = { draft, saved: isEdited ? version : null, reads: 'missing', agreed: 'all' } as const;
-        const answer = await sights.answer({ ...job, ...question }, influx.reader);
+        const answer = await views.answer({ ...job, ...question }, influx.reader);
         if (answer.kind !== 'seen') throw new Error(`${shape.name} was not replayed: ${JSON.stringify(answer)}`);
-        return { ...record, sight: answer.sight, isEdited };
+        return { ...record, view: answer.sight, isEdited };
       };
 
       const late = run.draw.lateSeconds > 0 ? ['slow', ...(shape.isWhole ? ['whole'] : [])] : [];

@@ -1,14 +1,14 @@
 /** What a rule's page shows for a replay and a record, as the text that somebody would read. */
 import type { Firing } from '../../member/api/firing-account.ts';
 import type { HistoryEntry } from '../../member/api/history.ts';
-import type { Sight } from '../../member/base/sight.ts';
+import type { RuleView } from '../../member/base/rule-view.ts';
 import { rowWords } from '../../renderer/features/tasks/view/row-words.ts';
 import { viewHeadline } from '../../renderer/features/tasks/view/view-headline.ts';
-import { claimsOf } from '../../renderer/shared/sight/claims.ts';
-import { changesIn } from '../../renderer/shared/sight/record.ts';
+import { claimsOf } from '../../renderer/shared/rule-view/claims.ts';
+import { changesIn } from '../../renderer/shared/rule-view/record.ts';
 
 export interface PageInput {
-  readonly sight: Sight;
+  readonly view: RuleView;
   readonly open: readonly Firing[];
   readonly history: readonly HistoryEntry[];
   readonly startedMs: number;
@@ -28,15 +28,15 @@ export interface ShownPage {
   readonly rows: readonly ShownRow[];
 }
 
-export function readPage({ sight, open, history, startedMs, isEdited }: PageInput): ShownPage {
+export function readPage({ view, open, history, startedMs, isEdited }: PageInput): ShownPage {
   const record = { open, changes: changesIn(history), startedMs, isDisabled: false };
-  const claims = claimsOf(sight, record);
+  const claims = claimsOf(view, record);
   const edit = isEdited ? { isRedirected: false } : undefined;
-  const { title, text } = viewHeadline({ sight, claims, record, source: 'InfluxDB', isLive: true, edit });
+  const { title, text } = viewHeadline({ view, claims, record, source: 'InfluxDB', isLive: true, edit });
 
   const rows = claims.map((claim) => {
     const { name, level = 'OK', value, sinceMs } = claim;
-    const words = rowWords(claim, sight);
+    const words = rowWords(claim, view);
     return { name, level, value, sinceMs, text: (words.strong ?? '') + words.text };
   });
   return { headline: `${title} ${text}`, rows };

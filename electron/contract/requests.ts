@@ -38,7 +38,7 @@ import { ruleRequests } from './rule-change.ts';
 import { incident, shape } from './sample-data.ts';
 import { stirRun, stirSeed } from './stir.ts';
 import { windowRequests } from './window-requests.ts';
-import { sightAnswer, sightJob } from '../../member/api/sight.ts';
+import { viewAnswer, viewJob } from '../../member/api/rule-view.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
 const leftSubscription = z.object({
@@ -529,7 +529,7 @@ export const requests = {
   /** Tries edited tasks on the recent data, as a plan does. It only reads. */
   'backtest.trial': call(editTrialJob, trialResults, false),
   /** Replays a rule on the points in InfluxDB, for its view. It only reads. */
-  'backtest.sight': call(sightJob, sightAnswer, false),
+  'backtest.sight': call(viewJob, viewAnswer, false),
   /** Says that nobody waits for the question with this `ticket` any more. */
   'backtest.withdraw': call(z.object({ ticket: z.string() }), nothing, false),
   'terminal.open': call(

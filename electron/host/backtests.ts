@@ -17,7 +17,7 @@ import { outputOf } from '../lab/processes/run-program.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import type { CallGroup } from './calls/call-group.ts';
 import { HostFailure } from './host-failure.ts';
-import { SightProgram } from './sights.ts';
+import { ViewProgram } from './rule-views.ts';
 
 /** The last notice is `done` or `failed`. Returns a function that cancels the backtest, after which no notice comes. */
 export function followBacktest(
@@ -55,7 +55,7 @@ type Additions = (influx: string) => Promise<{ readonly detour?: Detour; readonl
 export function backtestCalls(
   program: string,
   additions: Additions,
-  sights = new SightProgram(program),
+  views = new ViewProgram(program),
 ): CallGroup<'backtest'> {
   const whole = async <Job extends { readonly influx: string }>(job: Job): Promise<Job> => ({
     ...(await additions(job.influx)),
@@ -67,9 +67,9 @@ export function backtestCalls(
     'backtest.estimate': async (job) => answerOf([program, '--estimate'], await whole(job), backtestEstimate),
     'backtest.trial': async (job) =>
       answerOf([program], await whole({ ...job, matches: [], places: [] }), trialResults),
-    'backtest.sight': (job) => sights.ask(job, () => additions(job.influx)),
+    'backtest.sight': (job) => views.ask(job, () => additions(job.influx)),
     'backtest.withdraw': async ({ ticket }) => {
-      sights.withdraw(ticket);
+      views.withdraw(ticket);
       return null;
     },
   };

@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { BacktestJob, ProjectJob, SampleJob } from '../api/backtest.ts';
 import type { FollowJob } from '../api/follow.ts';
-import type { SightAnswer } from '../base/sight.ts';
+import type { ViewAnswer } from '../base/rule-view.ts';
 import type { ReachJob, TrialJob } from '../api/trial.ts';
 import { backtest, backtestSample, estimate } from '../authoring/shell/backtest/backtest.ts';
 import { followRound } from '../authoring/shell/backtest/follow.ts';
@@ -21,7 +21,7 @@ import { RecentPoints } from '../authoring/shell/backtest/recent-points.ts';
 import { runTrials } from '../authoring/shell/backtest/trial.ts';
 import { windowReach } from '../authoring/shell/backtest/window-reach.ts';
 import { backtestProject } from '../authoring/shell/project-run/backtest-project.ts';
-import { Sights, type ProgramSightJob } from '../authoring/shell/sight/sights.ts';
+import { RuleViews, type ProgramViewJob } from '../authoring/shell/rule-view/rule-views.ts';
 import { errorText } from '../base/error-text.ts';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { systemAuthorities } from '../shell/outgoing/authorities.ts';
@@ -42,17 +42,17 @@ function readerFor({ influx = '', skipVerify, detour }: Reached, silenceLimitMs?
   return new InfluxReader(influx, tls, silenceLimitMs, detour ?? {});
 }
 
-async function serveSights(): Promise<void> {
-  const sights = new Sights();
+async function serveViews(): Promise<void> {
+  const views = new RuleViews();
 
   for await (const line of createInterface({ input: process.stdin })) {
-    const job = JSON.parse(line) as ProgramSightJob;
+    const job = JSON.parse(line) as ProgramViewJob;
     let influx: InfluxReader | undefined;
     try {
       influx = readerFor(job, 15_000);
-      print(await sights.answer(job, influx));
+      print(await views.answer(job, influx));
     } catch (error) {
-      print({ kind: 'failed', cause: 'refused', message: errorText(error) } satisfies SightAnswer);
+      print({ kind: 'failed', cause: 'refused', message: errorText(error) } satisfies ViewAnswer);
     } finally {
       influx?.close();
     }
@@ -60,7 +60,7 @@ async function serveSights(): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  if (process.argv.includes('--sight')) return serveSights();
+  if (process.argv.includes('--sight')) return serveViews();
 
   const job = JSON.parse(await text(process.stdin)) as
     | BacktestJob

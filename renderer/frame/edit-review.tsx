@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { useLoaded } from '../features/tasks/loaded-definitions.ts';
 import type { SavedEdit } from '../shared/api/confirm-change.ts';
 import { openBacktest } from '../shared/backtest/backtest-run.ts';
-import { versionOf } from '../shared/sight/use-sight.ts';
+import { versionOf } from '../shared/rule-view/use-view.ts';
 import {
   countChangedLines,
   definitionChanges,

@@ -1,6 +1,6 @@
 /** The calls for projects, backtests and drafts. The fake lab has no InfluxDB and follows no folder. */
 import type { HostCalls, RequestName } from '../../electron/contract/requests.ts';
-import { sampleSight } from './fake-sight.ts';
+import { sampleView } from './fake-view.ts';
 
 type Name = Extract<
   RequestName,
@@ -28,7 +28,7 @@ export function fakeProjectCalls(): Pick<HostCalls, Name> {
     'project.write': async ({ text }) => ({ onDisk: text }),
     'project.createFolders': nothing,
     'project.export': async ({ dir }) => ({ dir, files: [], secrets: [], notes: [] }),
-    'backtest.sight': async (job) => sampleSight(job),
+    'backtest.sight': async (job) => sampleView(job),
     'backtest.withdraw': nothing,
     'backtest.sample': async () => ({ writes: [], queries: [] }),
     'backtest.trial': async ({ tasks }) =>

@@ -47,7 +47,7 @@ import { notRecorded } from '../../contract/rule-change.ts';
 import { ruleCalls } from '../calls/rule-calls.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
-import { SightProgram } from '../sights.ts';
+import { ViewProgram } from '../rule-views.ts';
 import { clusterStreams } from '../streams.ts';
 import { serveContract, type Served } from '../transport/serve-contract.ts';
 import { wireServer, type WireConnection, type WireServer } from '../transport/wire-server.ts';
@@ -85,7 +85,7 @@ export class ConnectionGateway implements WireServer {
   private readonly logs = new RemoteLogs();
   private readonly budgets = new Map<string, ReadBudget>();
   private readonly running = new RunningWork();
-  private readonly sights: SightProgram;
+  private readonly views: ViewProgram;
   private found: readonly FoundMember[];
   private cluster: RemoteCluster | null = null;
   private surveys: Surveys | null = null;
@@ -95,7 +95,7 @@ export class ConnectionGateway implements WireServer {
     const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
     this.options = options;
     this.found = settings.found ?? [];
-    this.sights = new SightProgram(programs.backtest);
+    this.views = new ViewProgram(programs.backtest);
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
       store: this.store,
@@ -208,7 +208,7 @@ export class ConnectionGateway implements WireServer {
     if (this.pages.size === 0) this.terminals.shells.closeAll();
     if (this.pages.size > 0 || this.isRollingOut) return;
     this.surveys?.close();
-    this.sights.close();
+    this.views.close();
     this.influxAccess = {};
     this.cluster?.close();
     this.cluster = null;
@@ -279,7 +279,7 @@ export class ConnectionGateway implements WireServer {
   }
 
   private backtestCalls(): CallGroup<'backtest'> {
-    const calls = backtestCalls(this.options.programs.backtest, (influx) => this.routeTo(influx), this.sights);
+    const calls = backtestCalls(this.options.programs.backtest, (influx) => this.routeTo(influx), this.views);
     return {
       ...calls,
       'backtest.sight': async (job) => {

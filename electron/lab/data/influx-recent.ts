@@ -14,7 +14,7 @@ import {
 import { ownOf } from '../../../member/base/own-members.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
-import { ruleBudget } from '../../../member/base/sight.ts';
+import { ruleBudget } from '../../../member/base/rule-view.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
 import { querySubscriptions, type AskInflux, type Series } from '../../watch/subscriptions.ts';
 

@@ -3,17 +3,17 @@ import { ChevronDown } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HistoryEntry } from '../../../member/api/history.ts';
 import { getTask } from '../../../member/api/routes/tasks.ts';
-import { groupOf, type Sight } from '../../../member/base/sight.ts';
+import { groupOf, type RuleView } from '../../../member/base/rule-view.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
-import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/sight/chart-parts.ts';
-import { SightChart } from '../../shared/sight/sight-chart.tsx';
-import { SightHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/sight/sight-parts.tsx';
-import { useSight, versionOf } from '../../shared/sight/use-sight.ts';
+import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/rule-view/chart-parts.ts';
+import { TimeChart } from '../../shared/chart/time-chart.tsx';
+import { ViewHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/rule-view/view-parts.tsx';
+import { useRuleView, versionOf } from '../../shared/rule-view/use-view.ts';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
@@ -82,7 +82,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const range = isOpen
     ? { lengthMs: toMs - fromMs, everyMs: 30_000 }
     : { lengthMs: Math.max(1_000, toMs - fromMs), toMs };
-  const { seen, trouble, allow } = useSight(question, { ...range, ...(tags && { only: tags }) });
+  const { seen, trouble, allow } = useRuleView(question, { ...range, ...(tags && { only: tags }) });
 
   const query = { topic, id, since: new Date(Math.min(fromMs, change.atMs) - minuteMs).toISOString() };
   const until = isOpen ? {} : { until: new Date(change.atMs + 24 * 60 * minuteMs).toISOString() };
@@ -92,13 +92,13 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const changes = known.length > 0 ? known : [change];
   const shown = isOpen ? (changes.findLast(({ level }) => level === change.level) ?? change) : change;
 
-  const sight = seen?.sight;
-  const group = sight && groupOf(sight, alert);
+  const view = seen?.sight;
+  const group = view && groupOf(view, alert);
   if (rule === undefined && testedValue(shown) === undefined) return null;
 
-  const chartTo = isOpen ? (sight?.toMs ?? toMs) : toMs;
+  const chartTo = isOpen ? (view?.toMs ?? toMs) : toMs;
   const dots = changes.flatMap((one) => {
-    const value = sight === undefined ? testedValue(one) : chartedValue(one, sight);
+    const value = view === undefined ? testedValue(one) : chartedValue(one, view);
     const isDrawn = typeof value === 'number' && one.atMs >= fromMs && one.atMs <= chartTo;
     return isDrawn ? [{ atMs: one.atMs, value, level: one.level }] : [];
   });
@@ -111,7 +111,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
 
   return (
     <section aria-label="Its values" className="grid shrink-0 grid-cols-1 gap-2 border-b border-line-1 px-4 pt-3.5">
-      <SightHeadline of={momentHeadline(shown, changes, sight, group)}>
+      <ViewHeadline of={momentHeadline(shown, changes, view, group)}>
         <ButtonMenu
           label="Range"
           width={150}
@@ -129,17 +129,17 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
             </Button>
           }
         />
-      </SightHeadline>
+      </ViewHeadline>
       <div>
-        <p className="truncate pl-12 text-2xs text-ink-3">{sight?.captions[sight.chart]}</p>
-        <SightChart
+        <p className="truncate pl-12 text-2xs text-ink-3">{view?.captions[view.chart]}</p>
+        <TimeChart
           label={`The values of ${id}`}
           fromMs={fromMs}
           toMs={chartTo}
           endsNow={isOpen}
           height={isOpen ? 160 : 230}
-          lines={group !== undefined && sight?.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '' }] : []}
-          thresholds={(sight?.thresholds ?? []).map((threshold) => ({
+          lines={group !== undefined && view?.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '' }] : []}
+          thresholds={(view?.thresholds ?? []).map((threshold) => ({
             ...threshold,
             look: isChanged ? 'today' : undefined,
           }))}
@@ -166,6 +166,6 @@ function rangeName(minutes: number, isOpen: boolean): string {
 }
 
 /** A field of a sum, for example, is not on the sum's line. */
-function chartedValue({ tested }: RecordedChange, { kind, field }: Sight): number | boolean | undefined {
+function chartedValue({ tested }: RecordedChange, { kind, field }: RuleView): number | boolean | undefined {
   return kind === 'value' ? tested?.find(({ name }) => name === field)?.value : undefined;
 }

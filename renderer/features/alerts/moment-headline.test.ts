@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { seeSample } from '../../../member/authoring/sight/see-sample.ts';
-import { groupOf } from '../../../member/base/sight.ts';
+import { seeSample } from '../../../member/authoring/rule-view/see-sample.ts';
+import { groupOf } from '../../../member/base/rule-view.ts';
 import { momentHeadline } from './moment-headline.ts';
 
 const place = { db: 'telegraf', rp: 'autogen' };
@@ -18,9 +18,9 @@ function headlineOf(host, tested) {
     wanted: [alert],
     firedMs: atMs,
   };
-  const { sight } = seeSample(question, { writes: [{ place, points: points.join('') }], wallNs: 0n }, () => 0);
+  const { sight: view } = seeSample(question, { writes: [{ place, points: points.join('') }], wallNs: 0n }, () => 0);
 
-  const { title, text } = momentHeadline({ atMs, level: 'CRITICAL', tested }, [], sight, groupOf(sight, alert));
+  const { title, text } = momentHeadline({ atMs, level: 'CRITICAL', tested }, [], view, groupOf(view, alert));
   return `${title} ${text}`.trim();
 }
 

@@ -1,9 +1,9 @@
 /** The headline for one change of an alert. A replayed value is named only if it fits the record. This module has no side effects. */
-import type { Sight, SightGroup } from '../../../member/base/sight.ts';
-import { causeWords } from '../../shared/sight/cause-words.ts';
-import { timingCause } from '../../shared/sight/causes.ts';
-import type { RecordedChange } from '../../shared/sight/chart-parts.ts';
-import { levelWords, spanWords, valueWords, type Headline } from '../../shared/sight/sight-words.ts';
+import type { RuleView, ViewGroup } from '../../../member/base/rule-view.ts';
+import { causeWords } from '../../shared/rule-view/cause-words.ts';
+import { timingCause } from '../../shared/rule-view/causes.ts';
+import type { RecordedChange } from '../../shared/rule-view/chart-parts.ts';
+import { levelWords, spanWords, valueWords, type Headline } from '../../shared/rule-view/view-words.ts';
 import { clock, listed } from '../../state/selectors/words.ts';
 
 /** How far a replayed change may lie from the recorded one. */
@@ -14,8 +14,8 @@ export const testedValue = ({ tested }: RecordedChange): number | boolean | unde
 export function momentHeadline(
   shown: RecordedChange,
   changes: readonly RecordedChange[],
-  sight: Sight | undefined,
-  group: SightGroup | undefined,
+  view: RuleView | undefined,
+  group: ViewGroup | undefined,
 ): Headline {
   const { atMs, level, tested = [] } = shown;
   const did = level === 'OK' ? 'recovered' : `became ${levelWords[level]}`;
@@ -23,11 +23,11 @@ export function momentHeadline(
 
   // The charted field is the one whose term was met.
   const [first, ...others] = tested.toSorted(
-    (a, b) => Number(b.name === sight?.field) - Number(a.name === sight?.field),
+    (a, b) => Number(b.name === view?.field) - Number(a.name === view?.field),
   );
   const replayed = group && replayedValue(shown, group);
   const about =
-    replayed === undefined || sight?.kind !== 'value' ? '.' : ` with about ${valueWords(replayed)}, replayed.`;
+    replayed === undefined || view?.kind !== 'value' ? '.' : ` with about ${valueWords(replayed)}, replayed.`;
   const title =
     first === undefined
       ? start + about
@@ -41,13 +41,13 @@ export function momentHeadline(
   const sentences = [
     more.length === 0 ? '' : `${listed(more)}.`,
     end === undefined ? '' : `It recovered ${spanWords(end.atMs - atMs)} later${withValue}.`,
-    sight && group ? missedWords(shown, sight, group) : '',
+    view && group ? missedWords(shown, view, group) : '',
   ];
   return { title, text: sentences.filter(Boolean).join(' ') };
 }
 
 /** When the replay has this level, at or near the recorded time. Undefined if it doesn't. */
-function replayedMs({ atMs, level }: RecordedChange, { spells }: SightGroup): number | undefined {
+function replayedMs({ atMs, level }: RecordedChange, { spells }: ViewGroup): number | undefined {
   if (level === 'OK')
     return spells.find(({ toMs }) => toMs !== null && Math.abs(toMs - atMs) <= nearMs)?.toMs ?? undefined;
 
@@ -57,19 +57,19 @@ function replayedMs({ atMs, level }: RecordedChange, { spells }: SightGroup): nu
   return (spell.toMs ?? Infinity) > atMs ? Math.max(atMs, spell.fromMs) : spell.fromMs;
 }
 
-function replayedValue(shown: RecordedChange, group: SightGroup): number | undefined {
+function replayedValue(shown: RecordedChange, group: ViewGroup): number | undefined {
   const atMs = replayedMs(shown, group);
   if (atMs === undefined) return undefined;
   return group.curve?.findLast(([ms]) => ms <= atMs + 1_000 && ms >= atMs - nearMs)?.[1];
 }
 
-function missedWords(shown: RecordedChange, sight: Sight, group: SightGroup): string {
+function missedWords(shown: RecordedChange, view: RuleView, group: ViewGroup): string {
   const isTestable =
-    shown.level !== 'OK' && sight.running.hasLevels && shown.atMs >= sight.fromMs && shown.atMs <= sight.toMs;
+    shown.level !== 'OK' && view.running.hasLevels && shown.atMs >= view.fromMs && shown.atMs <= view.toMs;
   if (!isTestable || replayedMs(shown, group) !== undefined) return '';
 
-  const trace = sight.running.traces.find(({ key }) => key === group.key);
-  const cause = trace && timingCause(trace, sight);
+  const trace = view.running.traces.find(({ key }) => key === group.key);
+  const cause = trace && timingCause(trace, view);
   if (cause !== undefined) return `The replay doesn’t have this level, because ${causeWords(cause)}.`;
   return 'The replay doesn’t have this level. The members may have had other points, or another script.';
 }

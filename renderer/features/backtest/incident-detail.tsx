@@ -2,15 +2,15 @@ import { ListChecks, ZoomOut } from 'lucide-react';
 import { useState, type ComponentProps, type PointerEvent, type ReactElement } from 'react';
 import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob } from '../../../member/api/backtest.ts';
-import { groupOf, type Sight, type SightGroup } from '../../../member/base/sight.ts';
+import { groupOf, type RuleView, type ViewGroup } from '../../../member/base/rule-view.ts';
 import { longestWindow } from '../../../member/authoring/backtest/compare-alerts.ts';
 import { lengthText } from '../../../member/base/duration.ts';
 import { err } from '../../../member/base/result.ts';
 import { useIsLab, useLab } from '../../shared/app/lab-context.tsx';
-import { chartThresholds, lineOf } from '../../shared/sight/chart-parts.ts';
-import { SightChart, type ChartFrame, type ChartLane } from '../../shared/sight/sight-chart.tsx';
-import { troubleHeadline } from '../../shared/sight/sight-parts.tsx';
-import { useSight } from '../../shared/sight/use-sight.ts';
+import { chartThresholds, lineOf } from '../../shared/rule-view/chart-parts.ts';
+import { TimeChart, type ChartFrame, type ChartLane } from '../../shared/chart/time-chart.tsx';
+import { troubleHeadline } from '../../shared/rule-view/view-parts.tsx';
+import { useRuleView } from '../../shared/rule-view/use-view.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
@@ -32,7 +32,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
   const around = rangeAround(job, incident);
   const question = { draft: job.draft, saved: job.deployed, wanted: [{ id: incident.id, tags: incident.tags }] };
   const backtest = { influx: job.influx, skipVerify: job.skipVerify };
-  const { seen, trouble } = useSight(question, {
+  const { seen, trouble } = useRuleView(question, {
     toMs: around.toMs,
     lengthMs: Math.max(1_000, around.toMs - around.fromMs),
     only: incident.tags,
@@ -90,7 +90,7 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
           <IncidentChart
             job={job}
             incident={incident}
-            sight={seen.sight}
+            view={seen.sight}
             group={group}
             range={zoom ?? around}
             onZoom={setZoom}
@@ -110,8 +110,8 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
 }
 
 interface IncidentChartProps extends IncidentProps {
-  readonly sight: Sight;
-  readonly group: SightGroup | undefined;
+  readonly view: RuleView;
+  readonly group: ViewGroup | undefined;
   readonly range: Range;
   readonly onZoom: (range: Range) => void;
 }
@@ -119,7 +119,7 @@ interface IncidentChartProps extends IncidentProps {
 function IncidentChart({
   job,
   incident,
-  sight,
+  view,
   group,
   range: { fromMs, toMs },
   onZoom,
@@ -132,14 +132,14 @@ function IncidentChart({
 
   return (
     <div className="px-5">
-      <p className="truncate pl-12 text-2xs text-ink-3">{sight.captions[sight.chart]}</p>
-      <SightChart
+      <p className="truncate pl-12 text-2xs text-ink-3">{view.captions[view.chart]}</p>
+      <TimeChart
         label={`The values of ${incident.id}, and its pages. Drag to zoom.`}
         fromMs={fromMs}
         toMs={toMs}
         height={226}
-        lines={group !== undefined && sight.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '', curve }] : []}
-        thresholds={chartThresholds(sight)}
+        lines={group !== undefined && view.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '', curve }] : []}
+        thresholds={chartThresholds(view)}
         lanes={
           job.deployed === null ? [laneOf('Pages', 'draft')] : [laneOf('Saved', 'deployed'), laneOf('Draft', 'draft')]
         }
@@ -150,7 +150,7 @@ function IncidentChart({
             onZoom={(a, b) => onZoom({ fromMs: fromMs + a * (toMs - fromMs), toMs: fromMs + b * (toMs - fromMs) })}
           />
         )}
-      </SightChart>
+      </TimeChart>
     </div>
   );
 }

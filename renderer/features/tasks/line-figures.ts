@@ -1,12 +1,12 @@
 /** The counts at the end of a script's lines: what each node passes on. */
-import type { Sight } from '../../../member/base/sight.ts';
+import type { RuleView } from '../../../member/base/rule-view.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import type { ScriptNodes } from './editor/script-nodes.ts';
 import { passedOn, type Pipeline } from './pipeline-figures.ts';
 
 /** From the replay of the script on screen. */
-export function replayFigures({ steps, stop }: Sight): ReadonlyMap<number, LineNote> {
+export function replayFigures({ steps, stop }: RuleView): ReadonlyMap<number, LineNote> {
   // A line with several nodes shows the last one's count, unless the points stop there.
   const ordered = steps.toSorted((a, b) => Number(a.node === stop?.node) - Number(b.node === stop?.node));
 

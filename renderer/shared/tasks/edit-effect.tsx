@@ -8,15 +8,15 @@ import { Icon } from '../../ui/icon.tsx';
 import { useStable } from '../../ui/use-stable.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useAnswering, useLive } from '../api/use-live.ts';
-import { chartThresholds, lineOf, versionLanes } from '../sight/chart-parts.ts';
-import { claimsOf } from '../sight/claims.ts';
-import { effectHeadline } from '../sight/effect-words.ts';
-import type { RuleRecord } from '../sight/record.ts';
-import { SightChart } from '../sight/sight-chart.tsx';
-import { linkLook, SightHeadline, troubleHeadline, TroubleRemedy } from '../sight/sight-parts.tsx';
-import { failureHeadline, periodWords } from '../sight/sight-words.ts';
-import { useRecord } from '../sight/use-record.ts';
-import { onlyOnce, useSight } from '../sight/use-sight.ts';
+import { chartThresholds, lineOf, versionLanes } from '../rule-view/chart-parts.ts';
+import { claimsOf } from '../rule-view/claims.ts';
+import { effectHeadline } from '../rule-view/effect-words.ts';
+import type { RuleRecord } from '../rule-view/record.ts';
+import { TimeChart } from '../chart/time-chart.tsx';
+import { linkLook, ViewHeadline, troubleHeadline, TroubleRemedy } from '../rule-view/view-parts.tsx';
+import { failureHeadline, periodWords } from '../rule-view/view-words.ts';
+import { useRecord } from '../rule-view/use-record.ts';
+import { onlyOnce, useRuleView } from '../rule-view/use-view.ts';
 
 interface EditEffectProps {
   readonly draft: ScriptVersion;
@@ -30,46 +30,46 @@ interface EditEffectProps {
 }
 
 export function EditEffect({ draft, saved, isRedirected, onBacktest, children }: EditEffectProps): ReactElement {
-  const { seen, trouble, allow } = useSight({ draft, saved }, { lengthMs: 3_600_000, everyMs: onlyOnce });
+  const { seen, trouble, allow } = useRuleView({ draft, saved }, { lengthMs: 3_600_000, everyMs: onlyOnce });
   const record = useSavedRecord(saved);
 
   if (trouble !== null)
     return (
       <div className="grid shrink-0 grid-cols-1 gap-2.5">
-        <SightHeadline of={troubleHeadline(trouble)} />
+        <ViewHeadline of={troubleHeadline(trouble)} />
         <TroubleRemedy trouble={trouble} allow={allow} />
         {trouble.kind === 'failed' && ['script', 'unreplayable'].includes(trouble.cause) && children}
       </div>
     );
-  if (seen === null) return <SightHeadline of={{ title: 'Replaying the last hour', text: '' }} isBusy />;
+  if (seen === null) return <ViewHeadline of={{ title: 'Replaying the last hour', text: '' }} isBusy />;
 
-  const { sight } = seen;
-  const { groups, groupCount, eventCount, captions, chart, remarks } = sight;
-  const claims = claimsOf(sight, record);
+  const { sight: view } = seen;
+  const { groups, groupCount, eventCount, captions, chart, remarks } = view;
+  const claims = claimsOf(view, record);
   const untold = new Set(claims.flatMap(({ key, cause }) => (cause === undefined ? [] : key)));
   const group = groups.find(({ key }) => !untold.has(key));
   const fired = {
-    title: `It would have raised ${counted(eventCount, 'event')} ${periodWords(sight, true)}.`,
+    title: `It would have raised ${counted(eventCount, 'event')} ${periodWords(view, true)}.`,
     text: '',
   };
   const headline =
-    failureHeadline(sight, 'InfluxDB', true) ??
-    (saved === null ? fired : effectHeadline(sight, claims, true, isRedirected));
+    failureHeadline(view, 'InfluxDB', true) ??
+    (saved === null ? fired : effectHeadline(view, claims, true, isRedirected));
 
   return (
     <div className="grid shrink-0 grid-cols-1 gap-2">
-      <SightHeadline of={{ ...headline, text: [headline.text, ...remarks].join(' ') }} />
+      <ViewHeadline of={{ ...headline, text: [headline.text, ...remarks].join(' ') }} />
       {group !== undefined && (
         <div>
           <p className="truncate pl-12 text-2xs text-ink-3">{captions[chart]}</p>
-          <SightChart
+          <TimeChart
             label={`${captions[chart]} of ${group.name}`}
-            fromMs={sight.fromMs}
-            toMs={sight.toMs}
+            fromMs={view.fromMs}
+            toMs={view.toMs}
             endsNow
             height={176}
-            lines={sight.kind === 'value' ? [lineOf(group, 'chosen')] : []}
-            thresholds={chartThresholds(sight)}
+            lines={view.kind === 'value' ? [lineOf(group, 'chosen')] : []}
+            thresholds={chartThresholds(view)}
             lanes={saved === null ? [{ label: 'Draft', spells: group.spells }] : versionLanes(group)}
           />
         </div>

@@ -6,7 +6,7 @@ import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { TaskContent } from '../api/tasks.ts';
 import { useLab } from '../app/lab-context.tsx';
-import { useAccess } from '../sight/use-access.ts';
+import { useAccess } from '../rule-view/use-access.ts';
 import { tryEdit } from './edit-trial.ts';
 
 type Line = Pick<RolloutCheck, 'result' | 'text'>;

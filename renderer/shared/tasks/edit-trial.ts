@@ -9,7 +9,7 @@ import type { TrialJob } from '../../../member/api/trial.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { memberApi, type MemberApi } from '../api/member-api.ts';
 import type { TaskContent } from '../api/tasks.ts';
-import { versionOf } from '../sight/use-sight.ts';
+import { versionOf } from '../rule-view/use-view.ts';
 
 type Sampled = Promise<Result<TrialSample, HostError>>;
 

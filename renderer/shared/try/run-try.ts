@@ -1,9 +1,9 @@
 /** Runs one script on sample data, and measures how long that takes. The worker calls this, and so do tests. */
-import type { SightAnswer, SightQuestion } from '../../../member/base/sight.ts';
+import type { ViewAnswer, ViewQuestion } from '../../../member/base/rule-view.ts';
 import type { PreviewInput } from '../../../member/authoring/preview/input.ts';
 import type { PreviewOutcome } from '../../../member/authoring/preview/outcome.ts';
 import { preview } from '../../../member/authoring/preview/preview.ts';
-import { seeSample, type Sample } from '../../../member/authoring/sight/see-sample.ts';
+import { seeSample, type Sample } from '../../../member/authoring/rule-view/see-sample.ts';
 import type { WireValue } from '../../../member/base/wire-value.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 
@@ -21,13 +21,13 @@ export interface Tried {
 }
 
 export interface SeeInput {
-  readonly question: SightQuestion;
+  readonly question: ViewQuestion;
   readonly sample: Omit<Sample, 'wallNs'>;
   readonly nowMs: number;
 }
 
 /** What the worker does with a message. */
-export function runInWorker(input: TryInput | SeeInput): Tried | SightAnswer {
+export function runInWorker(input: TryInput | SeeInput): Tried | ViewAnswer {
   if (!('question' in input)) return runTry(input);
 
   const wallNs = BigInt(Math.round(input.nowMs)) * 1_000_000n;

@@ -2,7 +2,7 @@
  * Runs scripts in a worker, one at a time. Nothing is sent, and no task is created. An unresponsive worker is
  * terminated, and the next script gets a new one.
  */
-import type { SightAnswer } from '../../../member/base/sight.ts';
+import type { ViewAnswer } from '../../../member/base/rule-view.ts';
 import type { SeeInput, Tried, TryInput } from './run-try.ts';
 
 /** A run normally stops at its own, shorter time limit. This timeout is reached only if a node never returns. */
@@ -10,7 +10,7 @@ const longestMs = 5_000;
 
 interface Asked {
   readonly input: TryInput | SeeInput;
-  readonly done: (result: Tried | SightAnswer) => void;
+  readonly done: (result: Tried | ViewAnswer) => void;
 }
 
 let waiting: readonly Asked[] = [];
@@ -37,7 +37,7 @@ export function tryScript(input: TryInput): Promise<Tried> {
 }
 
 /** Returns a function that cancels it. */
-export function startSeeing(input: SeeInput, done: (answer: SightAnswer) => void): () => void {
+export function startSeeing(input: SeeInput, done: (answer: ViewAnswer) => void): () => void {
   return start(input, (result) => {
     if (!('outcome' in result)) done(result);
     else if (result.outcome.kind === 'refused')
@@ -62,7 +62,7 @@ function runNext(): void {
   if (running !== null || next === undefined) return;
   [running, waiting] = [next, later];
   const used = prepareTry();
-  const end = (tried: Tried | SightAnswer): void => {
+  const end = (tried: Tried | ViewAnswer): void => {
     clearTimeout(timer);
     used.onerror = forget;
     running = null;
@@ -78,7 +78,7 @@ function runNext(): void {
     () => giveUp(`stopped: the script did not finish within ${longestMs / 1_000} s`, longestMs),
     longestMs,
   );
-  used.onmessage = ({ data }: MessageEvent<Tried | SightAnswer>) => end(data);
+  used.onmessage = ({ data }: MessageEvent<Tried | ViewAnswer>) => end(data);
   used.onerror = ({ message }) => giveUp(`the script could not be run: ${message || 'its worker did not start'}`, 0);
   used.postMessage(next.input);
 }

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { answerAsInfluxdb2 } from '../../../shell/testing/influxdb2.ts';
 import { answerAsInfluxdb3 } from '../../../shell/testing/influxdb3.ts';
-import { Sights } from '../sight/sights.ts';
+import { RuleViews } from '../rule-view/rule-views.ts';
 import { backtest, estimate } from './backtest.ts';
 import { InfluxReader } from './influx-reader.ts';
 
@@ -113,6 +113,6 @@ test("a rule's view reads InfluxDB 2 only within a time range", async () => {
   const influx = await readerAt((...call) => answerAsInfluxdb2({ buckets: ['d/autogen'], seriesFor: noting }, ...call));
 
   const job = { ...jobOf(stream), saved: null, lengthMs: 600_000, isLive: false, reads: 'missing', agreed: [] };
-  expect((await new Sights().answer(job, influx)).sight.groupCount).toBe(2);
+  expect((await new RuleViews().answer(job, influx)).sight.groupCount).toBe(2);
   expect(selects.filter((statement) => statement.startsWith('SELECT') && !statement.includes('time >='))).toEqual([]);
 });

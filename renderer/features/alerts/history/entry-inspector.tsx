@@ -8,7 +8,7 @@ import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
 import { openTask } from '../../../shared/app/session.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
-import { recordedChange } from '../../../shared/sight/chart-parts.ts';
+import { recordedChange } from '../../../shared/rule-view/chart-parts.ts';
 import { capital, dayAndTime, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { SeverityChip } from '../../../ui/chip.tsx';

@@ -8,7 +8,7 @@ import { useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx
 import { session, useSession } from '../../../shared/app/session.ts';
 import { gridIn, HeldGrid, type Holding } from '../../../shared/screen/held-grid.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
-import { valueWords } from '../../../shared/sight/sight-words.ts';
+import { valueWords } from '../../../shared/rule-view/view-words.ts';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { Time } from '../../../shared/text/time.tsx';
 import { handledBy, hasFailed, outcomeText } from '../../../state/selectors/alerts.ts';

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { ruleNameOf } from '../../../../member/base/rule-name.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
-import { openGroupInRule } from '../../../shared/sight/wanted-group.ts';
+import { openGroupInRule } from '../../../shared/rule-view/wanted-group.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 

@@ -1,11 +1,11 @@
 /** Reads the vars of a script that have a literal value, and replaces one such literal. This module has no side effects. */
-import type { Threshold } from '../../../../member/base/sight.ts';
+import type { Threshold } from '../../../../member/base/rule-view.ts';
 import { ScriptText } from '../../../../member/pipeline/check/script-text.ts';
 import { partsOf } from '../../../../member/pipeline/graph/node-lambdas.ts';
 import { parseScript } from '../../../../member/tick/syntax/parser.ts';
 import type { ScriptVar } from '../../../shared/api/tasks.ts';
 import { stringLiteral } from '../../../shared/rules/tick-literals.ts';
-import { thresholdWords } from '../../../shared/sight/sight-words.ts';
+import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
 import { templateRows, textOf, type TemplateRow } from './template-vars.ts';
 import type { Node } from '../../../../member/tick/syntax/node.ts';
 

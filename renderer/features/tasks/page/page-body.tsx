@@ -1,11 +1,11 @@
 /** A task's form or script, with the view of what it sees beside it. */
 import { useDeferredValue, useMemo, type ReactElement } from 'react';
-import type { Sight, Threshold } from '../../../../member/base/sight.ts';
+import type { RuleView, Threshold } from '../../../../member/base/rule-view.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';
 import { askFor } from '../../../shared/rules/rule-words.ts';
 import { amountOf, missingIn, withAmount } from '../../../shared/rules/rule.ts';
-import { thresholdWords } from '../../../shared/sight/sight-words.ts';
-import { versionOf } from '../../../shared/sight/use-sight.ts';
+import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
+import { versionOf } from '../../../shared/rule-view/use-view.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -22,9 +22,9 @@ import type { RuleDestination } from '../form/use-destination.ts';
 import { ScriptVarForm } from '../form/var-form.tsx';
 import type { HealthRow } from '../health/use-health.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
-import { RuleView } from '../view/rule-view.tsx';
+import { ViewPane } from '../view/view-pane.tsx';
 import { useLineMarks } from '../view/use-line-marks.ts';
-import { useRuleView, type RuleViewState, type ViewSubject } from '../view/use-rule-view.ts';
+import { useViewPane, type ViewPaneState, type ViewSubject } from '../view/use-view-pane.ts';
 import { InfluxOutNotice } from './influx-out-notice.tsx';
 import type { PageTab } from './page-header.tsx';
 import type { TaskDraft } from './use-task-draft.ts';
@@ -44,14 +44,14 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   const vars = useStable(content.vars ?? {});
   const settled = useDeferredValue(content.script);
   const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
-  const view = useRuleView({ ...subjectOf(draft), row: task, isRedirected: destination.changesHandler });
+  const pane = useViewPane({ ...subjectOf(draft), row: task, isRedirected: destination.changesHandler });
 
   return (
     <div className="@container flex min-h-0 flex-1">
       <div className="flex min-w-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
         {tab === 'script' ? (
           <ScriptPane
-            {...{ draft, view, counters, script }}
+            {...{ draft, pane, counters, script }}
             name={task?.facts.name ?? content.id}
             isHidden={task !== undefined && hasHiddenScript(task.model)}
             onEdit={onEditScript}
@@ -69,8 +69,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
                 task={draft}
                 rule={rule}
                 destination={destination}
-                step={stepOf(view.seen?.sight)}
-                example={view.seen?.sight.events.find(({ level }) => level !== 'OK')?.message ?? null}
+                step={stepOf(pane.seen?.sight)}
+                example={pane.seen?.sight.events.find(({ level }) => level !== 'OK')?.message ?? null}
               />
             )}
             {draft.formKind === 'shipped' && <ShippedForm draft={draft} />}
@@ -80,8 +80,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
           </div>
         )}
         {!isTemplate && (
-          <RuleView
-            {...{ view, counters, script }}
+          <ViewPane
+            {...{ pane, counters, script }}
             editorOf={(threshold) => thresholdEditor(draft, threshold)}
             className="border-line-1 @max-[760px]:h-[520px] @max-[760px]:shrink-0 @max-[760px]:border-t @min-[760px]:flex-[3] @min-[760px]:border-l"
           />
@@ -108,8 +108,8 @@ function subjectOf({ content, rule, variables }: TaskDraft): Pick<ViewSubject, '
 }
 
 /** What one key press changes a threshold by. */
-function stepOf(sight: Sight | undefined): number {
-  const highest = Math.max(0, ...(sight?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
+function stepOf(view: RuleView | undefined): number {
+  const highest = Math.max(0, ...(view?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
   return highest > 0 ? 10 ** Math.floor(Math.log10(highest / 20)) : 1;
 }
 
@@ -129,7 +129,7 @@ function thresholdEditor(draft: TaskDraft, threshold: Threshold): ((value: numbe
 interface ScriptPaneProps {
   readonly draft: TaskDraft;
   readonly name: string;
-  readonly view: RuleViewState;
+  readonly pane: ViewPaneState;
   readonly counters: MemberCounters;
   readonly script: ScriptNodes;
   /** The login may not read the script, and has got a stand-in that doesn't compile. */
@@ -137,13 +137,13 @@ interface ScriptPaneProps {
   readonly onEdit: () => void;
 }
 
-function ScriptPane({ draft, name, view, counters, script: nodes, isHidden, onEdit }: ScriptPaneProps): ReactElement {
+function ScriptPane({ draft, name, pane, counters, script: nodes, isHidden, onEdit }: ScriptPaneProps): ReactElement {
   const { script, isTemplate = false } = draft.content;
   const vars = useStable(draft.content.vars ?? {});
   const settled = useDeferredValue(script);
   const saved = draft.start === null ? draft.text.base : settled;
   const edited = useMemo(() => editedLines(saved, settled), [saved, settled]);
-  const { notes, marked } = useLineMarks(view, counters, nodes, edited);
+  const { notes, marked } = useLineMarks(pane, counters, nodes, edited);
 
   const edit = (next: string): void => {
     onEdit();

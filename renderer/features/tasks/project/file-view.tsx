@@ -8,7 +8,7 @@ import { hasMod, keyText } from '../../../shared/app/keys.ts';
 import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { fileDraftName, fileName, idOfFile, taskOfFile } from '../../../shared/project/use-project.ts';
-import { versionOf } from '../../../shared/sight/use-sight.ts';
+import { versionOf } from '../../../shared/rule-view/use-view.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -22,9 +22,9 @@ import { TickEditor } from '../editor/tick-editor.tsx';
 import { formatScript } from '../editor/tickscript.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { useMemberCounters } from '../use-pipeline.ts';
-import { RuleView } from '../view/rule-view.tsx';
+import { ViewPane } from '../view/view-pane.tsx';
 import { useLineMarks } from '../view/use-line-marks.ts';
-import { useRuleView } from '../view/use-rule-view.ts';
+import { useViewPane } from '../view/use-view-pane.ts';
 import type { ShownFile } from './file-state.ts';
 import { TestsPane } from './tests-pane.tsx';
 import { useProjectActions } from './use-project-actions.ts';
@@ -55,8 +55,8 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const { isLow, isNarrow } = useFrame();
   // A low window has no room for the view below the script. It takes turns with the tests beside it.
   const hasView = isTask && !(isLow && !isNarrow && isInspectorOpen);
-  const view = useRuleView({ draft: versionOf({ id, script: hasView ? script : '', dbrps, vars }), row });
-  const { notes, marked } = useLineMarks(view, counters, nodes);
+  const pane = useViewPane({ draft: versionOf({ id, script: hasView ? script : '', dbrps, vars }), row });
+  const { notes, marked } = useLineMarks(pane, counters, nodes);
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = hasMod(event) ? event.key.toLowerCase() : '';
@@ -78,8 +78,8 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
             <CodeEditor {...editor} extensions={yamlLanguage} />
           )}
           {hasView && (
-            <RuleView
-              {...{ view, counters }}
+            <ViewPane
+              {...{ pane, counters }}
               script={nodes}
               className="flex-1 border-line-1 @max-[640px]:border-t @min-[640px]:border-l"
             />

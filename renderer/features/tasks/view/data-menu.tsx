@@ -7,14 +7,14 @@ import { Button } from '../../../ui/button.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { ranges, useDataChoice } from './data-choice.ts';
-import type { RuleViewState } from './use-rule-view.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
 import { titleOf } from '../recordings/recorded.ts';
 
 export function DataMenu({
-  view: { choice, subject },
+  pane: { choice, subject },
   onRecordings,
 }: {
-  readonly view: RuleViewState;
+  readonly pane: ViewPaneState;
   readonly onRecordings: () => void;
 }): ReactElement {
   const { draft } = subject;

@@ -1,7 +1,7 @@
 /** The events that a replay has raised, and where they would go. */
 import { FlaskConical } from 'lucide-react';
 import { useState, type ComponentProps, type ReactElement } from 'react';
-import type { Sight } from '../../../../member/base/sight.ts';
+import type { RuleView } from '../../../../member/base/rule-view.ts';
 import { err, ok } from '../../../../member/base/result.ts';
 import { defaultPlace } from '../../../../member/pipeline/task-types.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
@@ -15,10 +15,10 @@ import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { rowLook } from './groups-table.tsx';
 import { cutNotice } from './try-data.ts';
-import type { GroupChoice, RuleViewState } from './use-rule-view.ts';
-import { useAccess } from '../../../shared/sight/use-access.ts';
+import type { GroupChoice, ViewPaneState } from './use-view-pane.ts';
+import { useAccess } from '../../../shared/rule-view/use-access.ts';
 
-export function EventsList({ sight: { events, eventCount } }: { readonly sight: Sight }): ReactElement {
+export function EventsList({ view: { events, eventCount } }: { readonly view: RuleView }): ReactElement {
   if (events.length === 0)
     return <p className="border-t border-line-1 px-6 py-3 text-ink-2">The replay raises no event.</p>;
 
@@ -47,10 +47,10 @@ export function EventsList({ sight: { events, eventCount } }: { readonly sight: 
 
 /** Saves the data on screen, and the alerts that the draft raises for it. Of InfluxDB's points, it takes one group's. */
 export function SaveAsTest({
-  view,
+  pane,
   tags,
 }: {
-  readonly view: RuleViewState;
+  readonly pane: ViewPaneState;
   readonly tags: GroupChoice['tags'];
 }): ReactElement | null {
   const { bridge } = useLab();
@@ -61,7 +61,7 @@ export function SaveAsTest({
     choice,
     seen,
     subject: { draft },
-  } = view;
+  } = pane;
   if (!useIsLab() || seen === null) return null;
 
   const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {

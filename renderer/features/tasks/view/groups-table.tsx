@@ -1,9 +1,9 @@
 /** A rule's groups: those that fire, and then the others by how near they are to it. */
 import { Check, Hourglass, Minus } from 'lucide-react';
 import { useId, type KeyboardEvent, type ReactElement } from 'react';
-import type { Sight } from '../../../../member/base/sight.ts';
-import type { Claim } from '../../../shared/sight/claims.ts';
-import { spanWords, valueWords } from '../../../shared/sight/sight-words.ts';
+import type { RuleView } from '../../../../member/base/rule-view.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { spanWords, valueWords } from '../../../shared/rule-view/view-words.ts';
 import { figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
@@ -21,12 +21,12 @@ export const rowLook =
 
 interface GroupsTableProps {
   readonly rows: readonly Claim[];
-  readonly sight: Sight | undefined;
+  readonly view: RuleView | undefined;
   readonly chosen: string | undefined;
   readonly onChoose: (row: Claim) => void;
 }
 
-export function GroupsTable({ rows, sight, chosen, onChoose }: GroupsTableProps): ReactElement {
+export function GroupsTable({ rows, view, chosen, onChoose }: GroupsTableProps): ReactElement {
   const shown = rows.slice(0, mostRows);
   const index = shown.findIndex(({ key }) => key === chosen);
   const id = useId();
@@ -65,7 +65,7 @@ export function GroupsTable({ rows, sight, chosen, onChoose }: GroupsTableProps)
               at === index ? 'bg-focus-soft shadow-[inset_2px_0_0_var(--kl-focus)]' : 'hover:bg-hover',
             )}
           >
-            <Cells row={row} sight={sight} />
+            <Cells row={row} view={view} />
           </div>
         ))}
       </div>
@@ -78,13 +78,13 @@ export function GroupsTable({ rows, sight, chosen, onChoose }: GroupsTableProps)
   );
 }
 
-function Cells({ row, sight }: { readonly row: Claim } & Pick<GroupsTableProps, 'sight'>): ReactElement {
+function Cells({ row, view }: { readonly row: Claim } & Pick<GroupsTableProps, 'view'>): ReactElement {
   const { name, level, value, verdict } = row;
   // A replay that differs must not speak for the members' alert.
   const group = verdict === 'differs' && level !== undefined ? undefined : row.group;
-  const words = rowWords(row, sight);
+  const words = rowWords(row, view);
   const [first, ...rest] = name.split(' ');
-  const age = group?.isOld === true && sight !== undefined ? `${spanWords(sight.toMs - group.atMs)} old. ` : '';
+  const age = group?.isOld === true && view !== undefined ? `${spanWords(view.toMs - group.atMs)} old. ` : '';
   const restingIcon = age === '' && verdict !== 'differs' && group?.standing.kind !== 'beyond' ? Check : Minus;
   const calmIcon = group?.standing.kind === 'holding' ? Hourglass : restingIcon;
 

@@ -1,9 +1,9 @@
 /** Puts the claim about one group into words, for its row. This module has no side effects. */
-import type { RaisedLevel, Sight, SightGroup, Standing } from '../../../../member/base/sight.ts';
-import { causeWords } from '../../../shared/sight/cause-words.ts';
-import type { Claim } from '../../../shared/sight/claims.ts';
-import { changeWords, otherSpellWords } from '../../../shared/sight/effect-words.ts';
-import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/sight/sight-words.ts';
+import type { RaisedLevel, RuleView, ViewGroup, Standing } from '../../../../member/base/rule-view.ts';
+import { causeWords } from '../../../shared/rule-view/cause-words.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { changeWords, otherSpellWords } from '../../../shared/rule-view/effect-words.ts';
+import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/rule-view/view-words.ts';
 import { capital, counted, hourMinute } from '../../../state/selectors/words.ts';
 
 /** `strong` has the colour of `level`. */
@@ -15,7 +15,7 @@ export interface RowWords {
 
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
-export function rowWords(claim: Claim, sight: Sight | undefined): RowWords {
+export function rowWords(claim: Claim, view: RuleView | undefined): RowWords {
   const { group, level, verdict, cause, tested, alertCount, sharers } = claim;
   if (verdict === 'differs' && cause !== undefined) {
     const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
@@ -24,7 +24,7 @@ export function rowWords(claim: Claim, sight: Sight | undefined): RowWords {
     const shown = field === null ? '' : `; this row shows ${field}`;
     return { strong, ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}${shown}` };
   }
-  if (sight === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
+  if (view === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
 
   if (group.change !== null && cause === undefined) {
     const { kind, spell, otherCount } = group.change;
@@ -32,7 +32,7 @@ export function rowWords(claim: Claim, sight: Sight | undefined): RowWords {
     return { strong: capital(changeWords(group.change)), ...(kind === 'gained' && { level: spell.level }), text };
   }
 
-  const words = level === undefined ? calmWords(group, sight) : raisedWords(claim, group, sight);
+  const words = level === undefined ? calmWords(group, view) : raisedWords(claim, group, view);
   const remarks = [
     ...(level !== undefined && sharers > 0 ? [`one alert with ${counted(sharers, 'other group')}`] : []),
     ...(alertCount > 1 ? [counted(alertCount, 'alert')] : []),
@@ -45,13 +45,13 @@ function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefin
 }
 
 /** As in `heat 6 above warn`. The field is named unless it is the charted one. */
-function distanceWords({ field }: SightGroup, standing: Extract<Standing, { distance: number }>): string {
+function distanceWords({ field }: ViewGroup, standing: Extract<Standing, { distance: number }>): string {
   const isBeyond = standing.kind === 'beyond' || standing.kind === 'holding';
   const where = `${sideOf(standing.isAbove === isBeyond)} ${thresholdWords[standing.level]}`;
   return `${field === null ? '' : `${field} `}${valueWords(standing.distance)} ${where}`;
 }
 
-function raisedWords(claim: Claim, group: SightGroup, sight: Sight): RowWords {
+function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, reset } = group;
   const since = sinceWords(claim);
   const held = reset === null ? '' : `, held by ${reset}`;
@@ -62,17 +62,17 @@ function raisedWords(claim: Claim, group: SightGroup, sight: Sight): RowWords {
   if (standing.kind !== 'beyond' || standing.level !== claim.level)
     return { ...since, text: `, now ${distance}${held}` };
 
-  const lasted = spanWords(Math.max(0, sight.toMs - claim.sinceMs));
+  const lasted = spanWords(Math.max(0, view.toMs - claim.sinceMs));
   return { strong: distance, level: standing.level, text: `, for ${lasted}` };
 }
 
-function calmWords(group: SightGroup, sight: Sight): RowWords {
+function calmWords(group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, series } = group;
   const named = field === null ? '' : `${field}: `;
   if (standing.kind === 'unknown') return { text: field ?? '' };
   if (standing.kind === 'state') {
-    const least = standing.sinceMs <= sight.fromMs + 60_000 ? 'at least ' : '';
-    const lasted = `${least}${spanWords(sight.toMs - Math.max(sight.fromMs, standing.sinceMs))}`;
+    const least = standing.sinceMs <= view.fromMs + 60_000 ? 'at least ' : '';
+    const lasted = `${least}${spanWords(view.toMs - Math.max(view.fromMs, standing.sinceMs))}`;
     return { text: `${named}${standing.isMet ? 'Met' : 'Not met'} for ${lasted}` };
   }
 
@@ -85,7 +85,7 @@ function calmWords(group: SightGroup, sight: Sight): RowWords {
         text: `${distance}, but ${series > 1 ? `another of its ${series} series ends the alert` : 'not raised'}`,
       };
     case 'holding':
-      return { text: `${named}${capital(beyond)} for ${holdWords(standing, sight.lacksLeadIn)}` };
+      return { text: `${named}${capital(beyond)} for ${holdWords(standing, view.lacksLeadIn)}` };
     case 'brief':
       return {
         text: `${named}Was ${beyond} at ${hourMinute(standing.atMs)}, but only for ${spanWords(standing.lastedMs)}`,

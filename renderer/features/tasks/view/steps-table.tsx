@@ -1,7 +1,7 @@
 /** What each node passes on in the replay, beside one member's counters. A row opens its latest points, errors and cost. */
 import { Check, Minus, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { SightPoint, SightStep, SightStop } from '../../../../member/base/sight.ts';
+import type { ViewPoint, ViewStep, ViewStop } from '../../../../member/base/rule-view.ts';
 import { secretsIn } from '../../../shared/text/secrets.ts';
 import { clock, counted, figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -12,22 +12,22 @@ import { passedOn, shortTime, type PipelineNode } from '../pipeline-figures.ts';
 import { costWarnings, heldPoints } from '../task-costs.ts';
 import type { LivePipeline, MemberCounters } from '../use-pipeline.ts';
 import { figureCell, rowLook } from './groups-table.tsx';
-import type { RuleViewState } from './use-rule-view.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
 
 interface StepsProps {
-  readonly view: RuleViewState;
+  readonly pane: ViewPaneState;
   readonly counters: MemberCounters;
   readonly script: ScriptNodes;
 }
 
 export const counterCell = 'num w-[clamp(72px,26%,180px)] shrink-0 truncate text-right';
 
-export function StepsTable({ view, counters: { live }, script }: StepsProps): ReactElement {
-  const sight = view.seen?.sight;
+export function StepsTable({ pane, counters: { live }, script }: StepsProps): ReactElement {
+  const view = pane.seen?.sight;
   // The members' nodes are those of the saved script.
   const counted = new Map(live?.isRunning === true ? live.pipeline.nodes.map((node) => [node.name, node]) : []);
   const steps =
-    sight?.steps ??
+    view?.steps ??
     [...counted.values()]
       .filter(({ title }) => title !== 'stream' && title !== 'batch')
       .map((node) => stepOf(node, script));
@@ -38,9 +38,9 @@ export function StepsTable({ view, counters: { live }, script }: StepsProps): Re
       {steps.map((step) => {
         const { node, title, measurement, line, groups, received, passed, errors } = step;
         const member = counted.get(node);
-        const isStop = sight?.stop?.node === node;
+        const isStop = view?.stop?.node === node;
         const isReached = received > 0 || passed > 0 || isStop;
-        const isOpen = view.step === node;
+        const isOpen = pane.step === node;
         const warnings =
           member === undefined || live === null
             ? []
@@ -51,14 +51,14 @@ export function StepsTable({ view, counters: { live }, script }: StepsProps): Re
               });
         const isBad = isStop || errors > 0 || warnings.length > 0 || (member?.stats['errors'] ?? 0) > 0;
         const calmIcon = isReached ? Check : Minus;
-        const replayed = (count: number): string => (sight !== undefined && isReached ? figure(count) : '–');
+        const replayed = (count: number): string => (view !== undefined && isReached ? figure(count) : '–');
 
         return (
           <li key={node}>
             <button
               type="button"
               aria-expanded={isOpen}
-              onClick={() => view.openStep(isOpen ? null : node)}
+              onClick={() => pane.openStep(isOpen ? null : node)}
               className={classes(rowLook, '-outline-offset-2', isStop ? 'bg-suspect-soft' : 'hover:bg-hover')}
             >
               <Icon
@@ -99,7 +99,7 @@ export function StepsTable({ view, counters: { live }, script }: StepsProps): Re
 }
 
 /** Without a replay, the steps are those that the member reports. */
-function stepOf({ name, title, stats, passed }: PipelineNode, script: ScriptNodes): SightStep {
+function stepOf({ name, title, stats, passed }: PipelineNode, script: ScriptNodes): ViewStep {
   const [line = 0] = script.linesOf(name);
   return {
     node: name,
@@ -121,7 +121,7 @@ function StepDetails({
   member,
   live,
 }: {
-  readonly step: SightStep;
+  readonly step: ViewStep;
   readonly member: PipelineNode | undefined;
   readonly live: LivePipeline | null;
 }): ReactElement {
@@ -166,7 +166,7 @@ function StepDetails({
   );
 }
 
-function Points({ node, points }: { readonly node: string; readonly points: readonly SightPoint[] }): ReactElement {
+function Points({ node, points }: { readonly node: string; readonly points: readonly ViewPoint[] }): ReactElement {
   if (points.length === 0) return <p>It has passed on no points.</p>;
 
   const names = [...new Set(points.flatMap(({ values }) => Object.keys(values)))];
@@ -201,7 +201,7 @@ function Points({ node, points }: { readonly node: string; readonly points: read
 }
 
 /** What reaches the step at which the points stop. It takes the chart's place. */
-export function StopInputs({ stop: { inputs, remedy } }: { readonly stop: SightStop }): ReactElement {
+export function StopInputs({ stop: { inputs, remedy } }: { readonly stop: ViewStop }): ReactElement {
   return (
     <div className="grid shrink-0 gap-3 pt-2 pb-4 empty:hidden">
       {inputs.length > 0 && (

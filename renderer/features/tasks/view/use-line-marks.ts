@@ -4,25 +4,25 @@ import type { LineNote } from '../../../ui/editor/line-notes.ts';
 import type { ScriptNodes } from '../editor/script-nodes.ts';
 import { memberFigures, replayFigures } from '../line-figures.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
-import type { RuleViewState } from './use-rule-view.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
 
 const noLines: readonly number[] = [];
 
 export function useLineMarks(
-  { seen, trouble, step }: RuleViewState,
+  { seen, trouble, step }: ViewPaneState,
   { live }: MemberCounters,
   script: ScriptNodes,
   otherwise = noLines,
 ) {
-  const sight = trouble === null ? seen?.sight : undefined;
+  const view = trouble === null ? seen?.sight : undefined;
   const pipeline = live?.isRunning === true ? live.pipeline : undefined;
 
   const notes = useMemo(() => {
-    if (sight?.hasPoints === true) return replayFigures(sight);
+    if (view?.hasPoints === true) return replayFigures(view);
     return pipeline === undefined ? new Map<number, LineNote>() : memberFigures(pipeline, script);
-  }, [sight, pipeline, script]);
+  }, [view, pipeline, script]);
 
-  const stop = sight?.hasPoints === true ? sight.stop?.node : undefined;
+  const stop = view?.hasPoints === true ? view.stop?.node : undefined;
   const marked = useMemo(() => {
     if (step !== null) return script.linesOf(step);
     return stop === undefined ? otherwise : script.linesOf(stop).slice(0, 1);

@@ -2,7 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { getHistory } from '../../../../member/api/routes/alerts.ts';
-import type { Sight, Spell, Threshold } from '../../../../member/base/sight.ts';
+import type { RuleView, Spell, Threshold } from '../../../../member/base/rule-view.ts';
 import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
 import { useLacks } from '../../../shared/app/lab-context.tsx';
 import {
@@ -12,20 +12,20 @@ import {
   recordedSpells,
   stateLane,
   versionLanes,
-} from '../../../shared/sight/chart-parts.ts';
-import type { Claim } from '../../../shared/sight/claims.ts';
-import { SightChart, type ChartLane } from '../../../shared/sight/sight-chart.tsx';
+} from '../../../shared/rule-view/chart-parts.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { TimeChart, type ChartLane } from '../../../shared/chart/time-chart.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
-import type { RuleViewState } from './use-rule-view.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
 export type ThresholdEditor = (threshold: Threshold) => ((value: number) => void) | undefined;
 
 interface ViewChartProps {
-  readonly view: RuleViewState;
-  readonly sight: Sight;
+  readonly pane: ViewPaneState;
+  readonly view: RuleView;
   readonly rows: readonly Claim[];
   readonly chosen: Claim | undefined;
   readonly height: number;
@@ -34,29 +34,29 @@ interface ViewChartProps {
 
 const mostStates = 8;
 
-export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
-  const sight = view.alone ?? all;
-  const { captions, chart, kind } = sight;
-  const hasLevels = view.subject.unfinished === undefined;
-  const isLive = view.choice.kind === 'recent';
+export function ViewChart({ pane, view: all, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
+  const view = pane.alone ?? all;
+  const { captions, chart, kind } = view;
+  const hasLevels = pane.subject.unfinished === undefined;
+  const isLive = pane.choice.kind === 'recent';
 
   // Unless the user has chosen a group, the bar is about the one that fires.
   const subject =
-    view.chosen !== null || view.isEdited ? chosen : (rows.find(({ level }) => level !== undefined) ?? chosen);
-  const record = useRecordedSpells(view, subject, sight.fromMs);
-  const group = sight.groups.find(({ key }) => key === subject?.key);
+    pane.chosen !== null || pane.isEdited ? chosen : (rows.find(({ level }) => level !== undefined) ?? chosen);
+  const record = useRecordedSpells(pane, subject, view.fromMs);
+  const group = view.groups.find(({ key }) => key === subject?.key);
 
   // A line gets a level's colour only if it shows why.
   const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
-  const levels = new Map(explained.map(({ key, level }) => [key, hasLevels && !view.isEdited ? level : undefined]));
-  const drawn = sight.groups.filter(({ curve }) => curve !== undefined);
+  const levels = new Map(explained.map(({ key, level }) => [key, hasLevels && !pane.isEdited ? level : undefined]));
+  const drawn = view.groups.filter(({ curve }) => curve !== undefined);
   const lines = drawn.map((one) =>
     lineOf(one, levels.get(one.key) ?? (one.key === chosen?.key ? 'chosen' : undefined)),
   );
 
   const lanes = (): readonly ChartLane[] => {
     if (!hasLevels || subject === undefined) return [];
-    if (view.isEdited && group !== undefined && subject.cause === undefined) return versionLanes(group);
+    if (pane.isEdited && group !== undefined && subject.cause === undefined) return versionLanes(group);
     return [
       record === null
         ? { label: 'Replay', spells: group?.spells ?? [], note: subject.name }
@@ -65,13 +65,13 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
   };
 
   // A young lab's data would be a sliver of the whole range.
-  const firstMs = Math.min(sight.toMs - 60_000, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
-  const thresholds = chartThresholds(sight).map((one) =>
+  const firstMs = Math.min(view.toMs - 60_000, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
+  const thresholds = chartThresholds(view).map((one) =>
     one.look === 'was' ? one : { ...one, onChange: editorOf?.(one) },
   );
 
   return (
-    <div className={classes('shrink-0', view.trouble !== null && 'opacity-60 grayscale')}>
+    <div className={classes('shrink-0', pane.trouble !== null && 'opacity-60 grayscale')}>
       <div className="flex h-5 items-center pl-12 text-2xs text-ink-3">
         {captions.length === 1 ? (
           <span className="truncate">{captions[0]}</span>
@@ -84,7 +84,7 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
                 id: String(index),
                 name,
                 isChecked: index === chart,
-                run: () => view.setChart(index),
+                run: () => pane.setChart(index),
               })),
             ]}
             trigger={
@@ -100,10 +100,10 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
           />
         )}
       </div>
-      <SightChart
+      <TimeChart
         label={`Chart of ${captions[chart]}`}
-        fromMs={isLive ? Math.max(sight.fromMs, firstMs) : sight.fromMs}
-        toMs={sight.toMs}
+        fromMs={isLive ? Math.max(view.fromMs, firstMs) : view.fromMs}
+        toMs={view.toMs}
         endsNow={isLive}
         height={height}
         lines={kind === 'value' ? lines : []}
@@ -111,7 +111,7 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
         lanes={kind === 'value' ? lanes() : [...drawn.slice(0, mostStates).map((one) => stateLane(one)), ...lanes()]}
         onChoose={(key) => {
           const row = rows.find((one) => one.key === key);
-          if (row !== undefined) view.choose(row);
+          if (row !== undefined) pane.choose(row);
         }}
       />
     </div>
@@ -120,7 +120,7 @@ export function ViewChart({ view, sight: all, rows, chosen, height, editorOf }: 
 
 /** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
 function useRecordedSpells(
-  { record, subject, choice }: RuleViewState,
+  { record, subject, choice }: ViewPaneState,
   row: Claim | undefined,
   fromMs: number,
 ): readonly Spell[] | null {

@@ -1,7 +1,7 @@
 /** What a rule's page says about a real replay and a given record. `e2e/window-judge/page-judge.ts` tries many more shapes. */
 import { expect, test } from 'vitest';
-import { seeSample } from '../../../../member/authoring/sight/see-sample.ts';
-import { claimsOf } from '../../../shared/sight/claims.ts';
+import { seeSample } from '../../../../member/authoring/rule-view/see-sample.ts';
+import { claimsOf } from '../../../shared/rule-view/claims.ts';
 import { rowWords } from './row-words.ts';
 import { viewHeadline } from './view-headline.ts';
 
@@ -35,17 +35,17 @@ function see(script, { at = fleet, saved, endMs = toMs, ...more } = {}) {
 }
 
 function page(script, { open = [], changes = [], startedMs = 0, isUnseen, ...more } = {}) {
-  const sight = see(script, more);
+  const view = see(script, more);
   const record = open && { open, changes, startedMs, isDisabled: false };
-  const claims = claimsOf(sight, record);
+  const claims = claimsOf(view, record);
   const edit = more.saved && { isRedirected: false };
-  const { title, text } = viewHeadline({ sight, claims, record, source: 'the lab', isLive: true, edit, isUnseen });
+  const { title, text } = viewHeadline({ view, claims, record, source: 'the lab', isLive: true, edit, isUnseen });
 
   const rows = claims.map((claim) => {
-    const words = rowWords(claim, sight);
+    const words = rowWords(claim, view);
     return `${claim.name}: ${words.strong ?? ''}${words.text}`;
   });
-  return { headline: `${title} ${text}`.replace(/ +/g, ' ').trim(), rows, remarks: sight.remarks };
+  return { headline: `${title} ${text}`.replace(/ +/g, ' ').trim(), rows, remarks: view.remarks };
 }
 
 test.for([firing('a'), firing('a', { task: undefined, tags: undefined })])(

@@ -1,9 +1,9 @@
 /** Puts the claims about a rule's groups into one headline. This module has no side effects. */
-import { traceFinder, type Sight, type SightGroup } from '../../../../member/base/sight.ts';
-import { differenceWords } from '../../../shared/sight/cause-words.ts';
-import type { Claim } from '../../../shared/sight/claims.ts';
-import { effectHeadline } from '../../../shared/sight/effect-words.ts';
-import type { RuleRecord } from '../../../shared/sight/record.ts';
+import { traceFinder, type RuleView, type ViewGroup } from '../../../../member/base/rule-view.ts';
+import { differenceWords } from '../../../shared/rule-view/cause-words.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { effectHeadline } from '../../../shared/rule-view/effect-words.ts';
+import type { RuleRecord } from '../../../shared/rule-view/record.ts';
 import {
   exactWords,
   failureHeadline,
@@ -12,12 +12,12 @@ import {
   spanWords,
   valueWords,
   type Headline,
-} from '../../../shared/sight/sight-words.ts';
+} from '../../../shared/rule-view/view-words.ts';
 import { counted, figure, hourMinute, listed } from '../../../state/selectors/words.ts';
 import { holdWords, sideOf } from './row-words.ts';
 
 interface Situation {
-  readonly sight: Sight;
+  readonly view: RuleView;
   readonly claims: readonly Claim[];
   readonly record: RuleRecord | null;
   /** Where the points are from, such as `the lab`. */
@@ -31,32 +31,32 @@ interface Situation {
 
 /** The first that applies: a draft's failure or effect, what fires, why the replay has no values, and what is nearest. */
 export function viewHeadline(situation: Situation): Headline {
-  const { sight, claims, record, isLive, edit } = situation;
+  const { view, claims, record, isLive, edit } = situation;
   const firing = claims.filter(({ level }) => level !== undefined);
   const isFiring = record !== null && firing.length > 0;
   const failure = failureOf(situation, isFiring);
 
-  if (edit !== undefined) return failure ?? effectHeadline(sight, claims, isLive, edit.isRedirected);
+  if (edit !== undefined) return failure ?? effectHeadline(view, claims, isLive, edit.isRedirected);
   if (failure === null) return levelsHeadline(situation, firing);
   return isFiring ? { title: firingWords(firing, true), text: `${failure.title} ${failure.text}` } : failure;
 }
 
 /** If the members have had points, the replay must not deny them. */
-function failureOf({ sight, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
-  const failure = failureHeadline(sight, source, isLive);
-  if (failure === null || sight.hasPoints) return failure;
+function failureOf({ view, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
+  const failure = failureHeadline(view, source, isLive);
+  if (failure === null || view.hasPoints) return failure;
 
-  const what = `${listed([...new Set(sight.measurements)])} points`.trim();
+  const what = `${listed([...new Set(view.measurements)])} points`.trim();
   if (isUnseen === true) return { title: `The lab has kept no copy of the ${what}.`, text: '' };
 
-  const isDraftMisplaced = edit !== undefined && sight.stop?.isMisplaced === true;
+  const isDraftMisplaced = edit !== undefined && view.stop?.isMisplaced === true;
   return isFiring && !isDraftMisplaced
-    ? { title: `The replay lacks the ${what} ${periodWords(sight, isLive)}.`, text: '' }
+    ? { title: `The replay lacks the ${what} ${periodWords(view, isLive)}.`, text: '' }
     : failure;
 }
 
 function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headline {
-  const { sight, claims, record, isLive } = situation;
+  const { view, claims, record, isLive } = situation;
   const differing = claims.filter(({ verdict }) => verdict === 'differs');
   const difference = differenceWords(differing);
 
@@ -65,7 +65,7 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
   );
   const [next, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
   // "The other hosts" would include those that differ.
-  const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, sight);
+  const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, view);
 
   if (firing.length > 0) {
     const isNext = typeof next?.value === 'number' && next.standing.kind !== 'unknown' && next.field === null;
@@ -74,19 +74,19 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
     return { title, text: `${difference} ${sharingWords(firing)} ${isNext ? rest : ''}` };
   }
 
-  const earlier = record === null ? replayedEarlier(sight, isLive) : recordedEarlier(sight, record);
+  const earlier = record === null ? replayedEarlier(view, isLive) : recordedEarlier(view, record);
   if (differing.length > 0) return { title: 'Nothing is firing on the members.', text: `${difference} ${earlier}` };
   if (next === undefined) {
     if (calm.some(({ isOld }) => isOld)) return { title: 'The values of all groups have stopped.', text: earlier };
     return {
-      title: earlier || (sight.captions.length === 0 ? 'This script has no alert.' : 'It tests no value.'),
+      title: earlier || (view.captions.length === 0 ? 'This script has no alert.' : 'It tests no value.'),
       text: '',
     };
   }
 
   // What has happened in pasted lines or a recording says more than how they end.
-  if (!isLive) return { title: earlier || 'It would not have fired.', text: nearestWords(next, sight) };
-  return { title: nearestWords(next, sight), text: `${rest} ${earlier}` };
+  if (!isLive) return { title: earlier || 'It would not have fired.', text: nearestWords(next, view) };
+  return { title: nearestWords(next, view), text: `${rest} ${earlier}` };
 }
 
 function firingWords([first, ...others]: readonly Claim[], hasRecord: boolean): string {
@@ -121,8 +121,8 @@ function sharingWords(firing: readonly Claim[]): string {
 }
 
 function nearestWords(
-  { name, value, standing, field, series }: SightGroup,
-  { lacksLeadIn, captions, chart }: Sight,
+  { name, value, standing, field, series }: ViewGroup,
+  { lacksLeadIn, captions, chart }: RuleView,
 ): string {
   const at = valueWords(value);
   const caption = field ?? captions[chart];
@@ -145,7 +145,7 @@ function nearestWords(
   }
 }
 
-function restWords(others: readonly SightGroup[], { groupTags, groups, groupCount, thresholds }: Sight): string {
+function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount, thresholds }: RuleView): string {
   const values = others.flatMap(({ value, field }) => (typeof value === 'number' && field === null ? value : []));
   const isAbove = thresholds[0]?.isAbove;
   if (values.length === 0 || isAbove === undefined || thresholds.some((one) => one.isAbove !== isAbove)) return '';
@@ -158,7 +158,7 @@ function restWords(others: readonly SightGroup[], { groupTags, groups, groupCoun
     : `The other ${figure(count)} ${noun}s are at ${worst} or ${isAbove ? 'less' : 'more'}.`;
 }
 
-function recordedEarlier({ running, fromMs }: Sight, { changes }: RuleRecord): string {
+function recordedEarlier({ running, fromMs }: RuleView, { changes }: RuleRecord): string {
   const find = traceFinder(running.traces);
 
   for (const change of changes) {
@@ -168,11 +168,11 @@ function recordedEarlier({ running, fromMs }: Sight, { changes }: RuleRecord): s
   return '';
 }
 
-function replayedEarlier(sight: Sight, isLive: boolean): string {
-  const last = sight.events.find(({ level }) => level !== 'OK');
+function replayedEarlier(view: RuleView, isLive: boolean): string {
+  const last = view.events.find(({ level }) => level !== 'OK');
   if (last === undefined) return '';
 
-  const period = isLive ? ` ${periodWords(sight, true)}` : '';
+  const period = isLive ? ` ${periodWords(view, true)}` : '';
   const when = `${last.name} at ${hourMinute(last.atMs)}`;
-  return `It would have raised ${counted(sight.eventCount, 'event')}${period}, and last fired for ${when}.`;
+  return `It would have raised ${counted(view.eventCount, 'event')}${period}, and last fired for ${when}.`;
 }

@@ -2,8 +2,8 @@
 import { ChevronDown } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { countedSegment } from '../../../shared/screen/list-parts.tsx';
-import type { Claim } from '../../../shared/sight/claims.ts';
-import { spanWords } from '../../../shared/sight/sight-words.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { spanWords } from '../../../shared/rule-view/view-words.ts';
 import { capital } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -16,12 +16,12 @@ import type { MemberCounters } from '../use-pipeline.ts';
 import { EventsList, SaveAsTest } from './events-list.tsx';
 import { figureCell, GroupsTable, nameCell } from './groups-table.tsx';
 import { counterCell, StepsTable } from './steps-table.tsx';
-import type { RuleViewState } from './use-rule-view.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
 
 type Tab = 'groups' | 'events' | 'steps';
 
 interface ViewTablesProps {
-  readonly view: RuleViewState;
+  readonly pane: ViewPaneState;
   readonly rows: readonly Claim[];
   readonly chosen: Claim | undefined;
   readonly search: string;
@@ -30,12 +30,12 @@ interface ViewTablesProps {
   readonly script: ScriptNodes;
 }
 
-export function ViewTables({ view, rows, chosen, search, onSearch, counters, script }: ViewTablesProps): ReactElement {
+export function ViewTables({ pane, rows, chosen, search, onSearch, counters, script }: ViewTablesProps): ReactElement {
   const [wanted, setTab] = useState<Tab | null>(null);
-  const sight = view.seen?.sight;
-  const hasNoValues = sight === undefined ? view.trouble !== null : sight.groupCount === 0;
+  const view = pane.seen?.sight;
+  const hasNoValues = view === undefined ? pane.trouble !== null : view.groupCount === 0;
   const tab = wanted ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
-  const groupCount = Math.max(rows.length, sight?.groupCount ?? 0);
+  const groupCount = Math.max(rows.length, view?.groupCount ?? 0);
 
   return (
     <>
@@ -49,7 +49,7 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
             onChange={setTab}
             segments={[
               countedSegment('groups', 'Groups', groupCount),
-              countedSegment('events', 'Events', sight?.eventCount ?? 0),
+              countedSegment('events', 'Events', view?.eventCount ?? 0),
               { value: 'steps', label: 'Steps' },
             ]}
           />
@@ -57,13 +57,13 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
         {tab === 'groups' && (
           <>
             <span className={classes(figureCell, '@max-[620px]:hidden')}>
-              {view.choice.kind === 'recent' ? 'Now' : 'Last'}
+              {pane.choice.kind === 'recent' ? 'Now' : 'Last'}
             </span>
             <span className={classes(figureCell, '@max-[620px]:hidden')}>
-              {sight?.thresholds[0]?.isAbove === false ? 'Lowest' : 'Highest'}
+              {view?.thresholds[0]?.isAbove === false ? 'Lowest' : 'Highest'}
             </span>
             <span className="min-w-0 flex-1 truncate pl-7 @max-[620px]:hidden">
-              {view.isEdited ? 'Changed first' : 'Nearest first'}
+              {pane.isEdited ? 'Changed first' : 'Nearest first'}
             </span>
             <SearchField
               label="Find a group"
@@ -75,8 +75,8 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
         )}
         {tab === 'events' && (
           <SaveAsTest
-            view={view}
-            tags={view.chosen?.tags ?? rows.find(({ group }) => group?.spells.length)?.tags ?? chosen?.tags ?? {}}
+            pane={pane}
+            tags={pane.chosen?.tags ?? rows.find(({ group }) => group?.spells.length)?.tags ?? chosen?.tags ?? {}}
           />
         )}
         {tab === 'steps' && (
@@ -96,13 +96,13 @@ export function ViewTables({ view, rows, chosen, search, onSearch, counters, scr
         {tab === 'groups' && (
           <GroupsTable
             rows={rows.filter((row) => matchesSearch(row, search))}
-            sight={sight}
+            view={view}
             chosen={chosen?.key}
-            onChoose={view.choose}
+            onChoose={pane.choose}
           />
         )}
-        {tab === 'events' && sight !== undefined && <EventsList sight={sight} />}
-        {tab === 'steps' && <StepsTable view={view} counters={counters} script={script} />}
+        {tab === 'events' && view !== undefined && <EventsList view={view} />}
+        {tab === 'steps' && <StepsTable pane={pane} counters={counters} script={script} />}
       </div>
     </>
   );

@@ -1,0 +1,93 @@
+/** Replays a rule in the page's worker, on pasted lines, a test's data or a recording. */
+import { useEffect, useMemo, useState } from 'react';
+import type { ScriptVersion } from '../../../../member/api/backtest.ts';
+import type { ViewAnswer, ViewQuestion } from '../../../../member/base/rule-view.ts';
+import type { WireValue } from '../../../../member/base/wire-value.ts';
+import { definePipeline } from '../../../../member/pipeline/define.ts';
+import { QueryNode } from '../../../../member/pipeline/nodes/query/query.ts';
+import { readBy } from '../../../../member/pipeline/task-data.ts';
+import { jsonVars } from '../../../../member/tasks/json-vars.ts';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import type { Seen, ViewState } from '../../../shared/rule-view/use-view.ts';
+import { startSeeing } from '../../../shared/try/try-script.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import type { DataChoice } from './data-choice.ts';
+import { useTryData, type TryData, type TrySource } from './try-data.ts';
+
+const typingPauseMs = 250;
+
+export interface SampleView extends ViewState {
+  readonly data: TryData | null;
+}
+
+/** If `asked` is null, nothing runs. */
+export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice: DataChoice): SampleView {
+  const question = useStable(asked);
+  const { measurement, lagMs } = useMemo(() => factsFor(question?.draft), [question]);
+  const source = useStable(question && sourceOf(choice, measurement));
+  const { data, error } = useTryData(source);
+  const [state, setState] = useState<{ seen: Seen | null; last: ViewAnswer; of: unknown; data: TryData } | null>(null);
+
+  useEffect(() => {
+    if (question === null || data === null) return undefined;
+
+    // A test runs with its own vars.
+    const { vars, ...settings } = data.settings ?? {};
+    const withVars = (version: ScriptVersion): ScriptVersion => ({ ...version, vars: vars ?? version.vars });
+    const sample = {
+      writes: data.writes,
+      ...(data.recorded && { recorded: data.recorded }),
+      restNs: choice.kind === 'lines' ? BigInt(lagMs) * 1_000_000n : 0n,
+      ...settings,
+    };
+    const input = {
+      question: { ...question, draft: withVars(question.draft), saved: question.saved && withVars(question.saved) },
+      sample,
+      nowMs: wallNow(),
+    };
+
+    let cancel = (): void => undefined;
+    const show = (last: ViewAnswer): void =>
+      setState((before) => {
+        const kept = before?.data === data ? before.seen : null;
+        return { seen: last.kind === 'seen' ? last : kept, last, of: question, data };
+      });
+    const timer = setTimeout(() => (cancel = startSeeing(input, show)), typingPauseMs);
+
+    return () => {
+      clearTimeout(timer);
+      cancel();
+    };
+  }, [question, data, lagMs, choice.kind]);
+
+  const current = state?.data === data ? state : null;
+  const failure = error === null ? null : ({ kind: 'failed', cause: 'data', message: error.message } as const);
+  return {
+    data,
+    seen: current?.seen ?? null,
+    trouble: failure ?? (current === null || current.last.kind === 'seen' ? null : current.last),
+    isBusy: source !== null && error === null && current?.of !== question,
+    allow: readAgain,
+  };
+}
+
+function sourceOf({ kind, text, recording, test }: DataChoice, measurement: string): TrySource | null {
+  if (kind === 'lines') return text.trim() === '' ? null : { kind, text, measurement };
+  if (kind === 'test') return test && { kind, path: test.path };
+  return kind === 'recording' && recording !== null ? { kind, ...recording } : null;
+}
+
+/** The measurement for pasted CSV, and the time after a point by which every query has read it. */
+function factsFor(version: ScriptVersion | undefined): { readonly measurement: string; readonly lagMs: number } {
+  const vars = jsonVars(version?.vars as WireValue | undefined);
+  const defined = vars.ok ? definePipeline(version?.script ?? '', { vars: vars.value }) : vars;
+  if (!defined.ok) return { measurement: '', lagMs: 0 };
+
+  const definition = defined.value;
+  const queries = definition.nodes.filter((node) => node instanceof QueryNode);
+  return {
+    measurement: readBy({ definition, dbrps: [] })[0]?.name ?? definition.measurements[0] ?? '',
+    lagMs: Math.max(0, ...queries.map(({ everyNs, offsetNs }) => Number((everyNs + offsetNs) / 1_000_000n))),
+  };
+}

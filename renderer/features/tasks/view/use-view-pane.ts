@@ -1,0 +1,130 @@
+/** The state of a rule's view: what the user has chosen, the replay, and the members' record. */
+import { useId, useMemo, useState } from 'react';
+import { levelRank } from '../../../../member/alerts/model/level.ts';
+import type { ScriptVersion } from '../../../../member/api/backtest.ts';
+import type { RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
+import { claimsOf, type Claim } from '../../../shared/rule-view/claims.ts';
+import type { RuleRecord } from '../../../shared/rule-view/record.ts';
+import { useRecord } from '../../../shared/rule-view/use-record.ts';
+import { useRuleView, versionOf, type ViewState } from '../../../shared/rule-view/use-view.ts';
+import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
+import type { HealthRow } from '../health/use-health.ts';
+import { alertSubject } from '../life/left-behind.ts';
+import type { TaskRow } from '../task-rows.ts';
+import { useChoiceFor, type DataChoice } from './data-choice.ts';
+import type { TryData } from './try-data.ts';
+import { useSampleView } from './use-sample-view.ts';
+
+export interface ViewSubject {
+  readonly draft: ScriptVersion;
+  /** The task as the members have it. */
+  readonly row: (TaskRow & Partial<Pick<HealthRow, 'firing'>>) | undefined;
+  /** Set if the rule is not finished. The draft then has stand-ins, or is empty. */
+  readonly unfinished?: string | undefined;
+  /** True if the edit changes the rule's handler. */
+  readonly isRedirected?: boolean;
+}
+
+export interface ViewPaneState extends ViewState {
+  readonly subject: ViewSubject;
+  readonly choice: DataChoice;
+  /** The data, unless it comes from InfluxDB. */
+  readonly sample: TryData | null;
+  readonly isEdited: boolean;
+  /** Null unless it is known, and is about the data that is shown. */
+  readonly record: RuleRecord | null;
+  readonly claims: readonly Claim[];
+  readonly chosen: GroupChoice | null;
+  readonly choose: (group: GroupChoice) => void;
+  /** The chosen group over the whole range, if that was shortened for all. */
+  readonly alone: RuleView | undefined;
+  readonly setChart: (chart: number) => void;
+  readonly step: string | null;
+  readonly openStep: (node: string | null) => void;
+}
+
+export type GroupChoice = Pick<ViewGroup, 'id' | 'key' | 'tags'>;
+
+const mostDrawnAlerts = 12;
+
+export function useViewPane(subject: ViewSubject): ViewPaneState {
+  const { draft, row } = subject;
+  const unsaved = useId();
+  const choice = useChoiceFor(draft.task, row?.id ?? unsaved);
+  const [chosen, choose] = useState<GroupChoice | null>(null);
+  const [chart, setChart] = useState(0);
+  const [step, openStep] = useState<string | null>(null);
+
+  const saved = row === undefined ? null : versionOf(row.model);
+  const isEdited = saved !== null && !isSameVersion(saved, draft);
+  const isHidden = row !== undefined && hasHiddenScript(row.model);
+  const isLive = choice.kind === 'recent';
+  const record = useRecord(isLive ? row?.model : undefined, row?.enabledOn.length === 0);
+
+  const worstFirst = (record?.open ?? []).toSorted((a, b) => levelRank(b.level) - levelRank(a.level));
+  const wanted = [...(chosen ? [chosen] : []), ...worstFirst.slice(0, mostDrawnAlerts)].map(({ id, tags }) => ({
+    id,
+    tags,
+  }));
+  const question =
+    isHidden || draft.script.trim() === ''
+      ? null
+      : { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined };
+  const { lengthMs } = choice;
+  const live = useRuleView(isLive ? question : null, { lengthMs });
+  const sample = useSampleView(isLive ? null : question, choice);
+
+  const needsMore = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
+  const alone = useRuleView(needsMore ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
+
+  const state = isLive ? live : sample;
+  const last = question === null ? null : state.seen;
+  const isOutdated = state.trouble?.kind === 'failed' && ['script', 'unreplayable'].includes(state.trouble.cause);
+  const hasOnlyCurves = isOutdated || subject.unfinished !== undefined;
+  const seen = useMemo(
+    () => (last && hasOnlyCurves ? { ...last, sight: onlyCurves(last.sight) } : last),
+    [last, hasOnlyCurves],
+  );
+  const claims = useMemo(() => claimsOf(seen?.sight, record, alertSubject), [seen, record]);
+
+  return {
+    ...state,
+    seen,
+    trouble: isHidden ? { kind: 'hidden' } : question && state.trouble,
+    subject,
+    choice,
+    sample: isLive ? null : sample.data,
+    isEdited,
+    record,
+    claims,
+    chosen,
+    choose,
+    alone: needsMore && alone?.groups.some(({ key }) => key === chosen.key) ? alone : undefined,
+    setChart,
+    step,
+    openStep,
+  };
+}
+
+/** A script that names its databases is saved without any. */
+function isSameVersion(saved: ScriptVersion, draft: ScriptVersion): boolean {
+  const hasSamePlaces = draft.dbrps.length === 0 || JSON.stringify(saved.dbrps) === JSON.stringify(draft.dbrps);
+  return saved.script === draft.script && hasSamePlaces && JSON.stringify(saved.vars) === JSON.stringify(draft.vars);
+}
+
+/** A stand-in threshold has no real levels, and an earlier draft's levels and errors are not those of this one. */
+function onlyCurves(view: RuleView): RuleView {
+  const unjudged = { standing: { kind: 'unknown' }, spells: [], raised: null, reset: null, change: null } as const;
+  const untroubled = { stop: null, error: null, remarks: [] };
+
+  return {
+    ...view,
+    ...untroubled,
+    groups: view.groups.map((group) => ({ ...group, ...unjudged })),
+    running: { ...view.running, hasLevels: false },
+    events: [],
+    eventCount: 0,
+    changes: null,
+    steps: view.steps.map((step) => ({ ...step, errors: 0, lastError: null })),
+  };
+}

@@ -1,0 +1,123 @@
+/** Places a chart's values, ticks and labels. This module has no side effects. */
+import type { Curve } from '../../../member/base/rule-view.ts';
+
+export interface ValueScale {
+  readonly ticks: readonly number[];
+  /** What one key press moves a threshold by. */
+  readonly step: number;
+  y(value: number): number;
+  valueAt(y: number): number;
+}
+
+export function valueScale(values: readonly number[], top: number, floor: number): ValueScale {
+  const lowest = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
+  const highest = values.reduce((a, b) => Math.max(a, b), values[0] ?? 1);
+  const margin = (highest - lowest || Math.abs(highest) || 1) * 0.06;
+  const low = lowest >= 0 ? Math.max(0, lowest - margin) : lowest - margin;
+  const high = highest + margin;
+
+  const gap = roundGap((high - low) / Math.max(2, (floor - top) / 34));
+  const first = Math.ceil(low / gap);
+  const ticks = Array.from({ length: Math.floor(high / gap) - first + 1 }, (_, index) => (first + index) * gap);
+
+  return {
+    ticks: ticks.map((tick) => Number(tick.toPrecision(12))),
+    step: 10 ** Math.floor(Math.log10((high - low) / 12)),
+    y: (value) => floor - ((value - low) / (high - low)) * (floor - top),
+    valueAt: (y) => low + ((floor - y) / (floor - top)) * (high - low),
+  };
+}
+
+function roundGap(wanted: number): number {
+  const power = 10 ** Math.floor(Math.log10(wanted));
+  return power * ([1, 2, 5].find((factor) => factor * power >= wanted * 0.8) ?? 10);
+}
+
+const gapsSeconds = [1, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400];
+
+export function timeTicks(
+  fromMs: number,
+  toMs: number,
+  width: number,
+): { readonly gapMs: number; readonly times: readonly number[] } {
+  const wantedMs = (toMs - fromMs) / Math.max(1, width / 80);
+  const gapMs =
+    1_000 * (gapsSeconds.find((seconds) => 1_000 * seconds >= wantedMs) ?? 86_400 * Math.ceil(wantedMs / 86_400_000));
+  const first = Math.ceil(fromMs / gapMs);
+  return {
+    gapMs,
+    times: Array.from({ length: Math.floor(toMs / gapMs) - first + 1 }, (_, index) => (first + index) * gapMs),
+  };
+}
+
+const labelHeight = 14;
+
+/** Labels come by importance. The first `kept` move aside if they must, and the others give way. */
+export function spreadLabels<Label extends { readonly y: number }>(
+  labels: readonly Label[],
+  kept: number,
+): readonly Label[] {
+  const placed: Label[] = [];
+
+  for (const [index, label] of labels.entries()) {
+    const isFree = (y: number): boolean => placed.every((other) => Math.abs(other.y - y) >= labelHeight);
+    const shifts = index < kept ? [0, 4, -4, 8, -8, 14, -14, 28, -28] : [0];
+    const y = shifts.map((shift) => label.y + shift).find(isFree);
+    if (y !== undefined) placed.push({ ...label, y });
+  }
+
+  return placed;
+}
+
+interface DotLabel {
+  readonly text: string;
+  /** The left end of the text's baseline. */
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Keeps labels within `right`, and drops each that would cover an earlier one: together they read as a wrong number. */
+export function separateLabels<Label extends DotLabel>(labels: readonly Label[], right: number): readonly Label[] {
+  const placed: Label[] = [];
+
+  for (const label of labels) {
+    const width = textWidth(label.text);
+    const x = Math.min(label.x, right - width);
+    const covers = (other: Label): boolean =>
+      Math.abs(other.y - label.y) < labelHeight && x < other.x + textWidth(other.text) && other.x < x + width;
+
+    if (!placed.some(covers)) placed.push({ ...label, x });
+  }
+
+  return placed;
+}
+
+/** About how many pixels a number takes in the chart's font. */
+export function textWidth(text: string): number {
+  return 7 * text.length;
+}
+
+/** A pause in the values breaks the line. */
+export function pathOf(curve: Curve, x: (ms: number) => number, y: (value: number) => number): string {
+  const gaps = curve.slice(1).map(([atMs], index) => atMs - (curve[index]?.[0] ?? 0));
+  const usualMs = gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length * 0.75)] ?? 0;
+
+  const parts = curve.map(([atMs, value], index) => {
+    const place = `${x(atMs).toFixed(1)} ${y(value).toFixed(1)}`;
+    return index === 0 || (gaps[index - 1] ?? 0) > 5 * usualMs ? `M${place}h0.1` : `L${place}`;
+  });
+  return parts.join('');
+}
+
+/** As in `1.5k`, for an axis. */
+export function tickWords(value: number): string {
+  const [size, unit] = (
+    [
+      [1e12, 'T'],
+      [1e9, 'G'],
+      [1e6, 'M'],
+      [1e3, 'k'],
+    ] as const
+  ).find(([least]) => Math.abs(value) >= 10 * least) ?? [1, ''];
+  return `${Number((value / size).toPrecision(6))}${unit}`;
+}

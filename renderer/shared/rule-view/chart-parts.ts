@@ -1,0 +1,98 @@
+/** Turns a replay, and the members' record, into the parts of a chart. This module has no side effects. */
+import type { HistoryChange, HistoryEntry } from '../../../member/api/history.ts';
+import type { RaisedLevel, RuleView, ViewGroup, Spell, Threshold } from '../../../member/base/rule-view.ts';
+import { hourMinute } from '../../state/selectors/words.ts';
+import type { ChartLane, ChartLine } from '../chart/time-chart.tsx';
+import { levelWords, valueWords } from './view-words.ts';
+import type { ChartThreshold } from '../chart/threshold-line.tsx';
+
+/** The draft's thresholds, and those of the saved version that have moved. */
+export function chartThresholds({ thresholds, savedThresholds }: RuleView): readonly ChartThreshold[] {
+  const isIn = (all: readonly Threshold[], { level, value }: Threshold): boolean =>
+    all.some((other) => other.level === level && other.value === value);
+
+  const earlier = savedThresholds.filter((threshold) => !isIn(thresholds, threshold));
+  const isChanged = (threshold: Threshold): boolean => savedThresholds.length > 0 && !isIn(savedThresholds, threshold);
+  return [
+    ...thresholds.map((threshold) => (isChanged(threshold) ? { ...threshold, look: 'changed' as const } : threshold)),
+    ...earlier.map((threshold) => ({ ...threshold, look: 'was' as const })),
+  ];
+}
+
+export function lineOf({ key, name, curve = [], bound }: ViewGroup, tone: ChartLine['tone']): ChartLine {
+  return { key, name, curve, bound, tone };
+}
+
+/** The levels of both versions. */
+export function versionLanes(
+  { spells, savedSpells }: ViewGroup,
+  [before, after] = ['Saved', 'Draft'],
+): readonly ChartLane[] {
+  const noteOf = (own: readonly Spell[]): string => {
+    const last = own.at(-1);
+    return last === undefined ? 'not raised' : `${levelWords[last.level]} at ${hourMinute(last.fromMs)}`;
+  };
+
+  return [
+    { label: before ?? '', spells: savedSpells, note: noteOf(savedSpells) },
+    { label: after ?? '', spells, note: noteOf(spells) },
+  ];
+}
+
+/** For a state, a bar shows when it was met. */
+export function stateLane({ name, curve = [], value }: ViewGroup, level: RaisedLevel = 'CRITICAL'): ChartLane {
+  const turns = curve.filter(([, isMet], index) => isMet !== (curve[index - 1]?.[1] ?? 0));
+  const spells = turns.flatMap(([fromMs, isMet], index) =>
+    isMet === 1 ? [{ level, fromMs, toMs: turns[index + 1]?.[0] ?? null }] : [],
+  );
+  return { label: name, spells, note: valueWords(value) };
+}
+
+export interface RecordedChange {
+  readonly atMs: number;
+  readonly level: RaisedLevel | 'OK';
+  readonly tested?: HistoryChange['tested'];
+  /** For a recovery. */
+  readonly lastedMs?: number | undefined;
+  readonly previous?: RaisedLevel | 'OK';
+}
+
+/** One alert's changes, oldest first. Several topics and members may note the same one. */
+export function recordedChanges(
+  entries: readonly HistoryEntry[],
+  id: string,
+  isQueried: boolean,
+): readonly RecordedChange[] {
+  const own = entries.flatMap((entry) => (entry.kind === 'change' && entry.id === id ? [entry] : []));
+  const changes = own.map((entry) => recordedChange(entry, isQueried)).sort((a, b) => a.atMs - b.atMs);
+  return changes.filter(({ level }, index) => level !== changes[index - 1]?.level);
+}
+
+/** A query's event has the start of its period as its time, but pages when the query runs. */
+export function recordedChange(entry: HistoryChange, isQueried: boolean): RecordedChange {
+  const atMs = Date.parse(isQueried ? entry.time : entry['event-time']);
+  return {
+    atMs,
+    level: entry.level,
+    tested: entry.tested,
+    lastedMs: entry['duration-ms'],
+    previous: entry['previous-level'],
+  };
+}
+
+/** `open` is the alert as it is now, which may be older than the changes. */
+export function recordedSpells(
+  changes: readonly RecordedChange[],
+  open?: { readonly level: RaisedLevel; readonly sinceMs: number },
+): readonly Spell[] {
+  const spells = changes.flatMap(({ atMs, level }, index) =>
+    level === 'OK' ? [] : [{ level, fromMs: atMs, toMs: changes[index + 1]?.atMs ?? null }],
+  );
+
+  const [first] = changes;
+  if (first?.previous !== undefined && first.previous !== 'OK' && first.lastedMs !== undefined)
+    spells.unshift({ level: first.previous, fromMs: first.atMs - first.lastedMs, toMs: first.atMs });
+
+  const isKnown = open === undefined || spells.at(-1)?.toMs === null;
+  return isKnown ? spells : [...spells, { level: open.level, fromMs: open.sinceMs, toMs: null }];
+}

@@ -1,0 +1,50 @@
+/** The InfluxDB that a rule's view reads, with its login. */
+import { useEffect, useMemo, useState } from 'react';
+import { useTabs } from '../app/cluster-tabs.ts';
+import { useHost } from '../app/lab-context.tsx';
+import { addressWithLogin, useClusterInflux } from '../backtest/cluster-influx.ts';
+import { useInfluxChoice } from '../backtest/influx-choice.tsx';
+import type { ViewJob } from '../../../member/api/rule-view.ts';
+
+export type Access = Pick<ViewJob, 'influx' | 'skipVerify'>;
+
+/** The members' configuration has usually been read by then. */
+const patienceMs = 1_500;
+
+/** A text says why there is none. */
+export function useAccess(given?: Access): Access | 'off' | 'no-influx' | 'unknown' {
+  const choice = useInfluxChoice();
+  const configured = useClusterInflux();
+  const labInflux = useHost(({ connection, data, lab }) => (connection === null ? (data.url ?? lab.inbox) : null));
+  const isOff = useHost(({ connection }) => connection?.settings.isReplayOff === true);
+  const reported = useReportedInflux(!isOff && given === undefined && !choice.influx && configured === '');
+
+  const address = choice.influx || configured || reported || '';
+  const influx = given?.influx ?? labInflux ?? (URL.canParse(address) ? addressWithLogin(address, choice) : null);
+  const skipVerify = given?.skipVerify ?? choice.skipVerify;
+  const access = useMemo(() => (influx === null ? null : { influx, skipVerify }), [influx, skipVerify]);
+
+  if (isOff) return 'off';
+  if (labInflux === null && choice.keeper === undefined) return 'unknown';
+  return access ?? (reported === undefined ? 'unknown' : 'no-influx');
+}
+
+/** What the members say to a login that may not read their configuration. Undefined until they have been asked. */
+function useReportedInflux(isWanted: boolean): string | null | undefined {
+  const { window: link } = useTabs();
+  const name = useHost(({ connection }) => connection?.settings.name);
+  const [address, setAddress] = useState<string | null>();
+
+  useEffect(() => {
+    if (!isWanted || name === undefined) return undefined;
+
+    const ask = async (): Promise<void> => {
+      const answer = await link.request('connections.influx', { name });
+      setAddress(answer.ok ? answer.value : null);
+    };
+    const timer = setTimeout(() => void ask(), patienceMs);
+    return () => clearTimeout(timer);
+  }, [link, name, isWanted]);
+
+  return name === undefined ? null : address;
+}
