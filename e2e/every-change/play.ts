@@ -1,6 +1,6 @@
 /** Plays one cell of the table: a rule fires, a client changes it and is interrupted, and then repeats the change. */
 import { changeLog } from '../../electron/connections/change-log.ts';
-import { loadCompiler } from '../../electron/watch/outlines.ts';
+import { loadCompiler, loadRouting } from '../../electron/watch/outlines.ts';
 import type { Transport } from '../../member/api/client.ts';
 import { createSilence, listFiring } from '../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../member/api/routes/topics.ts';
@@ -33,7 +33,7 @@ const silenceMs = 25_000;
 const settleMs = 12_000;
 
 export async function play(cell: Cell): Promise<Played> {
-  await loadCompiler();
+  await Promise.all([loadCompiler(), loadRouting()]);
 
   // Long work gives way after 10 ms of real time. That would make the order of events depend on the machine.
   const now = performance.now.bind(performance);

@@ -4,9 +4,15 @@ import type { Outline } from '../../member/health/routes/outline.ts';
 import type { TaskToOutline } from '../../member/tasks/outline-task.ts';
 
 /** Loads the code that compiles and outlines scripts. */
-export const loadCompiler = () => import('../../member/tasks/outline-task.ts');
+export const loadCompiler = once(() => import('../../member/tasks/outline-task.ts'));
 /** Loads the code that follows alerts through handlers. */
-export const loadRouting = () => import('../../member/handlers/routes/routes.ts');
+export const loadRouting = once(() => import('../../member/handlers/routes/routes.ts'));
+
+/** A repeated `import()` may wait for the loader again, and a simulation's time runs on meanwhile. */
+function once<Module>(load: () => Promise<Module>): () => Promise<Module> {
+  let loading: Promise<Module> | undefined;
+  return () => (loading ??= load());
+}
 
 /** Compiles a task's script, and returns what it reads and where its alerts go. */
 export async function compileOutline(task: TaskToOutline): Promise<Outline> {
