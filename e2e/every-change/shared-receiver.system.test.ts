@@ -22,7 +22,7 @@ async function openSite(count = 3) {
 }
 
 /** A firing rule moves from the topic `ops` to `night` or into its script, and its old alert is cleared. */
-async function move(handlers, { route = 'direct', count = 3, alsoCleared = [] } = {}) {
+async function move(handlers, { route = 'direct', count = 3, alsoCleared = [], isOlder = false } = {}) {
   const { site, send } = await openSite(count);
   for (const [topic, handler] of handlers) await send(createHandler(topic, handler));
   await send(createTask(taskOf(first, { route: 'direct' })));
@@ -34,7 +34,12 @@ async function move(handlers, { route = 'direct', count = 3, alsoCleared = [] } 
   for (const topic of ['ops', ...alsoCleared]) await send(clearEvent(topic, id));
   await site.pass(2_000);
 
-  const apis = site.names.map((name) => site.client(name));
+  // An older member refuses to send again through `publish`, as it does for a handler that doesn't exist.
+  const asOlder = (request) =>
+    request.json?.handler ? { ...request, json: { ...request.json, handler: '?' } } : request;
+  const apis = site.names.map((name) =>
+    site.client(name, (request) => site.exchange(name, isOlder ? asOlder(request) : request)),
+  );
   const resent = await site.finish(resendMoved(apis, [{ topic: 'ops', id }], new Set([first.id]), site));
   await site.pass(5_000);
   return { site, ...resent };
@@ -70,8 +75,22 @@ test('a moved alert that is still open behind publish goes again from there', as
   expect(levelsAt(site, 'first').at(-1)).toBe('CRITICAL');
 });
 
-test('a moved alert that has ended behind publish is named, and not called sent', async () => {
-  const { sent, failures } = await move(behindPublish, { count: 1, alsoCleared: ['paging'] });
+test.for([[[]], [['paging']]])(
+  'a standalone member passes a moved alert on again (also cleared in %j)',
+  async ([alsoCleared]) => {
+    const { site, failures } = await move(behindPublish, { count: 1, alsoCleared });
+
+    expect(failures).toEqual([]);
+    expect(levelsAt(site, 'first').at(-1)).toBe('CRITICAL');
+
+    site.recover('steady');
+    await site.pass(5_000);
+    expect(levelsAt(site, 'first').slice(-2)).toEqual(['CRITICAL', 'OK']);
+  },
+);
+
+test('a moved alert that an older member leaves ended behind publish is named, and not called sent', async () => {
+  const { sent, failures } = await move(behindPublish, { count: 1, isOlder: true });
 
   expect(sent).toEqual([]);
   expect(failures).toEqual(['paging shows job:steady as ended; clear it in night, so that it fires again']);

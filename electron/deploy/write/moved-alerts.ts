@@ -45,7 +45,7 @@ interface Resend {
 const mostRounds = 20;
 const roundMs = 250;
 
-const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
+const summarizingKinds: ReadonlySet<string> = new Set(['group', 'aggregate']);
 
 /** Sends again the open alerts of these tasks that have the ID of a cleared one. Call it once the OKs are delivered. */
 export async function resendMoved(
@@ -104,16 +104,18 @@ async function advance(resend: Resend): Promise<void> {
 
   const raised = changes.value.filter(({ level }) => level !== 'OK');
   const accepted = raised.flatMap(({ handlers }) => handlers).filter(({ outcome }) => outcome === 'accepted');
-  const failures = await findEndedBehind(resend, accepted);
+  const endedBehind = await findEndedBehind(resend, accepted);
+  const failures = [...endedBehind];
   if (raised.some(({ outcome }) => outcome === 'unknown')) failures.push(`it is unknown who has had ${id}`);
 
   for (const { handler, kind } of accepted) {
-    if (forwardingKinds.has(kind) || sentTo.has(handler)) continue;
+    const isDue = kind === 'publish' ? endedBehind.length > 0 : !summarizingKinds.has(kind);
+    if (!isDue || sentTo.has(handler)) continue;
 
     const commands = [['send-again', ...operands(topic, id, handler)]];
     const answer = await api.send(sendAgain({ topic, id, handler }), { commands });
     if (answer.ok) sentTo.add(handler);
-    else if (!isHeldBack.test(answer.error.message)) failures.push(failureCause(answer.error));
+    else if (kind !== 'publish' && !isHeldBack.test(answer.error.message)) failures.push(failureCause(answer.error));
   }
 
   resend.failures = failures;
@@ -123,7 +125,10 @@ async function advance(resend: Resend): Promise<void> {
 /** The alert has another level by now, which is sent when its silence ends. */
 const isHeldBack = /is sent when that ends/;
 
-/** A `publish` handler can't send again. If the old topic feeds the same topic, its OK has ended the alert there. */
+/**
+ * If the old topic feeds the same topic as a `publish` handler, its OK may have ended the alert there. Only a standalone
+ * member can pass it on again, so the result says what to do otherwise.
+ */
 async function findEndedBehind({ api, alert }: Resend, accepted: readonly HandlerResult[]): Promise<string[]> {
   const publishers = new Set(accepted.filter(({ kind }) => kind === 'publish').map(({ handler }) => handler));
   if (publishers.size === 0) return [];
