@@ -13,7 +13,7 @@ export interface Evidence {
   readonly working: (task: string) => 'all' | 'some' | 'unknown' | undefined;
   /** How long a task has had no data. */
   readonly silentMs: (task: string) => number;
-  /** Whether alerts have been sent again since the start, and no receiver lacks any. */
+  /** Whether the last losses have been sent again, and no receiver lacks any alert. */
   readonly isAllMadeGood: boolean;
 }
 

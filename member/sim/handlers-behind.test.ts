@@ -107,6 +107,30 @@ describe.for([1, 3].flatMap((count) => ['silence', 'inhibition'].map((how) => [c
   },
 );
 
+test('a member still knows after a restart that its losses were made good, until the next loss', async () => {
+  const { bench, cluster, refuse, sendRefused } = await open(1);
+  const watch = () =>
+    cluster
+      .member(0)
+      .status.start({ tasks: () => [], warnings: () => [], notReadyReasons: () => [], load: () => ({}) });
+  const isAllMadeGood = () => cluster.member(0).status.isAllMadeGood;
+  watch();
+  await refuse(critical);
+  await bench.wait(10_000);
+  expect(isAllMadeGood()).toBe(false);
+
+  await sendRefused();
+  await bench.wait(10_000);
+  await bench.restart(0, 'crash');
+  expect(isAllMadeGood()).toBe(true);
+
+  watch();
+  await refuse(warning);
+  await bench.wait(10_000);
+  await bench.restart(0, 'crash');
+  expect(isAllMadeGood()).toBe(false);
+});
+
 test('a page that the receiver keeps failing stays failing while the owners take turns', async () => {
   const { bench, cluster, write, deliveries } = await open(3);
   cluster.world.receiver.faults.add({ mode: 'status-503', member: null, handler: 'alerts/pager' });
