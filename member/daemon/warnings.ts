@@ -70,7 +70,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
     ...member.warnings(),
     ...handlerWarnings(parts),
     ...retiredSectionNotes(alertSections(live.current())),
-    ...retiredHandlerNotes(member.handlers.all()),
+    ...retiredHandlerNotes([...member.handlers.all(), ...member.handlers.inOwnScripts()]),
     ...mistakes,
     ...(pageIsOff === null ? [] : [quoting('page-needs-logins', [], '', pageIsOff)]),
     ...(tasks.catalog().tasks.size === 0 ? leftBehind(options.store.boltPath) : []),

@@ -91,6 +91,12 @@ describe('[load]', () => {
       handlers: [],
     };
     await until(shown, (now) => JSON.stringify(now) === JSON.stringify(rest));
+    await expect
+      .poll(async () => (await folder.api.get('/cluster/events')).changes)
+      .toMatchObject([
+        { user: '[load]', act: 'deleted', kind: 'handler', topic: 'system', subject: 'h' },
+        { user: '[load]', act: 'deleted', kind: 'task', subject: 'a' },
+      ]);
 
     put('tasks/c.tick', 'stream|frm()');
     second.process.kill('SIGHUP');
@@ -100,6 +106,16 @@ describe('[load]', () => {
     const { kapacitor } = await folder.api.get<{ readonly kapacitor: Statistics }>('/debug/vars');
     const load = Object.values(kapacitor).find(({ name }) => name === 'load');
     expect(load?.values).toEqual({ errors: 1 });
+  });
+
+  test('a script that posts to a retired service has a note', async () => {
+    const url = 'https://acme.webhook.office.com/webhookb2/secret';
+    put('tasks/a.tick', `dbrp "x"."y"\nstream|from()|alert().crit(lambda: FALSE).post('${url}')\n`);
+    await members.start(folder);
+
+    const report = JSON.stringify(await folder.api.get('/cluster'));
+    expect(report).toMatch(/of main:a:alert2 sends to a connector of Microsoft Teams/);
+    expect(report).not.toContain('secret');
   });
 
   test('after a failed reload, the member warns until a reload succeeds', async () => {

@@ -1,4 +1,5 @@
 /** The alert services that their vendors have retired, or will. `setup`, `check` and the members have a note for them. */
+import { shownTopic } from '../../base/script-topic.ts';
 import { finding, type Warning } from './warning.ts';
 
 type Options = Readonly<Record<string, unknown>>;
@@ -60,7 +61,7 @@ interface TopicHandler {
 export function retiredHandlerNotes(handlers: readonly TopicHandler[]): readonly Warning[] {
   return handlers.flatMap(({ topic, id, options }) => {
     const found = retirementIn(options);
-    return found === undefined ? [] : noteAbout(`the handler ${id} of ${topic}`, found);
+    return found === undefined ? [] : noteAbout(`the handler ${id} of ${shownTopic(topic)}`, found);
   });
 }
 

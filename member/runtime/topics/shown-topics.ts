@@ -3,6 +3,7 @@
  * holds the handlers in a task's script (rule D13). Its full name has a hash of those handlers, so one shown name can
  * stand for several topics.
  */
+import { allQueues } from '../../alerts/delivery/handler-set.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Level } from '../../alerts/model/publication.ts';
@@ -10,7 +11,7 @@ import type { AlertsState } from '../../alerts/state.ts';
 import { isAbandoned } from '../../alerts/step/owners.ts';
 import { isOnlyMemory } from '../../alerts/topics/inline-topics.ts';
 import { grouped } from '../../base/grouped.ts';
-import { shownTopic } from '../../base/script-topic.ts';
+import { shownTopic, taskOfTopic } from '../../base/script-topic.ts';
 
 /** The topics that a name stands for. A script topic's whole name stands for none, or it would confirm a guess. */
 export function topicsBehind(state: AlertsState, name: string): readonly string[] {
@@ -40,4 +41,10 @@ export function scriptHandlers({ scriptTopics, handlers }: AlertsState): readonl
   return [...scriptTopics.values()].flatMap((topic) =>
     (handlers.get(topic) ?? []).map(({ spec }) => ({ ...spec, topic: shownTopic(topic) })),
   );
+}
+
+/** The handlers in the scripts that this member runs, shared or not. */
+export function runningScriptHandlers(state: AlertsState): readonly HandlerSpec[] {
+  const queues = allQueues(state, ({ spec, isDeleted }) => !isDeleted && taskOfTopic(spec.topic) !== undefined);
+  return queues.map(({ spec }) => spec);
 }

@@ -80,6 +80,7 @@ class FakeMember {
       dir,
       logger,
       retryMs: 1_000,
+      onDeleted: () => undefined,
       tasks: {
         catalog: () => this.catalog,
         replaceTask: (id, body) =>
