@@ -77,7 +77,7 @@ test('production asks once before a task is redefined, and its tab returns after
   const { page, tasks } = remote;
   await page.getByRole('tab', { name: 'Details' }).click();
   await page.getByText('Points per second', { exact: true }).click();
-  await expect(page.getByRole('img', { name: 'Points per second on each member' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Points per second on each member' })).toBeVisible();
   await markAsProduction(page);
   await expect(page.getByRole('tab', { name: 'prod-eu, production, read-only' })).toBeVisible();
   await allowChanges(page);

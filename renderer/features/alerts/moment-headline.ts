@@ -22,9 +22,7 @@ export function momentHeadline(
   const start = `It ${level !== 'OK' && (shown.previous ?? 'OK') === 'OK' ? 'fired' : did} at ${clock(atMs)}`;
 
   // The charted field is the one whose term was met.
-  const [first, ...others] = tested.toSorted(
-    (a, b) => Number(b.name === view?.field) - Number(a.name === view?.field),
-  );
+  const [first, ...others] = tested.toSorted((a, b) => Number(b.name === view?.field) - Number(a.name === view?.field));
   const replayed = group && replayedValue(shown, group);
   const about =
     replayed === undefined || view?.kind !== 'value' ? '.' : ` with about ${valueWords(replayed)}, replayed.`;

@@ -12,7 +12,7 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { problems } from '../../ui/editor/problems.ts';
-import { LineChart } from '../../ui/line-chart.tsx';
+import { TimeChart } from '../../shared/chart/time-chart.tsx';
 import { SourceLine } from './data-parts.tsx';
 import { dbrpOf, ownLinesOf, type OwnLines } from './own-lines.ts';
 import { seriesChart } from './series-chart.ts';
@@ -57,12 +57,22 @@ export function SeriesPreview({ of }: { readonly of: Described | null }): ReactE
   const chart = useMemo(() => (of === null ? null : seriesChart(of)), [of]);
   return (
     <div className="grid h-[190px] shrink-0 grid-cols-[minmax(0,1fr)] items-center border-t border-line-1 pr-2 pl-3">
-      {chart === null || chart.series.length === 0 ? (
+      {chart === null || chart.lines.length === 0 ? (
         <p className="text-center text-xs text-ink-2">
           {chart === null ? 'Correct the marked place to see the series.' : 'There are no numbers to draw.'}
         </p>
       ) : (
-        <LineChart label="The series from their start" from={0} height={176} hasZero timeText={lengthText} {...chart} />
+        <div>
+          <p className="truncate pl-12 text-2xs text-ink-3">{chart.lines[0]?.key}</p>
+          <TimeChart
+            label="The series from their start"
+            fromMs={0}
+            height={160}
+            hasZero
+            timeWords={lengthText}
+            {...chart}
+          />
+        </div>
       )}
     </div>
   );

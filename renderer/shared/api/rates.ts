@@ -1,5 +1,3 @@
-import type { ChartSeries } from '../../ui/line-chart.tsx';
-
 const everyMs = 5_000;
 const bytesPerMs = 25;
 
@@ -15,8 +13,13 @@ export interface Sample {
   readonly pauseMs: number;
 }
 
+interface MemberRates {
+  readonly name: string;
+  readonly points: readonly { readonly at: number; readonly value: number | null }[];
+}
+
 /** Points per second for each member. A failed request, a restart or a long pause leaves a gap in the series. */
-export function ratesOf(samples: readonly Sample[]): readonly ChartSeries[] {
+export function ratesOf(samples: readonly Sample[]): readonly MemberRates[] {
   return [...new Set(samples.map(({ member }) => member))].map((name) => ({
     name,
     points: samples

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { separateLabels } from './chart-scale.ts';
+import { pathOf, separateLabels } from './chart-scale.ts';
 
 test('drops a label that would cover an earlier one, and keeps those beside and below it', () => {
   const labels = [
@@ -19,4 +19,11 @@ test('moves a label inside the right edge before it looks for overlaps', () => {
   ];
 
   expect(separateLabels(labels, 500)).toEqual([{ text: '44.9', x: 472, y: 20 }]);
+});
+
+test('a missing value leaves a gap in the line', () => {
+  const same = (number) => number;
+  const curve = [1, 2, null, 4].map((value, index) => [index, value]);
+
+  expect(pathOf(curve, same, same)).toBe('M0.0 1.0h0.1L1.0 2.0M3.0 4.0h0.1');
 });

@@ -1,5 +1,7 @@
 /** Places a chart's values, ticks and labels. This module has no side effects. */
-import type { Curve } from '../../../member/base/rule-view.ts';
+
+/** Values over time. Null leaves a gap in the line. */
+export type ChartCurve = readonly (readonly [atMs: number, value: number | null])[];
 
 export interface ValueScale {
   readonly ticks: readonly number[];
@@ -97,14 +99,18 @@ export function textWidth(text: string): number {
   return 7 * text.length;
 }
 
-/** A pause in the values breaks the line. */
-export function pathOf(curve: Curve, x: (ms: number) => number, y: (value: number) => number): string {
+/** The SVG path of a curve. A null, or an unusually long pause, breaks the line. */
+export function pathOf(curve: ChartCurve, x: (ms: number) => number, y: (value: number) => number): string {
   const gaps = curve.slice(1).map(([atMs], index) => atMs - (curve[index]?.[0] ?? 0));
   const usualMs = gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length * 0.75)] ?? 0;
 
   const parts = curve.map(([atMs, value], index) => {
+    if (value === null) return '';
+
     const place = `${x(atMs).toFixed(1)} ${y(value).toFixed(1)}`;
-    return index === 0 || (gaps[index - 1] ?? 0) > 5 * usualMs ? `M${place}h0.1` : `L${place}`;
+    const followsValue = typeof curve[index - 1]?.[1] === 'number';
+    const followsPause = (gaps[index - 1] ?? 0) > 5 * usualMs;
+    return followsValue && !followsPause ? `L${place}` : `M${place}h0.1`;
   });
   return parts.join('');
 }

@@ -1,6 +1,9 @@
-/** The chart of what a rule sees. Solid bars and dots are on record; lines and outlined bars are replayed. */
+/**
+ * The app's chart of values over time, with optional thresholds, dots, and lanes of levels below the plot. It is drawn
+ * to the available width, so its text is never scaled. Solid bars and dots are on record; outlined bars are replayed.
+ */
 import { useRef, type ReactElement, type ReactNode } from 'react';
-import type { Curve, RaisedLevel, Spell } from '../../../member/base/rule-view.ts';
+import type { RaisedLevel, Spell } from '../../../member/base/rule-view.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
@@ -12,6 +15,7 @@ import {
   tickWords,
   timeTicks,
   valueScale,
+  type ChartCurve,
   type ValueScale,
 } from './chart-scale.ts';
 import { valueWords } from '../rule-view/view-words.ts';
@@ -20,8 +24,9 @@ import { labelWidth, levelColours, ThresholdLine, type ChartThreshold } from './
 export interface ChartLine {
   readonly key: string;
   readonly name: string;
-  readonly curve: Curve;
-  readonly bound?: Curve | undefined;
+  readonly curve: ChartCurve;
+  /** A threshold that changes over time. */
+  readonly bound?: ChartCurve | undefined;
   /** A line without one is faint. */
   readonly tone?: RaisedLevel | 'chosen' | 'plain' | undefined;
 }
@@ -52,8 +57,12 @@ export interface TimeChartProps {
   readonly endsNow?: boolean;
   readonly height: number;
   readonly lines: readonly ChartLine[];
-  readonly thresholds: readonly ChartThreshold[];
-  readonly lanes: readonly ChartLane[];
+  readonly thresholds?: readonly ChartThreshold[];
+  readonly lanes?: readonly ChartLane[];
+  /** Whether the value axis must include 0, so that tiny changes in a steady value don't look large. */
+  readonly hasZero?: boolean;
+  /** Formats the times on the axis. By default they are times of day. */
+  readonly timeWords?: (ms: number) => string;
   readonly dots?: readonly ChartDot[];
   readonly onChoose?: (key: string) => void;
   readonly children?: (frame: ChartFrame) => ReactNode;
@@ -74,7 +83,7 @@ const toneWidth = (tone: ChartLine['tone']): number => (tone === undefined ? 1 :
 const cut = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
 
 export function TimeChart(props: TimeChartProps): ReactElement {
-  const { label, fromMs, lines, thresholds, lanes, dots = [], endsNow = false } = props;
+  const { label, fromMs, lines, thresholds = [], lanes = [], dots = [], endsNow = false } = props;
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const toMs = Math.max(props.toMs, fromMs + 1_000);
@@ -90,9 +99,11 @@ export function TimeChart(props: TimeChartProps): ReactElement {
   const x = (ms: number): number =>
     frame.left + ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * (frame.right - frame.left);
 
-  const drawn = lines.flatMap(({ curve, bound = [] }) => [...curve, ...bound].map(([, value]) => value));
-  const scale = valueScale([...drawn, ...[...thresholds, ...dots].map(({ value }) => value)], top, frame.floor);
+  const drawn = lines.flatMap(({ curve, bound = [] }) => [...curve, ...bound].flatMap(([, value]) => value ?? []));
+  const marked = [...thresholds, ...dots].map(({ value }) => value);
+  const scale = valueScale([...drawn, ...marked, ...(props.hasZero === true ? [0] : [])], top, frame.floor);
   const { gapMs, times } = timeTicks(fromMs, toMs, frame.right - frame.left);
+  const timeWords = props.timeWords ?? (gapMs < 60_000 ? clock : hourMinute);
 
   return (
     <div ref={box} style={{ height }} className="min-w-0 shrink-0">
@@ -113,7 +124,7 @@ export function TimeChart(props: TimeChartProps): ReactElement {
             .filter((ms) => !endsNow || frame.right - x(ms) > 42)
             .map((ms) => (
               <text key={ms} x={x(ms)} y={height - 5} textAnchor="middle" className="num">
-                {gapMs < 60_000 ? clock(ms) : hourMinute(ms)}
+                {timeWords(ms)}
               </text>
             ))}
           {endsNow && (
@@ -136,8 +147,8 @@ interface Placed {
 
 function Plot({
   lines,
-  thresholds,
-  lanes,
+  thresholds = [],
+  lanes = [],
   dots = [],
   onChoose,
   frame,
@@ -150,7 +161,7 @@ function Plot({
   const strong = lines.filter(({ tone }) => tone !== undefined);
   const faint = lines.filter(({ tone }) => tone === undefined);
   const ends = [...strong, ...faint.slice(0, 2)].flatMap((line) => {
-    const last = line.curve.at(-1);
+    const last = line.curve.findLast((point): point is readonly [number, number] => point[1] !== null);
     return last === undefined || line.name === '' ? [] : [{ line, last, y: y(last[1]) }];
   });
 
