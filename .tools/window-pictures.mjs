@@ -118,7 +118,13 @@ const shots = {
   'tasks-connection': ['scene=remote&still&screen=tasks'],
   rule: ['scene=topology&still&screen=tasks', openRule],
   'rule-connection': ['scene=remote&still&screen=tasks', openRule],
-  'rule-rename': ['scene=topology&still&screen=tasks', chooseRuleAction('Rename')],
+  'rule-rename': [
+    'scene=topology&still&screen=tasks',
+    async (page) => {
+      await openRule(page);
+      await page.getByRole('button', { name: 'Rename' }).click();
+    },
+  ],
   'rule-delete': ['scene=topology&still&screen=tasks', chooseRuleAction('Delete')],
   'try-points': ['scene=topology&still&screen=tasks', tryScript('Steps')],
   'try-events': ['scene=topology&still&screen=tasks', tryScript('Events')],
@@ -198,7 +204,7 @@ const shots = {
     async (page) => {
       await misspell(page);
       await page.getByRole('button', { name: 'Save', exact: true }).click();
-      await page.getByRole('dialog').waitFor();
+      await page.waitForTimeout(600);
     },
   ],
   'tasks-tests': [

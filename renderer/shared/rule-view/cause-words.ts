@@ -5,35 +5,37 @@ import type { Cause } from './causes.ts';
 import type { Claim } from './claims.ts';
 import { levelWords, spanWords } from './view-words.ts';
 
+/** Continues "because". `its` is the pronoun for the groups that have this cause. */
+export function causeWords(cause: Cause, its: 'its' | 'their' = 'its'): string {
+  switch (cause.kind) {
+    case 'started':
+      return `the task started only at ${hourMinute(cause.atMs)}`;
+    case 'late':
+      return cause.byMs === 0 ? `${its} points have arrived late` : `${its} points are ${spanWords(cause.byMs)} late`;
+    case 'times':
+      return cause.by === 'align'
+        ? 'without align(), the members test at other times'
+        : `${cause.by}() depends on when the task started`;
+    case 'absent':
+      return `the replay lacks ${its} points`;
+    case 'mixed':
+      return `${its} series take turns in setting the level`;
+    default:
+      return plainCauses[cause.kind];
+  }
+}
+
 const plainCauses = {
   disabled: 'the task is disabled',
   newer: 'the level has only just changed',
-  absent: 'the replay lacks its points',
   cleared: 'somebody has cleared the alert',
   short: 'the replay is too short for the rule’s windows and holds',
   'shared-id': 'another group or node has overwritten the alert with the same ID',
-  mixed: 'its series take turns in setting the level',
   'no-recoveries': 'the rule sends no recoveries',
   inhibited: 'another alert may inhibit it',
   older: 'it fired before the replay begins',
   unknown: 'no cause is known',
 } as const;
-
-/** Continues "because". */
-export function causeWords(cause: Cause): string {
-  switch (cause.kind) {
-    case 'started':
-      return `the task started only at ${hourMinute(cause.atMs)}`;
-    case 'late':
-      return cause.byMs === 0 ? 'its points have arrived late' : `its points are ${spanWords(cause.byMs)} late`;
-    case 'times':
-      return cause.by === 'align'
-        ? 'without align(), the members test at other times'
-        : `${cause.by}() depends on when the task started`;
-    default:
-      return plainCauses[cause.kind];
-  }
-}
 
 const mostNames = 3;
 const mostCauses = 2;
@@ -52,15 +54,16 @@ export function differenceWords(claims: readonly Claim[]): string {
     (a, b) => Number(b[0].cause.kind === 'unknown') - Number(a[0].cause.kind === 'unknown') || b.length - a.length,
   );
 
-  const sentences = byKind.slice(0, mostCauses).map((own) => {
-    const [{ cause }] = own;
-    const differs = `The replay differs for ${namesOf(own)}`;
-    if (cause.kind === 'unknown') return `${differs}, and no cause is known.${lossWords(own)}`;
+  const sentences = byKind.slice(0, mostCauses).map((alike) => {
+    const [{ cause }] = alike;
+    const differs = `The replay differs for ${namesOf(alike)}`;
+    if (cause.kind === 'unknown') return `${differs}, and no cause is known.${lossWords(alike)}`;
 
-    const because = own.length > 1 ? causeWords(cause).replace(/\bits\b/, 'their') : causeWords(cause);
+    const because = causeWords(cause, alike.length > 1 ? 'their' : 'its');
     const remedy = cause.kind === 'late' && cause.isQueried ? ' A longer .offset() lets the query wait for them.' : '';
     return `${differs}, because ${because}.${remedy}`;
   });
+
   return sentences.join(' ');
 }
 

@@ -3,6 +3,7 @@ import type { Firing } from '../../../member/api/firing-account.ts';
 import type { RuleView, ViewGroup, Trace } from '../../../member/base/rule-view.ts';
 import { changeOf, type NamedChange, type RuleRecord } from './record.ts';
 
+/** Why a group's replayed level is not the one that the members have. `cause-words.ts` has a phrase for each. */
 export type Cause =
   | { readonly kind: 'started'; readonly atMs: number }
   /** `byMs` is 0 if only the tested value shows it. */
@@ -24,8 +25,10 @@ export type Cause =
         | 'unknown';
     };
 
+/** What is known about a group whose two levels differ. */
 interface Difference {
   readonly trace: Trace;
+  /** Its worst open alert on the members. */
   readonly alert: Firing | undefined;
   /** The group's own, newest first. */
   readonly changes: readonly NamedChange[];
@@ -40,7 +43,7 @@ interface Difference {
 const settlingMs = 15_000;
 
 /** The first cause that applies. */
-export function causeOf(difference: Difference): Cause {
+export function findCause(difference: Difference): Cause {
   const { trace, alert, changes, record, view, isShared } = difference;
   const { isQueried, lacksRecoveries, canBeInhibited, canKeep } = view.running;
   const recordedMs = Math.max(changes[0]?.atMs ?? 0, alert?.sinceMs ?? 0);

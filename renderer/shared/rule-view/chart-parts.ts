@@ -8,8 +8,8 @@ import type { ChartThreshold } from '../chart/threshold-line.tsx';
 
 /** The draft's thresholds, and those of the saved version that have moved. */
 export function chartThresholds({ thresholds, savedThresholds }: RuleView): readonly ChartThreshold[] {
-  const isIn = (all: readonly Threshold[], { level, value }: Threshold): boolean =>
-    all.some((other) => other.level === level && other.value === value);
+  const isIn = (list: readonly Threshold[], { level, value }: Threshold): boolean =>
+    list.some((other) => other.level === level && other.value === value);
 
   const earlier = savedThresholds.filter((threshold) => !isIn(thresholds, threshold));
   const isChanged = (threshold: Threshold): boolean => savedThresholds.length > 0 && !isIn(savedThresholds, threshold);
@@ -28,14 +28,14 @@ export function versionLanes(
   { spells, savedSpells }: ViewGroup,
   [before, after] = ['Saved', 'Draft'],
 ): readonly ChartLane[] {
-  const noteOf = (own: readonly Spell[]): string => {
-    const last = own.at(-1);
+  const lastLevelWords = (levels: readonly Spell[]): string => {
+    const last = levels.at(-1);
     return last === undefined ? 'not raised' : `${levelWords[last.level]} at ${hourMinute(last.fromMs)}`;
   };
 
   return [
-    { label: before ?? '', spells: savedSpells, note: noteOf(savedSpells) },
-    { label: after ?? '', spells, note: noteOf(spells) },
+    { label: before ?? '', spells: savedSpells, note: lastLevelWords(savedSpells) },
+    { label: after ?? '', spells, note: lastLevelWords(spells) },
   ];
 }
 
@@ -63,8 +63,8 @@ export function recordedChanges(
   id: string,
   isQueried: boolean,
 ): readonly RecordedChange[] {
-  const own = entries.flatMap((entry) => (entry.kind === 'change' && entry.id === id ? [entry] : []));
-  const changes = own.map((entry) => recordedChange(entry, isQueried)).sort((a, b) => a.atMs - b.atMs);
+  const ofAlert = entries.flatMap((entry) => (entry.kind === 'change' && entry.id === id ? [entry] : []));
+  const changes = ofAlert.map((entry) => recordedChange(entry, isQueried)).sort((a, b) => a.atMs - b.atMs);
   return changes.filter(({ level }, index) => level !== changes[index - 1]?.level);
 }
 
@@ -80,7 +80,7 @@ export function recordedChange(entry: HistoryChange, isQueried: boolean): Record
   };
 }
 
-/** `open` is the alert as it is now, which may be older than the changes. */
+/** Turns an alert's changes into periods at one level. `open` is the alert as it is now, which may be older than the changes. */
 export function recordedSpells(
   changes: readonly RecordedChange[],
   open?: { readonly level: RaisedLevel; readonly sinceMs: number },

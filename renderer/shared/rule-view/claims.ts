@@ -13,9 +13,10 @@ import {
   type Trace,
   type TracedAlert,
 } from '../../../member/base/rule-view.ts';
-import { causeOf, type Cause } from './causes.ts';
+import { findCause, type Cause } from './causes.ts';
 import { startOf, type NamedChange, type RuleRecord } from './record.ts';
 
+/** What the page says about one group: the members' level, the replay's value, and whether the two agree. */
 export interface Claim extends Pick<ViewGroup, 'id' | 'key' | 'tags' | 'name'> {
   /** Undefined if the draft's replay has no values for it. */
   readonly group: ViewGroup | undefined;
@@ -74,11 +75,18 @@ export function claimsOf(
 ): readonly Claim[] {
   const claims = record === null ? (view?.groups ?? []).map(replayedClaim) : recordedClaims(view, record, nameOf);
 
-  const rank = ({ group, level, cause }: Claim): number =>
-    group?.change && cause === undefined ? 4 : levelRank(level ?? 'OK') + (cause?.kind === 'unknown' ? 0.5 : 0);
-  return claims.sort((a, b) => rank(b) - rank(a) || Number(b.verdict === 'differs') - Number(a.verdict === 'differs'));
+  const differs = ({ verdict }: Claim): number => Number(verdict === 'differs');
+  return claims.sort((a, b) => urgency(b) - urgency(a) || differs(b) - differs(a));
 }
 
+function urgency({ group, level, cause }: Claim): number {
+  if (group?.change && cause === undefined) return levelRank('CRITICAL') + 1;
+
+  // A difference without a cause may be a lost page, so it leads within its level.
+  return levelRank(level ?? 'OK') + (cause?.kind === 'unknown' ? 0.5 : 0);
+}
+
+/** The claim about a group that has no record to be tested against. */
 function replayedClaim(group: ViewGroup): Claim {
   const { id, key, tags, name, value, raised } = group;
   const levels = { level: raised?.level, replayed: raised?.level, sinceMs: raised?.fromMs ?? 0 };
@@ -88,23 +96,25 @@ function replayedClaim(group: ViewGroup): Claim {
 
 function recordedClaims(view: RuleView | undefined, record: RuleRecord, nameOf: (alert: Firing) => string): Claim[] {
   const traces = view?.running.traces ?? [];
-  const find = traceFinder(traces);
+  const findTraces = traceFinder(traces);
 
   // An original doesn't say which task has raised an alert in a topic.
-  const isOwn = (alert: Pick<Firing, 'task' | 'topic' | 'id'>): boolean =>
-    alert.task !== undefined || find(alert).some(({ alerts }) => alerts.some((one) => isSameAlert(one, alert)));
-  const open = grouped(record.open.filter(isOwn).sort(byLevel), (alert) => likeliest(find(alert), alert));
-  const changes = grouped(record.changes.filter(isOwn), (change) => find(change)[0]);
+  const isOfThisRule = (alert: Pick<Firing, 'task' | 'topic' | 'id'>): boolean =>
+    alert.task !== undefined ||
+    findTraces(alert).some(({ alerts }) => alerts.some((traced) => isSameAlert(traced, alert)));
+  const open = grouped(record.open.filter(isOfThisRule).sort(byLevel), (alert) => likeliest(findTraces(alert), alert));
+  const changes = grouped(record.changes.filter(isOfThisRule), (change) => findTraces(change)[0]);
 
   const unmatched = grouped(open.get(undefined) ?? [], ({ id }) => id);
   const strays = Array.from(unmatched.values(), ([alert]) => strayClaim(alert, nameOf(alert), record, view));
   if (view === undefined) return strays;
 
-  const sharedAlerts = sharedAlertsOf(traces, record);
+  const sharedAlerts = findSharedAlerts(traces, record);
   const groups = new Map(view.groups.map((group) => [group.key, group]));
   const tested = new Map<string, Claim>();
+
   for (const trace of traces) {
-    const shared = trace.alerts.map((alert) => sharedAlerts.get(outletOf(alert))).find(Boolean);
+    const shared = trace.alerts.map((alert) => sharedAlerts.get(outletKey(alert))).find(Boolean);
     const evidence = { trace, open: open.get(trace) ?? [], changes: changes.get(trace) ?? [], shared };
     tested.set(trace.key, testedClaim(evidence, groups.get(trace.key), record, view));
   }
@@ -115,19 +125,22 @@ function recordedClaims(view: RuleView | undefined, record: RuleRecord, nameOf: 
   return [...ofGroups, ...others, ...strays];
 }
 
-/** The handlers in a script have a topic for each node. */
-const outletOf = ({ topic, node, id }: TracedAlert): string => `${topic || `\n${node}`}\n${id}`;
+/** Names where an alert is sent: its topic and ID. The handlers in a script have a topic for each node. */
+function outletKey({ topic, node, id }: TracedAlert): string {
+  return JSON.stringify(topic === '' ? { node, id } : { topic, id });
+}
 
 function isSameAlert(traced: TracedAlert, { topic, id }: Pick<Firing, 'topic' | 'id'>): boolean {
   return traced.id === id && (traced.topic === topic || topic.endsWith(`:${traced.node}`));
 }
 
-/** Without tags, an ID that several groups share fits them all. */
+/** Picks an alert's group. Without tags, an ID that several groups share fits them all, so the level decides. */
 function likeliest(traces: readonly Trace[], { id, level, tags = {} }: Firing): Trace | undefined {
-  const isAtLevel = ({ alerts }: Trace): boolean => alerts.some((one) => one.id === id && one.level === level);
+  const isAtLevel = ({ alerts }: Trace): boolean => alerts.some((alert) => alert.id === id && alert.level === level);
   return (Object.keys(tags).length === 0 ? traces.find(isAtLevel) : undefined) ?? traces[0];
 }
 
+/** The claim about an open alert that belongs to no group of the replay. */
 function strayClaim(alert: Firing, name: string, record: RuleRecord, view: RuleView | undefined): Claim {
   const { id, tags = {}, level } = alert;
   const { sinceMs, tested } = startOf(alert, record.changes);
@@ -136,6 +149,7 @@ function strayClaim(alert: Firing, name: string, record: RuleRecord, view: RuleV
 
   const unseen = { group: undefined, value: null, replayed: undefined, sharers: 0 };
   const verdict = isTested ? 'differs' : 'untested';
+
   return {
     id,
     key: `alert ${id}`,
@@ -152,6 +166,7 @@ function strayClaim(alert: Firing, name: string, record: RuleRecord, view: RuleV
   };
 }
 
+/** The claim about a group, after its replayed level has been compared with the record. */
 function testedClaim(evidence: Evidence, group: ViewGroup | undefined, record: RuleRecord, view: RuleView): Claim {
   const { trace, open, changes, shared } = evidence;
   const { key, tags, name } = trace;
@@ -178,9 +193,11 @@ function testedClaim(evidence: Evidence, group: ViewGroup | undefined, record: R
     sharers: (shared?.groupCount ?? 1) - 1,
     mayBeInOpenAlert: shared !== undefined && shared.isOpen && shared.groupCount > 1,
   };
+
   if (claim.verdict === 'untested') return claim;
 
-  const explain = (): Cause => causeOf({ trace, alert, changes, group, record, view, isShared: shared !== undefined });
+  const explain = (): Cause =>
+    findCause({ trace, alert, changes, group, record, view, isShared: shared !== undefined });
   if (claim.sharers > 0 && shared?.isAsReplayed === true) {
     // The record has only the level of the group that has spoken last. Another group's counts if nothing speaks against it.
     const cause = replayed === claim.level ? undefined : explain();
@@ -198,15 +215,15 @@ function testedClaim(evidence: Evidence, group: ViewGroup | undefined, record: R
   return isMissed ? { ...claim, cause: explain() } : claim;
 }
 
-/** By `outletOf`. */
-function sharedAlertsOf(traces: readonly Trace[], { open }: RuleRecord): ReadonlyMap<string, SharedAlert> {
+/** The alerts that several groups or nodes send to, by `outletKey`. */
+function findSharedAlerts(traces: readonly Trace[], { open }: RuleRecord): ReadonlyMap<string, SharedAlert> {
   const named = traces.flatMap(({ key, alerts }) => alerts.map((alert) => ({ ...alert, key })));
   const shared = new Map<string, SharedAlert>();
 
-  for (const [outlet, senders] of grouped(named, outletOf)) {
+  for (const [outlet, senders] of grouped(named, outletKey)) {
     if (senders.length === 1) continue;
 
-    const alert = open.find((one) => isSameAlert(senders[0], one));
+    const alert = open.find((firing) => isSameAlert(senders[0], firing));
     const isAsReplayed = senders.some(({ level }) => level === alert?.level);
     const groupCount = new Set(senders.map(({ key }) => key)).size;
     shared.set(outlet, { groupCount, isOpen: alert !== undefined, isAsReplayed });

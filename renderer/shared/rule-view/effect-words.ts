@@ -42,14 +42,14 @@ function levelsEffect(view: RuleView, claims: readonly Claim[], isLive: boolean)
     return { title: 'The replay can’t tell what this change would do.', text: why };
   }
 
-  const untold = claims.filter(({ cause }) => cause !== undefined);
-  const keys = new Set(untold.map(({ key }) => key));
-  const [first, ...others] = changes.filter(({ key }) => !keys.has(key));
-  const why = differenceWords(untold);
+  const doubtful = claims.filter(({ cause }) => cause !== undefined);
+  const doubtfulKeys = new Set(doubtful.map(({ key }) => key));
+  const [first, ...others] = changes.filter(({ key }) => !doubtfulKeys.has(key));
+  const why = differenceWords(doubtful);
 
-  if (first === undefined && untold.length > 0) {
-    const rest = untold.length < claims.length ? ` No other group’s level would have been different ${period}.` : '';
-    return { title: `The replay can’t tell what this change would do for ${namesOf(untold)}.`, text: why + rest };
+  if (first === undefined && doubtful.length > 0) {
+    const rest = doubtful.length < claims.length ? ` No other group’s level would have been different ${period}.` : '';
+    return { title: `The replay can’t tell what this change would do for ${namesOf(doubtful)}.`, text: why + rest };
   }
   if (first === undefined) {
     return fires
@@ -60,7 +60,7 @@ function levelsEffect(view: RuleView, claims: readonly Claim[], isLive: boolean)
   const sentences = [
     first.otherCount > 0 ? `It also ${otherSpellWords(first)}.` : '',
     others.length > 0 ? otherGroupsWords(others) : '',
-    untold.length > 0 ? `The replay can’t tell for ${namesOf(untold)}. ${why}` : '',
+    doubtful.length > 0 ? `The replay can’t tell for ${namesOf(doubtful)}. ${why}` : '',
   ];
   return {
     title: `With this change, ${first.name} ${changeWords(first)}.`,

@@ -11,17 +11,17 @@ export type Access = Pick<ViewJob, 'influx' | 'skipVerify'>;
 /** The members' configuration has usually been read by then. */
 const patienceMs = 1_500;
 
-/** A text says why there is none. */
-export function useAccess(given?: Access): Access | 'off' | 'no-influx' | 'unknown' {
+/** The InfluxDB to read: `fixed`, or else the lab's, the user's choice or the members'. A code says why there is none. */
+export function useAccess(fixed?: Access): Access | 'off' | 'no-influx' | 'unknown' {
   const choice = useInfluxChoice();
   const configured = useClusterInflux();
   const labInflux = useHost(({ connection, data, lab }) => (connection === null ? (data.url ?? lab.inbox) : null));
   const isOff = useHost(({ connection }) => connection?.settings.isReplayOff === true);
-  const reported = useReportedInflux(!isOff && given === undefined && !choice.influx && configured === '');
+  const reported = useReportedInflux(!isOff && fixed === undefined && !choice.influx && configured === '');
 
   const address = choice.influx || configured || reported || '';
-  const influx = given?.influx ?? labInflux ?? (URL.canParse(address) ? addressWithLogin(address, choice) : null);
-  const skipVerify = given?.skipVerify ?? choice.skipVerify;
+  const influx = fixed?.influx ?? labInflux ?? (URL.canParse(address) ? addressWithLogin(address, choice) : null);
+  const skipVerify = fixed?.skipVerify ?? choice.skipVerify;
   const access = useMemo(() => (influx === null ? null : { influx, skipVerify }), [influx, skipVerify]);
 
   if (isOff) return 'off';
@@ -42,6 +42,7 @@ function useReportedInflux(isWanted: boolean): string | null | undefined {
       const answer = await link.request('connections.influx', { name });
       setAddress(answer.ok ? answer.value : null);
     };
+
     const timer = setTimeout(() => void ask(), patienceMs);
     return () => clearTimeout(timer);
   }, [link, name, isWanted]);

@@ -10,7 +10,7 @@ import { changesIn, type NamedChange, type RuleRecord } from './record.ts';
 
 export type RecordedTask = Pick<ListedTask, 'id' | 'script' | 'vars' | 'modified' | 'last-enabled'>;
 
-/** Null if the task has no record, or its alerts are not known. A disabled task has one only while alerts are open. */
+/** A task's open alerts and latest changes. Null if they are not known, or if it is disabled and has none open. */
 export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): RuleRecord | null {
   const { alerts, isWhole, lists } = useFiring();
   const history = useChanges(task?.id);
@@ -20,13 +20,15 @@ export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): 
     if (task === undefined || alerts === null) return null;
 
     const { topics } = factsOf(task);
-    const mayBeOwn = (alert: Pick<NamedChange, 'task' | 'topic'>): boolean =>
+    const mayBeOfTask = (alert: Pick<NamedChange, 'task' | 'topic'>): boolean =>
       alert.task === undefined ? topics.includes(alert.topic) : alert.task === task.id;
-    const open = alerts.filter(mayBeOwn);
+    const open = alerts.filter(mayBeOfTask);
     if (open.length === 0 && (isDisabled || !isWhole)) return null;
 
-    const seen = [...lists.values()].flatMap((list) => list.seen.filter(mayBeOwn));
-    const changes = [...history, ...seen.map((one) => ({ ...one, atMs: one.at }))].sort((a, b) => b.atMs - a.atMs);
+    const seen = [...lists.values()].flatMap((list) => list.seen.filter(mayBeOfTask));
+    const changes = [...history, ...seen.map((change) => ({ ...change, atMs: change.at }))].sort(
+      (a, b) => b.atMs - a.atMs,
+    );
     const times = [task.modified, task['last-enabled']].map((time) => Date.parse(time ?? '') || 0);
     return { open, changes, isDisabled, startedMs: Math.max(membersStartedMs, ...times) };
   }, [task, isDisabled, alerts, isWhole, lists, history, membersStartedMs]);

@@ -1,8 +1,8 @@
 /** The parts that every view of a replay has: its headline, its source, and what takes the chart's place. */
 import { History } from 'lucide-react';
 import { useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
-import type { ViewRead } from '../../../member/base/rule-view.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
+import type { ViewRead } from '../../../member/base/rule-view.ts';
 import { capital, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -18,9 +18,10 @@ import {
   useInfluxChoice,
 } from '../backtest/influx-choice.tsx';
 import { StartInflux } from '../try/start-influx.tsx';
-import type { Headline } from './view-words.ts';
 import { useAccess } from './use-access.ts';
-import type { ViewState, ViewTrouble } from './use-view.ts';
+import type { ViewState } from './use-view.ts';
+import type { ViewTrouble } from './view-trouble.ts';
+import type { Headline } from './view-words.ts';
 
 export function ViewHeadline({
   of: { title, text },
@@ -102,18 +103,19 @@ function Statements({ of: statements }: { readonly of: readonly string[] }): Rea
   );
 }
 
+/** For each kind of read that needs the user's consent. */
 const askingWords = {
-  batch: [
-    'This rule has its own query, which may be heavy.',
-    'It runs once for each time that it was due, newest first, for at most five seconds.',
-    'Run the query',
-  ],
-  'other-data': ['The draft needs other data.', 'Nothing is read until you say so.', 'Read it'],
-  size: [
-    'One minute of this rule’s data is too much to read unasked.',
-    'Up to 2 000 000 points would be read.',
-    'Read it',
-  ],
+  batch: {
+    title: 'This rule has its own query, which may be heavy.',
+    text: 'It runs once for each time that it was due, newest first, for at most five seconds.',
+    button: 'Run the query',
+  },
+  'other-data': { title: 'The draft needs other data.', text: 'Nothing is read until you say so.', button: 'Read it' },
+  size: {
+    title: 'One minute of this rule’s data is too much to read unasked.',
+    text: 'Up to 2 000 000 points would be read.',
+    button: 'Read it',
+  },
 } as const;
 
 export function troubleHeadline(trouble: ViewTrouble): Headline {
@@ -128,7 +130,7 @@ export function troubleHeadline(trouble: ViewTrouble): Headline {
         text: 'Nothing is read from InfluxDB.',
       };
     case 'asking':
-      return { title: askingWords[trouble.why][0], text: askingWords[trouble.why][1] };
+      return { title: askingWords[trouble.why].title, text: askingWords[trouble.why].text };
     case 'failed':
       return {
         title: failureTitles[trouble.cause],
@@ -170,7 +172,7 @@ export function TroubleRemedy({
         >
           <Statements of={trouble.statements} />
         </div>
-        <Button onClick={() => allow(trouble.consent)}>{askingWords[trouble.why][2]}</Button>
+        <Button onClick={() => allow(trouble.consent)}>{askingWords[trouble.why].button}</Button>
       </div>
     );
 

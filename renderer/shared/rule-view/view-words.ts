@@ -43,6 +43,7 @@ export function failureHeadline(view: RuleView, source: string, isLive: boolean)
 
   const step = steps.find(({ node }) => node === stop?.node);
   if (!hasPoints && stop?.isMisplaced === true) return { title: stop.reason, text: '' };
+
   if (!hasPoints) {
     const what = measurements.length === 0 ? 'points' : `${listed([...new Set(measurements)])} points`;
     return { title: `${capital(source)} has no ${what} ${periodWords(view, isLive)}.`, text: '' };

@@ -1,3 +1,4 @@
+/** Lets another screen open a rule with one of its groups in view. */
 import { createStore } from 'zustand';
 import { openTask } from '../app/session.ts';
 

@@ -23,13 +23,14 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
     holders,
     model: { script, vars },
   } = row;
-  const lines = useMemo(
+
+  const failingLines = useMemo(
     () => (worstNode === null ? [] : new ScriptNodes(script, varsOf(vars)).linesOf(worstNode)),
     [script, vars, worstNode],
   );
   if (!diagnoses.some(isWorthNotice)) return null;
 
-  const text = script.split('\n');
+  const scriptLines = script.split('\n');
   const has = (wanted: Diagnosis['kind']): boolean => diagnoses.some(({ kind }) => kind === wanted);
 
   return (
@@ -41,12 +42,14 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
       >
         {diagnoses.map((diagnosis) => (
           <li key={diagnosis.text}>
-            <Said of={diagnosis} />
+            <DiagnosisText diagnosis={diagnosis} />
           </li>
         ))}
-        {lines.length > 0 && (
+        {failingLines.length > 0 && (
           <li className="mono whitespace-pre-wrap text-ink-2">
-            {lines.slice(0, shownLines).map((line) => `${String(line).padStart(3)}  ${text[line - 1] ?? ''}\n`)}
+            {failingLines
+              .slice(0, shownLines)
+              .map((line) => `${String(line).padStart(3)}  ${scriptLines[line - 1] ?? ''}\n`)}
           </li>
         )}
       </ul>
@@ -62,9 +65,10 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
   );
 }
 
-function Said({ of: diagnosis }: { readonly of: Diagnosis }): ReactElement {
+function DiagnosisText({ diagnosis }: { readonly diagnosis: Diagnosis }): ReactElement {
   const { kind, text } = diagnosis;
   if (!isProblem(kind)) return <span className="text-ink-2">{text}</span>;
+
   return (
     <>
       <b className={classes('font-[550]', lookOf(diagnosis).ink)}>{problems[kind]}:</b> {text}
@@ -73,8 +77,9 @@ function Said({ of: diagnosis }: { readonly of: Diagnosis }): ReactElement {
 }
 
 function AddHandler({ diagnoses }: Pick<HealthRow, 'diagnoses'>): ReactElement | null {
-  const topic = diagnoses.find((one) => one.topic !== undefined)?.topic;
+  const topic = diagnoses.find((diagnosis) => diagnosis.topic !== undefined)?.topic;
   if (!useCanChange() || topic === undefined) return null;
+
   return (
     <>
       <SendToInbox topic={topic} />

@@ -1,3 +1,4 @@
+/** Warns of a script that writes to InfluxDB, in a lab that can't take such writes. */
 import { useMemo, type ReactElement } from 'react';
 import { Button } from '../../../ui/button.tsx';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
@@ -16,6 +17,7 @@ export function InfluxOutNotice({ script, vars, onChange }: InfluxOutNoticeProps
   );
   const without = useMemo(() => (lacksInflux ? withoutInfluxOut({ script, vars }) : null), [lacksInflux, script, vars]);
   if (without === null) return null;
+
   return (
     <StartInflux
       why="This script writes to InfluxDB, and the lab has none."

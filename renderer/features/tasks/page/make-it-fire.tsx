@@ -1,5 +1,5 @@
 /** Makes one task fire with made-up data, and says what has become of its alert. */
-import { BellOff, BellRing, Check, CircleX, Hourglass, type LucideIcon } from 'lucide-react';
+import { BellOff, BellRing, Check, CircleX, Hourglass } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { eventAccounts, obstacleOf } from '../../../../electron/contract/alert-account.ts';
 import { publishedAt } from '../../../../electron/contract/alert-times.ts';
@@ -21,10 +21,11 @@ import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { Icon } from '../../../ui/icon.tsx';
 
-export interface Firing {
+/** The made-up data that makes one task fire. */
+export interface Simulation {
   readonly task: string;
   readonly fire: () => Promise<void>;
-  /** Null unless the lab is writing the data that makes the task fire. */
+  /** Null unless the lab is writing that data. */
   readonly end: (() => Promise<void>) | null;
   /** Describes the ready-made incident that is going on. */
   readonly incident: string | null;
@@ -32,114 +33,127 @@ export interface Firing {
   readonly tried: { readonly at: number; readonly refusal: string | null } | null;
 }
 
-/** A ready-made rule has an incident of its own, which fires within half a minute. */
-export function useFiring(task: string, script: string): Firing {
+/** A ready-made rule has an incident of its own, which fires within half a minute. For any other, the lab looks for data. */
+export function useSimulation(task: string, script: string): Simulation {
   const incidents = useTaskIncidents();
   const actions = useActions();
   const hosts = useHost(({ data }) => data.hosts);
-  const [tried, setTried] = useState<Firing['tried']>(null);
-  const open = incidents.open.find((one) => one.task === task);
+  const [tried, setTried] = useState<Simulation['tried']>(null);
+  const open = incidents.open.find((incident) => incident.task === task);
 
   const rule = useMemo(
-    () => incidentRule.options.find((one) => isMadeFrom(one, shippedScript(one), { id: task, script })),
+    () => incidentRule.options.find((id) => isMadeFrom(id, shippedScript(id), { id: task, script })),
     [task, script],
   );
   const calm = hosts.filter(({ incident }) => incident === null);
-  const hit = hosts.find(({ incident }) => incident === rule);
-  const host = (hit ?? calm.find((one) => one.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;
+  const affected = hosts.find(({ incident }) => incident === rule);
+  const host = (affected ?? calm.find((candidate) => candidate.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;
 
-  if (rule === undefined || host === undefined || open !== undefined)
-    return {
-      task,
-      tried,
-      incident: null,
-      fire: async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) }),
-      end: open === undefined ? null : () => incidents.end(open),
-    };
+  if (rule === undefined || host === undefined || open !== undefined) {
+    const fire = async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) });
+    return { task, tried, fire, incident: null, end: open === undefined ? null : () => incidents.end(open) };
+  }
 
-  return {
-    task,
-    tried,
-    incident:
-      hit === undefined
-        ? null
-        : `${host} ${ruleIncidents[rule].does}. Meanwhile the lab shortens ${shortTimesText(rule)}.`,
-    fire: () => {
-      setTried({ at: wallNow(), refusal: null });
-      return actions.incident(host, rule);
-    },
-    end: hit === undefined ? null : () => actions.incident(host, null),
+  const fire = (): Promise<void> => {
+    setTried({ at: wallNow(), refusal: null });
+    return actions.incident(host, rule);
   };
+
+  if (affected === undefined) return { task, tried, fire, incident: null, end: null };
+
+  const incident = `${host} ${ruleIncidents[rule].does}. Meanwhile the lab shortens ${shortTimesText(rule)}.`;
+  return { task, tried, fire, incident, end: () => actions.incident(host, null) };
 }
 
 interface FireButtonProps {
-  readonly of: Firing;
+  readonly simulation: Simulation;
+  /** Why the task can't be made to fire now. Null if it can. */
   readonly whyOff: string | null;
-  /** Replaces `of.fire`, for example to save first. */
-  readonly fire?: () => Promise<void>;
+  readonly onFire: () => Promise<void>;
 }
 
-/** Only a lab makes up data. */
-export function FireButton({ of, whyOff, fire = of.fire }: FireButtonProps): ReactElement | null {
+/** Starts or ends the simulation. Only a lab has this button. */
+export function FireButton({ simulation: { end }, whyOff, onFire }: FireButtonProps): ReactElement | null {
   const isLost = useIsLost();
   const { isSlim } = useFrame();
   if (!useCanBreak()) return null;
-  const name = of.end === null ? 'Make it fire' : 'End the alert';
+
+  const { name, icon, run, obstacle } =
+    end === null
+      ? { name: 'Make it fire', icon: BellRing, run: onFire, obstacle: whyOff }
+      : { name: 'End the alert', icon: BellOff, run: end, obstacle: null };
+
   return (
     <Button
       look="ghost"
-      icon={of.end === null ? BellRing : BellOff}
-      isOff={isLost || (of.end === null && whyOff !== null)}
+      icon={icon}
+      isOff={isLost || obstacle !== null}
       aria-label={name}
-      title={(of.end === null ? whyOff : null) ?? name}
-      onClick={() => (of.end ?? fire)()}
+      title={obstacle ?? name}
+      onClick={() => run()}
     >
       {!isSlim && name}
     </Button>
   );
 }
 
-export function FiringNote({
-  of,
-  className,
-}: {
-  readonly of: Firing;
+interface SimulationNoteProps {
+  readonly simulation: Simulation;
   readonly className: string;
-}): ReactElement | null {
-  const host = useHost((state) => (of.tried === null && of.end === null ? null : state));
-  const news = host && newsOf(host, of);
-  if (news === null) return null;
-  const [icon, tone, text] = news;
+}
+
+const progressLooks = {
+  waiting: { icon: Hourglass, ink: 'text-ink-2' },
+  delivered: { icon: Check, ink: 'text-alive' },
+  failed: { icon: CircleX, ink: 'text-dead' },
+};
+
+/** Says how far the simulated alert has got. */
+export function SimulationNote({ simulation, className }: SimulationNoteProps): ReactElement | null {
+  const isIdle = simulation.tried === null && simulation.end === null;
+  const host = useHost((state) => (isIdle ? null : state));
+  const progress = host && describeProgress(host, simulation);
+  if (progress === null) return null;
+
+  const { icon, ink } = progressLooks[progress.state];
+
   return (
     <p
       role="status"
       aria-label="The simulated alert"
       className={classes('flex gap-1.5 text-xs wrap-anywhere', className)}
     >
-      <Icon of={icon} size={14} className={classes('mt-px shrink-0', tone)} />
-      {of.incident} {text}
+      <Icon of={icon} size={14} className={classes('mt-px shrink-0', ink)} />
+      {simulation.incident} {progress.text}
     </p>
   );
 }
 
-function newsOf(host: HostState, { task, tried, end }: Firing): readonly [LucideIcon, string, string] | null {
-  if (typeof tried?.refusal === 'string') return [CircleX, 'text-dead', tried.refusal];
+interface Progress {
+  readonly state: keyof typeof progressLooks;
+  readonly text: string;
+}
+
+function describeProgress(host: HostState, { task, tried, end }: Simulation): Progress | null {
+  if (typeof tried?.refusal === 'string') return { state: 'failed', text: tried.refusal };
+
   // An event has the time of its data, which for a query is the start of its period.
-  const account = eventAccounts(host).find(
-    ({ alert }) => alert.task === task && publishedAt(alert) >= (tried?.at ?? 0),
-  );
-  if (account === undefined)
-    return (
-      end && [Hourglass, 'text-ink-2', 'The lab writes simulated data. The rule fires as soon as its own times allow.']
-    );
+  const triedAt = tried?.at ?? 0;
+  const account = eventAccounts(host).find(({ alert }) => alert.task === task && publishedAt(alert) >= triedAt);
+  if (account === undefined) {
+    const text = 'The lab writes simulated data. The rule fires as soon as its own times allow.';
+    return end === null ? null : { state: 'waiting', text };
+  }
+
   const { alert, fate, senders, sentAt } = account;
-  const what = `${alert.level} ${alert.event}`;
+  const event = `${alert.level} ${alert.event}`;
   if (fate === 'delivered') {
     const where = alert.deliveries.length > 0 ? ' It is in the inbox.' : '';
     const by = senders.length > 0 ? ` by ${listed(senders)}` : '';
-    return [Check, 'text-alive', `${what} was delivered${by} at ${clock(sentAt ?? alert.at)}.${where}`];
+    return { state: 'delivered', text: `${event} was delivered${by} at ${clock(sentAt ?? alert.at)}.${where}` };
   }
+
   const isUnderWay = fate === 'waiting' && account.error === '';
-  const text = `${what} was raised, but ${obstacleOf(host, account) || 'its delivery is unknown'}.`;
-  return isUnderWay ? [Hourglass, 'text-ink-2', text] : [CircleX, 'text-dead', text];
+  const obstacle = obstacleOf(host, account) || 'its delivery is unknown';
+  return { state: isUnderWay ? 'waiting' : 'failed', text: `${event} was raised, but ${obstacle}.` };
 }

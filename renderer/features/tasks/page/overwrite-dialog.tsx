@@ -2,56 +2,57 @@
 import type { ReactElement } from 'react';
 import { getTask, getTemplate } from '../../../../member/api/routes/tasks.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
+import type { MemberApi } from '../../../shared/api/member-api.ts';
+import type { TaskContent } from '../../../shared/api/tasks.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextDiffView } from '../../../ui/text-diff.tsx';
-import type { MemberApi } from '../../../shared/api/member-api.ts';
-import type { TaskContent } from '../../../shared/api/tasks.ts';
+import { ask } from '../life/questions.tsx';
 
 /** The members that have each unexpected script. */
 export type OtherScripts = ReadonlyMap<string, readonly string[]>;
 
-/** Reads the script anew, because the list on screen may be seconds old. `known` are the versions that the user has seen. */
-export async function otherScripts(
+/** Reads the script anew, because the list on screen may be seconds old. `seenScripts` are the versions that the user has seen. */
+export async function fetchOtherScripts(
   api: MemberApi,
   { id, isTemplate }: TaskContent,
   members: readonly string[],
-  known: readonly string[],
+  seenScripts: readonly string[],
 ): Promise<OtherScripts> {
   const request = isTemplate === true ? getTemplate(id, ['script']) : getTask(id, ['script']);
   const read = await Promise.all(members.map(async (member) => ({ member, answer: await api.read(member, request) })));
+
   // A member that can't be read can't be changed either, and defining reports that.
   const others = read.flatMap(({ member, answer }) =>
-    answer.ok && !known.includes(answer.value.script) ? [{ member, ...answer.value }] : [],
+    answer.ok && !seenScripts.includes(answer.value.script) ? [{ member, ...answer.value }] : [],
   );
-  return new Map(
-    Array.from(
-      grouped(others, ({ script }) => script),
-      ([script, own]) => [script, own.map(({ member }) => member)],
-    ),
-  );
+  const byScript = grouped(others, ({ script }) => script);
+  return new Map(Array.from(byScript, ([script, copies]) => [script, copies.map(({ member }) => member)]));
 }
 
-interface OverwriteDialogProps {
+interface Conflict {
   readonly id: string;
   /** The script that the edit began with. */
   readonly base: string;
   readonly others: OtherScripts;
   /** Says what else somebody has changed, such as the rule's handler. */
   readonly remark: string | undefined;
+}
+
+/** Returns whether the user wants to overwrite the other changes. */
+export function askToOverwrite(cluster: string, conflict: Conflict): Promise<boolean> {
+  return ask(cluster, (answer) => (
+    <OverwriteDialog {...conflict} onOverwrite={() => answer(true)} onClose={() => answer(false)} />
+  ));
+}
+
+interface OverwriteDialogProps extends Conflict {
   readonly onOverwrite: () => void;
   readonly onClose: () => void;
 }
 
-export function OverwriteDialog({
-  id,
-  base,
-  others,
-  remark,
-  onOverwrite,
-  onClose,
-}: OverwriteDialogProps): ReactElement {
+function OverwriteDialog({ id, base, others, remark, onOverwrite, onClose }: OverwriteDialogProps): ReactElement {
   return (
     <Dialog
       label={`${id} has other changes`}

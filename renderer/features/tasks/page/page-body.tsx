@@ -1,11 +1,11 @@
 /** A task's form or script, with the view of what it sees beside it. */
 import { useDeferredValue, useMemo, type ReactElement } from 'react';
 import type { RuleView, Threshold } from '../../../../member/base/rule-view.ts';
+import { versionOf } from '../../../shared/rule-view/use-view.ts';
+import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';
 import { askFor } from '../../../shared/rules/rule-words.ts';
 import { amountOf, missingIn, withAmount } from '../../../shared/rules/rule.ts';
-import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
-import { versionOf } from '../../../shared/rule-view/use-view.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -22,11 +22,11 @@ import type { RuleDestination } from '../form/use-destination.ts';
 import { ScriptVarForm } from '../form/var-form.tsx';
 import type { HealthRow } from '../health/use-health.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
-import { ViewPane } from '../view/view-pane.tsx';
 import { useLineMarks } from '../view/use-line-marks.ts';
 import { useViewPane, type ViewPaneState, type ViewSubject } from '../view/use-view-pane.ts';
+import { ViewPane } from '../view/view-pane.tsx';
 import { InfluxOutNotice } from './influx-out-notice.tsx';
-import type { PageTab } from './page-header.tsx';
+import type { PageTab } from './page-state.ts';
 import type { TaskDraft } from './use-task-draft.ts';
 
 interface PageBodyProps {
@@ -44,7 +44,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   const vars = useStable(content.vars ?? {});
   const settled = useDeferredValue(content.script);
   const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
-  const pane = useViewPane({ ...subjectOf(draft), row: task, isRedirected: destination.changesHandler });
+  const pane = useViewPane({ ...viewSubject(draft), row: task, isRedirected: destination.changesHandler });
 
   return (
     <div className="@container flex min-h-0 flex-1">
@@ -69,7 +69,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
                 task={draft}
                 rule={rule}
                 destination={destination}
-                step={stepOf(pane.seen?.sight)}
+                step={thresholdStep(pane.seen?.sight)}
                 example={pane.seen?.sight.events.find(({ level }) => level !== 'OK')?.message ?? null}
               />
             )}
@@ -91,8 +91,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   );
 }
 
-/** Until a new rule has a threshold, it runs with a stand-in, so that the chart can show the data. */
-function subjectOf({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
+/** What the view replays. Until a new rule has a threshold, it runs with a stand-in, so that the chart can show the data. */
+function viewSubject({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
   const draft = versionOf(content);
   if (content.isTemplate === true) return { draft: { ...draft, script: '' } };
 
@@ -108,18 +108,19 @@ function subjectOf({ content, rule, variables }: TaskDraft): Pick<ViewSubject, '
 }
 
 /** What one key press changes a threshold by. */
-function stepOf(view: RuleView | undefined): number {
+function thresholdStep(view: RuleView | undefined): number {
   const highest = Math.max(0, ...(view?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
   return highest > 0 ? 10 ** Math.floor(Math.log10(highest / 20)) : 1;
 }
 
+/** Returns what writes a dragged threshold into the draft. Undefined if no field has that threshold. */
 function thresholdEditor(draft: TaskDraft, threshold: Threshold): ((value: number) => void) | undefined {
   const { rule, variables, content } = draft;
 
   if (rule !== null) {
     const level = thresholdWords[threshold.level];
-    const isOwn = level !== 'info' && amountOf(rule, level) !== null;
-    return isOwn ? (value) => draft.setRule(withAmount(rule, level, value)) : undefined;
+    const isInForm = level !== 'info' && amountOf(rule, level) !== null;
+    return isInForm ? (value) => draft.setRule(withAmount(rule, level, value)) : undefined;
   }
 
   const row = thresholdVar(variables, content.script, threshold);

@@ -16,10 +16,9 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useDataNames } from '../editor/use-data-names.ts';
 import type { RuleDestination } from '../form/use-destination.ts';
+import type { PageTab } from './page-state.ts';
 import type { TaskSaving } from './use-save-task.tsx';
 import type { TaskDraft } from './use-task-draft.ts';
-
-export type PageTab = 'form' | 'script';
 
 interface PageHeaderProps {
   readonly draft: TaskDraft;
@@ -136,7 +135,7 @@ interface StartLineProps {
   readonly onShowForm: (() => void) | null;
 }
 
-/** It is as high as the status line, which takes its place after the first save. */
+/** The line below a new task's header. It is as high as the status line, which takes its place after the first save. */
 export function StartLine({ draft, destination, onShowForm }: StartLineProps): ReactElement {
   const summary = draft.start === 'shipped' ? ruleFacts(draft.content.script).summary : '';
   // Send to may be on the other tab, or at the end of a long form.
@@ -156,6 +155,7 @@ export function StartLine({ draft, destination, onShowForm }: StartLineProps): R
   );
 }
 
+/** Where a new script reads its data. */
 function ScriptPlace({ draft: { content, form, change } }: { readonly draft: TaskDraft }): ReactNode {
   const { databases, retentionPolicies } = useDataNames();
   const [place] = content.dbrps;
@@ -164,16 +164,16 @@ function ScriptPlace({ draft: { content, form, change } }: { readonly draft: Tas
 
   return (
     <>
-      <Place
+      <PlaceField
         label="Database"
         value={place.db}
-        known={databases}
+        suggestions={databases}
         onChange={(db) => change({ rule: { ...form.rule, db } })}
       />
-      <Place
+      <PlaceField
         label="Retention policy"
         value={place.rp}
-        known={retentionPolicies}
+        suggestions={retentionPolicies}
         onChange={(rp) => change({ rule: { ...form.rule, rp } })}
       />
     </>
@@ -183,12 +183,12 @@ function ScriptPlace({ draft: { content, form, change } }: { readonly draft: Tas
 interface PlaceProps {
   readonly label: string;
   readonly value: string;
-  readonly known: readonly string[];
+  readonly suggestions: readonly string[];
   readonly onChange: (value: string) => void;
 }
 
 /** A field for the database or the retention policy. Any name is allowed, because the database may not exist yet. */
-function Place({ label, value, known, onChange }: PlaceProps): ReactElement {
+function PlaceField({ label, value, suggestions, onChange }: PlaceProps): ReactElement {
   const list = useId();
   return (
     <label className="flex items-center gap-1.5 whitespace-nowrap">
@@ -202,7 +202,7 @@ function Place({ label, value, known, onChange }: PlaceProps): ReactElement {
         className={classes(control, 'mono h-7 w-28! px-2')}
       />
       <datalist id={list}>
-        {known.map((name) => (
+        {suggestions.map((name) => (
           <option key={name} value={name} />
         ))}
       </datalist>

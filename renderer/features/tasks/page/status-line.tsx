@@ -18,7 +18,7 @@ import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
 import { isWorthNotice } from '../health/diagnosis.ts';
-import type { TaskReceiver } from '../health/task-receivers.ts';
+import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
 import { lookOf, quietState, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
 import type { HealthRow } from '../health/use-health.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
@@ -34,16 +34,10 @@ interface StatusLineProps {
 
 export function StatusLine({ row, content, destination }: StatusLineProps): ReactElement {
   const sending = useSending(row, useWirings());
-  const [worst] = worstFirst(row.firing ?? []);
   const changes = useChanges(row.id);
-  const [receiver] = sending.receivers;
-  const topic = receiver?.handler.topic ?? row.facts.topics[0];
-  const delivery = useDeliveryText(row);
   const isQuiet = useIsQuiet();
-  const state = row.enabledOn.length === 0 ? 'Disabled' : quietState(row, isQuiet);
-  const [diagnosis] = row.diagnoses;
-  const look = lookOf(diagnosis);
-  const isNoteOnly = diagnosis.kind !== 'well' && diagnosis.kind !== 'disabled' && !row.diagnoses.some(isWorthNotice);
+  const alerts = row.firing ?? [];
+  const [worst] = worstFirst(alerts);
 
   return (
     <div
@@ -51,35 +45,58 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
       aria-label="Status"
       className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line-1 py-1 pr-4 pl-3"
     >
-      {(worst === undefined || row.enabledOn.length === 0) && (
-        <span className="flex items-center gap-2 px-2 font-[550]">
-          <Icon of={look.icon} size={15} className={look.ink} /> {state}
-          {isNoteOnly && <span className="text-xs font-normal text-ink-2">{diagnosis.text}</span>}
-        </span>
-      )}
+      {(worst === undefined || row.enabledOn.length === 0) && <TaskState row={row} isQuiet={isQuiet} />}
       {worst !== undefined && (
         <StatusLink
           glyph={<SeverityGlyph of={worst.level} size={14} />}
           onClick={() => openSearch(row.id, 'alerts', 'firing')}
         >
-          <b className="font-semibold">{capital(worst.level.toLowerCase())}</b> for {subjectsText(row.firing ?? [])}{' '}
-          since {sinceText(startOf(worst, changes).sinceMs)}
+          <b className="font-semibold">{capital(worst.level.toLowerCase())}</b> for {subjectsText(alerts)} since{' '}
+          {sinceText(startOf(worst, changes).sinceMs)}
         </StatusLink>
       )}
-      {topic !== undefined && (
-        <StatusLink
-          glyph={<Icon of={handlerIcon(receiver?.handler.kind ?? '')} size={14} className="text-ink-2" />}
-          onClick={() => (taskOfTopic(topic) === undefined ? openTopic(topic) : openSearch(row.facts.name, 'topics'))}
-        >
-          {receiver === undefined ? `Sends to: ${sending.note}` : receiversText(sending.receivers)}
-          {receiver !== undefined && delivery !== null && (
-            <span className={row.firing?.[0]?.delivery === 'failing' ? 'text-dead' : 'text-ink-2'}>, {delivery}</span>
-          )}
-        </StatusLink>
-      )}
+      <ReceiversLink row={row} sending={sending} />
       {row.firing?.length === 0 && isQuiet && <FormerDestination id={row.id} handlers={sending.former} />}
       <EditWarning row={row} content={content} destination={destination} />
     </div>
+  );
+}
+
+/** The task's state apart from its alerts. A remark that gets no line of its own follows it. */
+function TaskState({ row, isQuiet }: { readonly row: HealthRow; readonly isQuiet: boolean }): ReactElement {
+  const [diagnosis] = row.diagnoses;
+  const { icon, ink } = lookOf(diagnosis);
+  const state = row.enabledOn.length === 0 ? 'Disabled' : quietState(row, isQuiet);
+  const hasRemark = diagnosis.kind !== 'well' && diagnosis.kind !== 'disabled' && !row.diagnoses.some(isWorthNotice);
+
+  return (
+    <span className="flex items-center gap-2 px-2 font-[550]">
+      <Icon of={icon} size={15} className={ink} /> {state}
+      {hasRemark && <span className="text-xs font-normal text-ink-2">{diagnosis.text}</span>}
+    </span>
+  );
+}
+
+/** Names who gets the task's alerts, and leads to their topic. */
+function ReceiversLink({ row, sending }: { readonly row: HealthRow; readonly sending: Sending }): ReactElement | null {
+  const delivery = useDeliveryText(row);
+  const [receiver] = sending.receivers;
+  const topic = receiver?.handler.topic ?? row.facts.topics[0];
+  if (topic === undefined) return null;
+
+  const isFailing = row.firing?.[0]?.delivery === 'failing';
+  const open = (): void => (taskOfTopic(topic) === undefined ? openTopic(topic) : openSearch(row.facts.name, 'topics'));
+
+  return (
+    <StatusLink
+      glyph={<Icon of={handlerIcon(receiver?.handler.kind ?? '')} size={14} className="text-ink-2" />}
+      onClick={open}
+    >
+      {receiver === undefined ? `Sends to: ${sending.note}` : receiversText(sending.receivers)}
+      {receiver !== undefined && delivery !== null && (
+        <span className={isFailing ? 'text-dead' : 'text-ink-2'}>, {delivery}</span>
+      )}
+    </StatusLink>
   );
 }
 
@@ -154,6 +171,7 @@ function FormerDestination({
     } as const;
     await changeRule(cluster, intent, { isDestructive: () => true });
   };
+
   return (
     <Button needs="change" title={`${handlerNames(handlers)} still gets this rule’s OKs.`} onClick={remove}>
       Remove the old destination
@@ -161,6 +179,7 @@ function FormerDestination({
   );
 }
 
+/** Warns while the edit on screen would leave open alerts without a rule that can end them. */
 function EditWarning({ row: { model, firing }, content }: StatusLineProps): ReactElement | null {
   const edited = useDeferredValue(content);
   const hasAlerts = firing !== null && firing.length > 0;
@@ -171,6 +190,7 @@ function EditWarning({ row: { model, firing }, content }: StatusLineProps): Reac
   if (count === 0) return null;
 
   const verb = reasons.every(({ isCertain }) => isCertain) ? 'leaves' : 'may leave';
+
   return (
     <p
       role="status"

@@ -13,6 +13,7 @@ import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
 import { literalRows, withLiterals } from '../form/literal-vars.ts';
 import { templateRows, textOf, varsToSend, type TemplateRow } from '../form/template-vars.ts';
 
+/** A task as the user has entered it: what Save would send, and what its form shows. */
 export interface EnteredTask {
   readonly content: TaskContent;
   /** What the tab Form shows. Null if the task fits no form. */
@@ -41,22 +42,28 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
 
   switch (form.from) {
     case 'rule':
-      return withScript(
-        { ...blank, id: form.name || nameFor(form.rule), script: form.script ?? scriptOf(form.rule) },
+      return enteredScript(
+        { ...blank, id: form.name || suggestedName(form.rule), script: form.script ?? scriptOf(form.rule) },
         form,
       );
     case 'script':
       return form.isTemplate
         ? enteredTemplate(form.name || 'new_template', form.own)
-        : withScript({ ...blank, script: form.own }, form);
+        : enteredScript({ ...blank, script: form.own }, form);
     case 'template': {
       const template = templates.find(({ id }) => id === form.template);
-      return withTemplate({ ...blank, dbrps: form.dbrps ?? blank.dbrps }, template, form.values, form.changes !== null);
+      return enteredFromTemplate(
+        { ...blank, dbrps: form.dbrps ?? blank.dbrps },
+        template,
+        form.values,
+        form.changes !== null,
+      );
     }
     case 'shipped': {
       const shipped = shippedScript(form.shipped);
       const variables = literalRows(shipped, form.shippedValues);
       const script = withPlace(withLiterals(shipped, variables), form.shippedPlace ?? undefined);
+
       return {
         ...withoutForm,
         formKind: 'shipped',
@@ -69,20 +76,20 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
 
 /** `task` has the script as it is in the editor. */
 export function enteredSavedTask(task: TaskContent, form: NewTask, templates: readonly ListedTemplate[]): EnteredTask {
-  if (task.templateId === '') return withScript(task, form);
+  if (task.templateId === '') return enteredScript(task, form);
 
   const template = templates.find(({ id }) => id === (form.template || task.templateId));
   if (template === undefined || task.script === '') return { ...withoutForm, content: task };
 
   // The first edit sets `form.template`, and copies all values into the form.
-  if (form.template !== '') return withTemplate(task, template, form.values, true);
+  if (form.template !== '') return enteredFromTemplate(task, template, form.values, true);
 
   const values = Object.entries(task.vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
-  const entered = withTemplate(task, template, Object.fromEntries(values), true);
+  const entered = enteredFromTemplate(task, template, Object.fromEntries(values), true);
   return { ...entered, content: { ...entered.content, vars: task.vars } };
 }
 
-function withScript(task: TaskContent, form: NewTask): EnteredTask {
+function enteredScript(task: TaskContent, form: NewTask): EnteredTask {
   const content = { ...task, dbrps: hasOwnDbrps(task.script) ? [] : followedDbrps(task, task.dbrps) };
 
   // The form may hold a text that no script can.
@@ -101,7 +108,7 @@ function typedIn(script: string, typed: NewTask['typed']): NewTask['values'] {
   return typed?.script === script ? typed.texts : {};
 }
 
-function withTemplate(
+function enteredFromTemplate(
   task: TaskContent,
   template: ListedTemplate | undefined,
   values: NewTask['values'],
@@ -111,6 +118,7 @@ function withTemplate(
 
   const { id: templateId, script } = template;
   const variables = templateRows(template, values);
+
   const content = {
     ...task,
     templateId,
@@ -118,6 +126,7 @@ function withTemplate(
     dbrps: hasOwnDbrps(script) ? [] : task.dbrps,
     vars: varsToSend(variables, isExisting),
   };
+
   return { content, formKind: 'template', rule: null, template, variables, values };
 }
 
@@ -144,7 +153,7 @@ export function nameProblem(name: string, taken: readonly { readonly id: string 
 }
 
 /** A name for the task, such as `cpu_usage_idle_low`. It is used until the user types another one. */
-function nameFor({ kind, measurement, field, limits }: Rule): string {
+function suggestedName({ kind, measurement, field, limits }: Rule): string {
   const is = limits.warn.value === null ? limits.crit.is : limits.warn.is;
   const end = { threshold: is.startsWith('>') ? 'high' : 'low', relative: 'changed', deadman: 'silent' }[kind];
   const words = [measurement || 'new', ...(kind === 'deadman' ? [] : [field]), end];

@@ -8,7 +8,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/fields.tsx';
 import type { TaskRow } from '../task-rows.ts';
 
-const textOf = (places: readonly Dbrp[]): string => places.map(({ db, rp }) => `${db}.${rp}`).join(', ');
+const placeNames = (places: readonly Dbrp[]): string => places.map(({ db, rp }) => `${db}.${rp}`).join(', ');
 
 interface DatabasesDialogProps {
   readonly row: TaskRow;
@@ -20,6 +20,7 @@ export function DatabasesDialog({ row: { id, model }, onChange, onClose }: Datab
   const [places, setPlaces] = useState<readonly Dbrp[]>(model.dbrps);
   const isComplete = places.length > 0 && places.every(({ db, rp }) => db !== '' && rp !== '');
   const lacking = followedDbrps(model, places).filter((place) => !places.includes(place));
+
   return (
     <Dialog
       label={`Databases of ${id}`}
@@ -51,7 +52,7 @@ export function DatabasesDialog({ row: { id, model }, onChange, onClose }: Datab
               look="ghost"
               bare
               icon={X}
-              aria-label={`Remove ${textOf([place])}`}
+              aria-label={`Remove ${placeNames([place])}`}
               isOff={places.length === 1}
               onClick={() => setPlaces(places.toSpliced(index, 1))}
             />
@@ -66,7 +67,7 @@ export function DatabasesDialog({ row: { id, model }, onChange, onClose }: Datab
         </Button>
         <p role="status" className={lacking.length > 0 ? 'text-xs text-suspect' : 'text-xs text-ink-2'}>
           {lacking.length > 0
-            ? `The script selects ${textOf(lacking)} in from(). Change it there, and the task follows.`
+            ? `The script selects ${placeNames(lacking)} in from(). Change it there, and the task follows.`
             : 'A running task restarts on each member that has it.'}
         </p>
       </div>

@@ -1,3 +1,4 @@
+/** The menu in the header of a task's page, with all that can be done to the task beside saving it. */
 import {
   Database,
   Ellipsis,
@@ -42,10 +43,16 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
   const canChange = useCanChange();
   const isLoading = useUnreadCatalogs().length > 0;
   const [areDatabasesOpen, setDatabasesOpen] = useState(false);
+
   // The commands for the other members would differ only in the address.
   const address = useAddress(saving.members[0] ?? null);
 
-  const onMembers = (name: string, icon: LucideIcon, words: readonly string[], run: () => Promise<void>): MenuItem => ({
+  const commandItem = (
+    name: string,
+    icon: LucideIcon,
+    words: readonly string[],
+    run: () => Promise<void>,
+  ): MenuItem => ({
     name,
     icon,
     needs: 'change',
@@ -54,15 +61,15 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
     run: () => void run(),
   });
 
-  const isRunning = task !== undefined && task.enabledOn.length > 0;
-  const isStopped = task !== undefined && task.enabledOn.length < task.holders.length;
-  const databasesNote = content.dbrps.length === 0 ? 'set in the script' : isEdited && 'save first';
+  const isEnabledSomewhere = task !== undefined && task.enabledOn.length > 0;
+  const isDisabledSomewhere = task !== undefined && task.enabledOn.length < task.holders.length;
+  const databasesObstacle = whyNoDatabases(content, isEdited);
 
   const groups: readonly (readonly (MenuItem | false | null | undefined)[])[] = [
     [
-      isStopped && onMembers('Enable', Play, ['enable'], () => actions.enable(task)),
-      isRunning && onMembers('Disable', Pause, ['disable'], () => actions.disable(task)),
-      isRunning && onMembers('Reload', RotateCw, ['reload'], () => actions.reload(task)),
+      isDisabledSomewhere && commandItem('Enable', Play, ['enable'], () => actions.enable(task)),
+      isEnabledSomewhere && commandItem('Disable', Pause, ['disable'], () => actions.disable(task)),
+      isEnabledSomewhere && commandItem('Reload', RotateCw, ['reload'], () => actions.reload(task)),
     ],
     [
       format && { name: 'Format', icon: WandSparkles, detail: keyText('Ctrl Shift F'), run: format },
@@ -70,8 +77,8 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
         name: 'Databases',
         icon: Database,
         needs: 'change',
-        detail: databasesNote || '',
-        isOff: isLoading || databasesNote !== false,
+        detail: databasesObstacle ?? '',
+        isOff: isLoading || databasesObstacle !== null,
         run: () => setDatabasesOpen(true),
       },
       !saving.isShared && {
@@ -85,10 +92,11 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
       { name: 'Save as file', icon: Save, isOff: content.script === '', run: () => saveAsFile(content) },
     ],
     [
-      task && onMembers('Delete', Trash2, ['delete', 'tasks'], () => actions.remove(task)),
-      template && onMembers('Delete', Trash2, ['delete', 'templates'], () => actions.removeTemplate(template)),
+      task && commandItem('Delete', Trash2, ['delete', 'tasks'], () => actions.remove(task)),
+      template && commandItem('Delete', Trash2, ['delete', 'templates'], () => actions.removeTemplate(template)),
     ],
   ];
+
   const offered = groups.map((group) =>
     group.flatMap((item) => (item && (canChange || item.needs === undefined) ? item : [])),
   );
@@ -111,6 +119,11 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
       )}
     </>
   );
+}
+
+function whyNoDatabases({ dbrps }: TaskContent, isEdited: boolean): string | null {
+  if (dbrps.length === 0) return 'set in the script';
+  return isEdited ? 'save first' : null;
 }
 
 function saveAsFile(task: TaskContent): void {

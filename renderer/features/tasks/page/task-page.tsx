@@ -17,15 +17,15 @@ import type { HealthRow } from '../health/use-health.ts';
 import { useMemberCounters } from '../use-pipeline.ts';
 import { Diagnoses } from './diagnoses.tsx';
 import { LoadNotice } from './load-notice.tsx';
-import { FireButton, FiringNote, useFiring } from './make-it-fire.tsx';
+import { FireButton, SimulationNote, useSimulation } from './make-it-fire.tsx';
 import { PageBody } from './page-body.tsx';
 import { PageHeader, SaveButtons, StartLine } from './page-header.tsx';
+import { pageState } from './page-state.ts';
 import { StatusLine } from './status-line.tsx';
-import { contentProblem, nameProblem, whyNoForm } from './task-content.ts';
 import { TaskMenu } from './task-menu.tsx';
 import { NewName, SavedName } from './task-name.tsx';
 import { usePageTab } from './use-page-tab.ts';
-import { useSaveTask } from './use-save-task.tsx';
+import { useSaveTask, type TaskSaving } from './use-save-task.tsx';
 import { useTaskDraft, type PageSubject, type TaskDraft } from './use-task-draft.ts';
 
 interface TaskPageProps extends PageSubject {
@@ -39,96 +39,87 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   const { task, template, rows, templates } = props;
   const canChange = useCanChange();
   const [wantedTab, setTab] = usePageTab();
+  const [unreadMember] = useUnreadCatalogs();
 
   const counters = useMemberCounters(task);
   const draft = useTaskDraft(props, counters.templateId ?? '', templates);
   const destination = useDestination(draft);
   const saving = useSaveTask(draft, destination, rows);
-  const firing = useFiring(draft.content.id, draft.content.script);
+  const simulation = useSimulation(draft.content.id, draft.content.script);
   useHandOver(draft, props);
 
-  const { content, start, setScript } = draft;
-  // Without variables, a script's form has only its destination.
-  const formLack = destination.isOffered ? null : whyNoForm(draft);
-  const isScriptFirst = draft.formKind === null || (start === 'script' && draft.formKind === 'vars');
-  const tab = formLack === null ? (wantedTab ?? (isScriptFirst ? 'script' : 'form')) : 'script';
-  const isEdited = draft.isEdited || destination.changesHandler || destination.changesService;
-  const isTemplate = content.isTemplate === true;
-
-  const [unread] = useUnreadCatalogs();
-  const isNameFree = start !== null && draft.form.changes === null;
-  const badName = isNameFree
-    ? nameProblem(content.id, isTemplate ? templates : rows, isTemplate ? 'template' : 'task')
-    : null;
-  const problems = [
-    badName,
-    contentProblem(draft),
-    destination.problem,
-    unread !== undefined && !saving.isShared && `The tasks of ${unread} are still being read.`,
-    counters.templateId === undefined && 'The task is still being read.',
-    saving.members.length === 0 && 'There is no member to save it on.',
-  ];
-  const whyOff = problems.find((problem) => typeof problem === 'string') ?? null;
+  const { content, setScript } = draft;
+  const isNew = draft.start !== null;
+  const isTaskRead = counters.templateId !== undefined;
+  const page = pageState({ draft, destination, saving, wantedTab, tasks: rows, templates, unreadMember, isTaskRead });
+  const { tab, isEdited, whyNoSave } = page;
 
   const format = setScript && (() => setScript(formatScript(content.script)));
+
   usePageKeys({
-    s: whyOff === null && canChange ? () => void saving.save() : null,
+    s: whyNoSave === null && canChange ? () => void saving.save() : null,
     e: () => setTab(tab === 'form' ? 'script' : 'form'),
     F: format,
   });
 
+  const saveAndFire = () => (isEdited ? saving.save(simulation.fire) : simulation.fire());
+
   const actions = (
     <>
-      {!isTemplate && (
-        <FireButton
-          of={firing}
-          whyOff={isEdited ? whyOff : null}
-          fire={() => (isEdited ? saving.save(firing.fire) : firing.fire())}
-        />
+      {content.isTemplate !== true && (
+        <FireButton simulation={simulation} whyOff={isEdited ? whyNoSave : null} onFire={saveAndFire} />
       )}
-      <TaskMenu
-        {...{ task, template, content, saving, format, isEdited }}
-        canSave={contentProblem(draft) === null && badName === null && destination.problem === null}
-      />
-      <SaveButtons {...{ draft, saving, isEdited, whyOff }} />
+      <TaskMenu {...{ task, template, content, saving, format, isEdited }} canSave={page.isValid} />
+      <SaveButtons {...{ draft, saving, isEdited }} whyOff={whyNoSave} />
     </>
   );
 
+  const showForm = tab === 'script' && page.whyNoForm === null ? () => setTab('form') : null;
+
+  // The form shows a refused setting at its field.
+  const isErrorInForm = tab === 'form' && destination.service.refused !== null;
+
   return (
     <div className="flex min-h-0 flex-1 flex-col">
-      <PageHeader {...{ draft, tab, actions }} whyNoForm={formLack} onTab={setTab}>
-        {start === null ? (
-          <SavedName {...{ task, rows, isEdited }} id={content.id} />
+      <PageHeader {...{ draft, tab, actions }} whyNoForm={page.whyNoForm} onTab={setTab}>
+        {isNew ? (
+          <NewName draft={draft} problem={page.nameProblem} />
         ) : (
-          <NewName draft={draft} problem={badName} />
+          <SavedName {...{ task, rows, isEdited }} id={content.id} />
         )}
       </PageHeader>
-      {start !== null && (
-        <StartLine
-          draft={draft}
-          destination={destination}
-          onShowForm={tab === 'script' && formLack === null ? () => setTab('form') : null}
-        />
+      {isNew && <StartLine draft={draft} destination={destination} onShowForm={showForm} />}
+      {task !== undefined && (
+        <>
+          <StatusLine row={task} content={content} destination={destination} />
+          <Diagnoses row={task} />
+        </>
       )}
-      {task !== undefined && <StatusLine row={task} content={content} destination={destination} />}
-      {task !== undefined && <Diagnoses row={task} />}
-      <FiringNote of={firing} className={noticeLine} />
-      {saving.isShared && isEdited && start === null && (
-        <p className={classes(noticeLine, 'text-ink-2')}>{everywhere}</p>
+      <SimulationNote simulation={simulation} className={noticeLine} />
+      {!isNew && (
+        <>
+          {saving.isShared && isEdited && <p className={classes(noticeLine, 'text-ink-2')}>{everywhere}</p>}
+          <LoadNotice content={content} holders={draft.holders} isEdited={draft.isEdited} />
+        </>
       )}
-      {start === null && <LoadNotice content={content} holders={draft.holders} isEdited={draft.isEdited} />}
-      {saving.error !== null && (destination.service.refused === null || tab === 'script') && (
-        <p
-          role="alert"
-          className={classes(noticeLine, 'flex items-center justify-between gap-2 bg-dead-soft whitespace-pre-line')}
-        >
-          {saving.error} <Button onClick={() => saving.save()}>Try again</Button>
-        </p>
-      )}
+      {!isErrorInForm && <SaveError saving={saving} />}
       <PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
       {task !== undefined && <OfferCommand line={commandLine('kapacitor', 'show', task.id)} />}
-      {saving.dialogs}
+      {destination.service.dialog}
     </div>
+  );
+}
+
+function SaveError({ saving }: { readonly saving: TaskSaving }): ReactElement | null {
+  if (saving.error === null) return null;
+
+  return (
+    <p
+      role="alert"
+      className={classes(noticeLine, 'flex items-center justify-between gap-2 bg-dead-soft whitespace-pre-line')}
+    >
+      {saving.error} <Button onClick={() => saving.save()}>Try again</Button>
+    </p>
   );
 }
 

@@ -2,21 +2,22 @@
 import { useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { session } from '../../../shared/app/session.ts';
-import type { PageTab } from './page-header.tsx';
+import type { PageTab } from './page-state.ts';
 
-const kept = createStore<PageTab | null>(() => null);
+const keptTab = createStore<PageTab | null>(() => null);
 
 session.subscribe((now, before) => {
-  if (now.task !== before.task || now.cluster !== before.cluster) kept.setState(null, true);
+  if (now.task !== before.task || now.cluster !== before.cluster) keptTab.setState(null, true);
 });
 
 /** The tab is null until the user has chosen one. */
 export function usePageTab(): readonly [PageTab | null, (tab: PageTab | null) => void] {
-  const [tab, setTab] = useState(kept.getState());
+  const [tab, setTab] = useState(keptTab.getState());
 
   const choose = (next: PageTab | null): void => {
-    if (session.getState().task !== null) kept.setState(next, true);
+    if (session.getState().task !== null) keptTab.setState(next, true);
     setTab(next);
   };
+
   return [tab, choose];
 }

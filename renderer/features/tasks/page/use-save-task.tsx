@@ -1,10 +1,10 @@
 /** A task's one Save. It asks its questions first, then writes the service, and has the host write the rule. */
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { useMemberApi } from '../../../shared/api/member-api.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
-import { useDefine, type Order } from './use-define.tsx';
 import { receiverOf } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
@@ -12,6 +12,8 @@ import { judgeRuleEdit, type RuleEdit } from '../life/edit-rule.ts';
 import { ask } from '../life/questions.tsx';
 import { useRuleCluster } from '../life/rule-cluster.ts';
 import type { TaskRow } from '../task-rows.ts';
+import { askForMembers } from './members-dialog.tsx';
+import { saveOnMembers, type SaveOrder } from './save-on-members.ts';
 import type { TaskDraft } from './use-task-draft.ts';
 
 export interface TaskSaving {
@@ -25,8 +27,6 @@ export interface TaskSaving {
   readonly isShared: boolean;
   /** Why the service's settings were not saved. */
   readonly error: string | null;
-  /** The caller must render these. */
-  readonly dialogs: ReactElement;
 }
 
 /** The saved tasks that this content changes. */
@@ -43,26 +43,28 @@ function changedVersions(content: TaskContent, rows: readonly TaskRow[], savedSc
 }
 
 export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows: readonly TaskRow[]): TaskSaving {
-  const define = useDefine();
+  const api = useMemberApi();
+  const allMembers = useMemberNames();
   const cluster = useRuleCluster();
-  const canOffer = useHost(canSendForReal);
+  const canGoReal = useHost(canSendForReal);
   const [error, setError] = useState<string | null>(null);
-  const isShared = define.isSavedOnce(draft.content);
+  const isShared = cluster.sharing.isSavedOnce(draft.content);
   const members = useSaveMembers(draft, isShared);
   const marks = useSavedMarks(draft);
   const isSaving = useRef(false);
 
-  const orderFor = (content: TaskContent, next?: () => Promise<void>): Order => {
+  const orderFor = (content: TaskContent, next?: () => Promise<void>): SaveOrder => {
     const { rule, ...dialogue } = judgeRuleEdit(cluster, describeEdit(content, draft, destination, rows));
 
     const prepare = async (): Promise<boolean> => {
-      const service = await saveService(cluster.name, content.id, destination, canOffer);
+      const service = await saveService(cluster.name, content.id, destination, canGoReal);
       setError(service.ok ? null : service.error);
       return service.ok;
     };
 
     const base = draft.start === null ? draft.text.base : undefined;
     const status = draft.saved?.status ?? 'enabled';
+
     return {
       content,
       status,
@@ -76,11 +78,20 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
     };
   };
 
-  const run = async (order: Order): Promise<void> => {
+  const saveOn = (chosen: readonly string[], order: SaveOrder): Promise<void> =>
+    saveOnMembers(cluster, api, order, chosen.length > 0 ? chosen : allMembers);
+
+  const run = async (order: SaveOrder): Promise<void> => {
     if (isSaving.current) return;
 
     isSaving.current = true;
-    await define.run(order, members).finally(() => (isSaving.current = false));
+    await saveOn(members, order).finally(() => (isSaving.current = false));
+  };
+
+  const chooseAndRun = async (order: SaveOrder): Promise<void> => {
+    const question = { content: order.content, ticked: members, outcomes: new Map(), left: [] };
+    const chosen = await askForMembers(cluster, question);
+    if (chosen !== null) await saveOn(chosen, order);
   };
 
   return {
@@ -88,18 +99,18 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
     isShared,
     error,
     save: (next) => run(orderFor(draft.content, next)),
-    choose: () => void define.choose(orderFor(draft.content), members),
+    choose: () => void chooseAndRun(orderFor(draft.content)),
     saveDatabases: (dbrps) => run(orderFor({ ...draft.content, dbrps })),
-    dialogs: <>{destination.service.dialog}</>,
   };
 }
 
+/** The members that Save writes to, unless the user chooses others. */
 function useSaveMembers({ start, holders, form }: TaskDraft, isShared: boolean): readonly string[] {
-  const all = useMemberNames();
+  const members = useMemberNames();
   const answering = useAnswering();
 
   if (start === null) return holders;
-  return (start === 'rule' ? all : answering).filter((name) => isShared || !form.leftOut.includes(name));
+  return (start === 'rule' ? members : answering).filter((name) => isShared || !form.leftOut.includes(name));
 }
 
 /** Records in the draft how far a save has got. What the user enters while the members are answering stays a draft. */
@@ -134,12 +145,12 @@ function describeEdit(
   };
 }
 
-/** The error is null if the user has cancelled. `canOffer` is true if the lab may be switched to real alerts. */
+/** The error is null if the user has cancelled. `canGoReal` is true if the lab may be switched to real alerts. */
 async function saveService(
   cluster: string,
   task: string,
   destination: RuleDestination,
-  canOffer: boolean,
+  canGoReal: boolean,
 ): Promise<Result<void, string | null>> {
   const { handler, service, changesService, isNewOutside } = destination;
   if (handler === null) return ok(undefined);
@@ -156,7 +167,7 @@ async function saveService(
 
   // The answer must be in force before the rule's first alert.
   const added = receiverOf(handler, `the handler ${handler.id} of ${handler.topic}`, [task]);
-  if (canOffer && isNewOutside)
+  if (canGoReal && isNewOutside)
     await ask<boolean>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
   return ok(undefined);
 }

@@ -27,7 +27,9 @@ export interface TaskDraft extends EnteredTask {
   /** The members that have it. */
   readonly holders: readonly string[];
   readonly templates: readonly ListedTemplate[];
+  /** What the user has entered into the form. */
   readonly form: NewTask;
+  /** The edited script of a saved task. */
   readonly text: DraftState;
   readonly isEdited: boolean;
   readonly change: (part: Partial<NewTask>) => void;
@@ -59,6 +61,7 @@ export function useTaskDraft(
   const entered = useMemo(() => {
     if (template !== undefined) return enteredTemplate(template.id, script);
     if (saved === undefined) return enteredNewTask(form, templates);
+
     return enteredSavedTask(
       { id: saved.id, script, templateId, vars: saved.vars, dbrps: saved.dbrps },
       form,
@@ -66,33 +69,16 @@ export function useTaskDraft(
     );
   }, [form, saved, script, template, templateId, templates]);
 
-  const change = (part: Partial<NewTask>): void => changeTaskForm(place, part);
-  const write = (next: string, rule: Rule): void => {
-    if (row === undefined) return change(form.from === 'script' ? { own: next, rule } : { script: next, rule });
-
-    change({ rule });
-    text.edit(next);
-  };
-  const setScript = (next: string): void => {
-    // The editor also reports a text that it has been given.
-    if (next === entered.content.script) return;
-
-    if (row === undefined) write(next, ruleOf(next, form.rule) ?? form.rule);
-    else text.edit(next);
-  };
   const hasOwnScript = templateId === '' && entered.formKind !== 'shipped' && entered.formKind !== 'template';
+  const change = (part: Partial<NewTask>): void => changeTaskForm(place, part);
 
-  const setVariable = (name: string, typed: string): void => {
-    if (entered.formKind === 'shipped') return change({ shippedValues: { ...form.shippedValues, [name]: typed } });
-    if (entered.formKind === 'template')
-      return change({ values: { ...entered.values, [name]: typed }, template: entered.content.templateId });
-
-    const before = entered.content.script;
-    const texts = { ...(form.typed?.script === before && form.typed.texts), [name]: typed };
-    const next = withTyped(before, row?.model.script ?? before, name, typed);
-    setScript(next);
-    change({ typed: { script: next, texts } });
-  };
+  const { setScript, setRule, setVariable } = draftEditors({
+    entered,
+    form,
+    text,
+    savedScript: row?.model.script,
+    change,
+  });
 
   return {
     ...entered,
@@ -106,8 +92,51 @@ export function useTaskDraft(
     holders: row?.holders ?? [],
     isEdited: row === undefined || script !== row.model.script || form.template !== '',
     setScript: canChange && hasOwnScript ? setScript : null,
-    setRule: (rule) => write(scriptOf(rule), rule),
+    setRule,
     setVariable,
     discardForm: () => discardTaskForm(place),
   };
+}
+
+interface EditedDraft extends Pick<TaskDraft, 'form' | 'text' | 'change'> {
+  readonly entered: EnteredTask;
+  /** Undefined for the new task. */
+  readonly savedScript: string | undefined;
+}
+
+/** The three ways to edit a draft. A new task keeps its script in `form`, and a saved one in `text`. */
+function draftEditors({ entered, form, text, savedScript, change }: EditedDraft) {
+  const isNew = savedScript === undefined;
+  const changeNewScript = (script: string, rule: Rule): void =>
+    change(form.from === 'script' ? { own: script, rule } : { script, rule });
+
+  const setRule = (rule: Rule): void => {
+    if (isNew) return changeNewScript(scriptOf(rule), rule);
+
+    change({ rule });
+    text.edit(scriptOf(rule));
+  };
+
+  const setScript = (script: string): void => {
+    // The editor also reports a text that it has been given.
+    if (script === entered.content.script) return;
+
+    if (isNew) changeNewScript(script, ruleOf(script, form.rule) ?? form.rule);
+    else text.edit(script);
+  };
+
+  const setVariable = (name: string, typed: string): void => {
+    if (entered.formKind === 'shipped') return change({ shippedValues: { ...form.shippedValues, [name]: typed } });
+    if (entered.formKind === 'template')
+      return change({ values: { ...entered.values, [name]: typed }, template: entered.content.templateId });
+
+    const before = entered.content.script;
+    const script = withTyped(before, savedScript ?? before, name, typed);
+    setScript(script);
+
+    const earlierTexts = form.typed?.script === before ? form.typed.texts : {};
+    change({ typed: { script, texts: { ...earlierTexts, [name]: typed } } });
+  };
+
+  return { setRule, setScript, setVariable };
 }

@@ -36,15 +36,17 @@ session.subscribe((now, before) => {
   useDataChoice.setState(({ kind }) => ({ kind: kind === 'lines' ? kind : 'recent', recording: null, test: null }));
 });
 
-/** `owner` stays the same while a new rule's name is typed. A test's data is offered only to the task that it tests. */
+/** The choice as it applies to one rule. `owner` names the rule, and unlike `task` stays the same while a new rule's name is typed. */
 export function useChoiceFor(task: string, owner: string): DataChoice {
   const choice = useDataChoice();
   useEffect(() => useDataChoice.setState((before) => ({ owner, kind: kindFor(before, owner) })), [owner]);
 
+  // A test's data is offered only to the task that it tests.
   const isForeign = choice.kind === 'test' && choice.test?.task !== task;
   return { ...choice, kind: isForeign ? 'recent' : kindFor(choice, owner) };
 }
 
+/** Another rule starts with the recent data again, unless the user has asked to see a test. */
 function kindFor({ kind, owner: earlier }: DataChoice, owner: string): DataChoice['kind'] {
   return kind === 'test' || earlier === null || earlier === owner ? kind : 'recent';
 }

@@ -28,7 +28,8 @@ export function DataMenu({
     isChecked: kind === 'recent' && range.lengthMs === lengthMs,
     run: () => useDataChoice.setState({ kind: 'recent', lengthMs: range.lengthMs }),
   }));
-  const given = [
+
+  const samples = [
     { name: 'Pasted lines', isChecked: kind === 'lines', run: () => useDataChoice.setState({ kind: 'lines' }) },
     ...tests.map(({ path }) => ({
       id: path,
@@ -38,6 +39,7 @@ export function DataMenu({
     })),
     { name: 'Recordings', isChecked: kind === 'recording', run: onRecordings },
   ];
+
   const backtest = {
     name: 'Backtest',
     detail: 'days of history',
@@ -50,11 +52,12 @@ export function DataMenu({
     test: fileName(test?.path ?? ''),
     recording: titleOf(recording?.id ?? ''),
   };
+
   return (
     <ButtonMenu
       label="Data"
       width={240}
-      groups={[recent, given, [backtest]]}
+      groups={[recent, samples, [backtest]]}
       trigger={
         <Button aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
           <span className="truncate">{names[kind]}</span>

@@ -1,5 +1,5 @@
 /** A rule's groups: those that fire, and then the others by how near they are to it. */
-import { Check, Hourglass, Minus } from 'lucide-react';
+import { Check, Hourglass, Minus, type LucideIcon } from 'lucide-react';
 import { useId, type KeyboardEvent, type ReactElement } from 'react';
 import type { RuleView } from '../../../../member/base/rule-view.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
@@ -42,6 +42,7 @@ export function GroupsTable({ rows, view, chosen, onChoose }: GroupsTableProps):
   };
 
   if (rows.length === 0) return <p className="border-t border-line-1 px-6 py-3 text-ink-2">No group to show.</p>;
+
   return (
     <>
       <div
@@ -78,6 +79,14 @@ export function GroupsTable({ rows, view, chosen, onChoose }: GroupsTableProps):
   );
 }
 
+/** For a group that is not raised. Only one that is known to be fine gets a tick. */
+function calmIcon({ group, verdict }: Claim): LucideIcon {
+  if (group?.standing.kind === 'holding') return Hourglass;
+
+  const isDoubtful = group?.isOld === true || verdict === 'differs' || group?.standing.kind === 'beyond';
+  return isDoubtful ? Minus : Check;
+}
+
 function Cells({ row, view }: { readonly row: Claim } & Pick<GroupsTableProps, 'view'>): ReactElement {
   const { name, level, value, verdict } = row;
   // A replay that differs must not speak for the members' alert.
@@ -85,14 +94,12 @@ function Cells({ row, view }: { readonly row: Claim } & Pick<GroupsTableProps, '
   const words = rowWords(row, view);
   const [first, ...rest] = name.split(' ');
   const age = group?.isOld === true && view !== undefined ? `${spanWords(view.toMs - group.atMs)} old. ` : '';
-  const restingIcon = age === '' && verdict !== 'differs' && group?.standing.kind !== 'beyond' ? Check : Minus;
-  const calmIcon = group?.standing.kind === 'holding' ? Hourglass : restingIcon;
 
   return (
     <>
       <span className={nameCell} title={name}>
         {level === undefined ? (
-          <Icon of={calmIcon} size={14} className="shrink-0 text-ink-2" />
+          <Icon of={calmIcon(row)} size={14} className="shrink-0 text-ink-2" />
         ) : (
           <SeverityGlyph of={level} size={14} />
         )}

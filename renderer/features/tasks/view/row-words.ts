@@ -1,12 +1,13 @@
 /** Puts the claim about one group into words, for its row. This module has no side effects. */
-import type { RaisedLevel, RuleView, ViewGroup, Standing } from '../../../../member/base/rule-view.ts';
+import type { RaisedLevel, RuleView, Standing, ViewChange, ViewGroup } from '../../../../member/base/rule-view.ts';
 import { causeWords } from '../../../shared/rule-view/cause-words.ts';
+import type { Cause } from '../../../shared/rule-view/causes.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { changeWords, otherSpellWords } from '../../../shared/rule-view/effect-words.ts';
 import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/rule-view/view-words.ts';
 import { capital, counted, hourMinute } from '../../../state/selectors/words.ts';
 
-/** `strong` has the colour of `level`. */
+/** A row's remark: `strong` in the colour of `level`, and then `text`. */
 export interface RowWords {
   readonly strong?: string;
   readonly level?: RaisedLevel;
@@ -16,28 +17,35 @@ export interface RowWords {
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
 export function rowWords(claim: Claim, view: RuleView | undefined): RowWords {
-  const { group, level, verdict, cause, tested, alertCount, sharers } = claim;
-  if (verdict === 'differs' && cause !== undefined) {
-    const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
-    const strong = claim.mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members';
-    const field = claim.value === null ? null : (group?.field ?? null);
-    const shown = field === null ? '' : `; this row shows ${field}`;
-    return { strong, ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}${shown}` };
-  }
+  const { group, level, verdict, cause, alertCount, sharers } = claim;
+  if (verdict === 'differs' && cause !== undefined) return differingWords(claim, cause);
   if (view === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
-
-  if (group.change !== null && cause === undefined) {
-    const { kind, spell, otherCount } = group.change;
-    const text = otherCount === 0 ? '' : `, and ${otherSpellWords(group.change)}`;
-    return { strong: capital(changeWords(group.change)), ...(kind === 'gained' && { level: spell.level }), text };
-  }
+  if (group.change !== null && cause === undefined) return draftWords(group.change);
 
   const words = level === undefined ? calmWords(group, view) : raisedWords(claim, group, view);
-  const remarks = [
-    ...(level !== undefined && sharers > 0 ? [`one alert with ${counted(sharers, 'other group')}`] : []),
-    ...(alertCount > 1 ? [counted(alertCount, 'alert')] : []),
-  ];
-  return { ...words, text: [words.text, ...remarks].join('; ') };
+  const remarks = [words.text];
+  if (level !== undefined && sharers > 0) remarks.push(`one alert with ${counted(sharers, 'other group')}`);
+  if (alertCount > 1) remarks.push(counted(alertCount, 'alert'));
+
+  return { ...words, text: remarks.join('; ') };
+}
+
+/** The members' level, and why the replay has another one. */
+function differingWords(claim: Claim, cause: Cause): RowWords {
+  const { group, tested, value, mayBeInOpenAlert } = claim;
+  const strong = mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members';
+  const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
+
+  const field = value === null ? null : (group?.field ?? null);
+  const shown = field === null ? '' : `; this row shows ${field}`;
+  return { strong, ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}${shown}` };
+}
+
+/** What the draft changes for the group. */
+function draftWords(change: ViewChange): RowWords {
+  const { kind, spell, otherCount } = change;
+  const text = otherCount === 0 ? '' : `, and ${otherSpellWords(change)}`;
+  return { strong: capital(changeWords(change)), ...(kind === 'gained' && { level: spell.level }), text };
 }
 
 function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefined {
@@ -48,15 +56,16 @@ function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefin
 function distanceWords({ field }: ViewGroup, standing: Extract<Standing, { distance: number }>): string {
   const isBeyond = standing.kind === 'beyond' || standing.kind === 'holding';
   const where = `${sideOf(standing.isAbove === isBeyond)} ${thresholdWords[standing.level]}`;
-  return `${field === null ? '' : `${field} `}${valueWords(standing.distance)} ${where}`;
+  const distance = `${valueWords(standing.distance)} ${where}`;
+  return field === null ? distance : `${field} ${distance}`;
 }
 
 function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, reset } = group;
   const since = sinceWords(claim);
   const held = reset === null ? '' : `, held by ${reset}`;
-  if (standing.kind === 'unknown' || standing.kind === 'state')
-    return { ...since, text: `${field === null ? '' : `, by ${field}`}${held}` };
+  const byField = field === null ? '' : `, by ${field}`;
+  if (standing.kind === 'unknown' || standing.kind === 'state') return { ...since, text: byField + held };
 
   const distance = distanceWords(group, standing);
   if (standing.kind !== 'beyond' || standing.level !== claim.level)
@@ -70,6 +79,7 @@ function calmWords(group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, series } = group;
   const named = field === null ? '' : `${field}: `;
   if (standing.kind === 'unknown') return { text: field ?? '' };
+
   if (standing.kind === 'state') {
     const least = standing.sinceMs <= view.fromMs + 60_000 ? 'at least ' : '';
     const lasted = `${least}${spanWords(view.toMs - Math.max(view.fromMs, standing.sinceMs))}`;
@@ -81,9 +91,8 @@ function calmWords(group: ViewGroup, view: RuleView): RowWords {
   switch (standing.kind) {
     case 'beyond':
       if (standing.heldBy !== null) return { text: `${distance}, held back by ${standing.heldBy}` };
-      return {
-        text: `${distance}, but ${series > 1 ? `another of its ${series} series ends the alert` : 'not raised'}`,
-      };
+      if (series > 1) return { text: `${distance}, but another of its ${series} series ends the alert` };
+      return { text: `${distance}, but not raised` };
     case 'holding':
       return { text: `${named}${capital(beyond)} for ${holdWords(standing, view.lacksLeadIn)}` };
     case 'brief':
@@ -95,6 +104,7 @@ function calmWords(group: ViewGroup, view: RuleView): RowWords {
   }
 }
 
+/** How much of a hold has passed, as in `2 min of the 5 min needed`. */
 export function holdWords(
   { lasted, needed, isTime }: Extract<Standing, { kind: 'holding' }>,
   isAtLeast: boolean,

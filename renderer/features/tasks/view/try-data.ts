@@ -16,6 +16,8 @@ import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
 import type { TryInput } from '../../../shared/try/run-try.ts';
 import { figure } from '../../../state/selectors/words.ts';
 
+type Bridge = Pick<LabBridge, 'request'>;
+
 export type TrySource =
   | {
       readonly kind: 'recent';
@@ -46,48 +48,61 @@ export const cutNotice = `Only the first ${figure(mostPoints)} points of this re
 /** How often the last few minutes of data are refetched. */
 const refreshMs = 10_000;
 
-export async function readTryData(
-  bridge: Pick<LabBridge, 'request'>,
-  source: TrySource,
-): Promise<Result<TryData, HostError>> {
-  if (source.kind === 'lines') {
-    const lines = pastedLines(source.text, source.measurement ?? '');
-    return lines.ok
-      ? ok({ writes: [{ points: lines.value }] })
-      : err({ code: 'invalid-input', message: lines.error, details: null });
+export async function readTryData(bridge: Bridge, source: TrySource): Promise<Result<TryData, HostError>> {
+  switch (source.kind) {
+    case 'lines':
+      return readPasted(source.text, source.measurement ?? '');
+    case 'test':
+      return readTestData(bridge, source.path);
+    case 'recording':
+      return readRecording(bridge, source.member, source.id);
+    case 'recent': {
+      const { seconds, measurements, isForRule } = source;
+      const answer = await bridge.request('data.recent', { seconds, measurements, isForRule });
+      return answer.ok ? ok({ writes: mergeByPlace(answer.value.writes) }) : answer;
+    }
   }
-  if (source.kind === 'test') {
-    const answer = await bridge.request('tests.data', { path: source.path });
-    if (!answer.ok) return answer;
-    const { writes, queries, vars, restMs } = answer.value;
-    return ok({
-      writes: writes.map(({ place, lines }) => ({ ...(place === null ? {} : { place }), points: lines })),
-      ...(queries.length === 0 ? {} : { recorded: queries }),
-      settings: { vars, restNs: BigInt(restMs) * 1_000_000n, ending: 'closed' },
-    });
-  }
-  if (source.kind === 'recent') {
-    const { seconds, measurements, isForRule } = source;
-    const answer = await bridge.request('data.recent', { seconds, measurements, isForRule });
-    return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
-  }
-  const answer = await memberApi(bridge).read(source.member, getRecordedData(source.id, mostPoints));
+}
+
+function readPasted(text: string, measurement: string): Result<TryData, HostError> {
+  const lines = toLineProtocol(text, measurement);
+  if (!lines.ok) return err({ code: 'invalid-input', message: lines.error, details: null });
+  return ok({ writes: [{ points: lines.value }] });
+}
+
+async function readTestData(bridge: Bridge, path: string): Promise<Result<TryData, HostError>> {
+  const answer = await bridge.request('tests.data', { path });
   if (!answer.ok) return answer;
-  const { points, writes, queries } = answer.value;
+
+  const { writes, queries, vars, restMs } = answer.value;
+
   return ok({
-    writes: placed(writes),
-    isCut: points > mostPoints,
-    ...(queries.length === 0 ? {} : { recorded: queries }),
+    writes: writes.map(({ place, lines }) => ({ ...(place !== null && { place }), points: lines })),
+    ...(queries.length > 0 && { recorded: queries }),
+    settings: { vars, restNs: BigInt(restMs) * 1_000_000n, ending: 'closed' },
   });
 }
 
-function pastedLines(text: string, measurement: string): Result<string, string> {
+async function readRecording(bridge: Bridge, member: string, id: string): Promise<Result<TryData, HostError>> {
+  const answer = await memberApi(bridge).read(member, getRecordedData(id, mostPoints));
+  if (!answer.ok) return answer;
+
+  const { points, writes, queries } = answer.value;
+
+  return ok({
+    writes: mergeByPlace(writes),
+    isCut: points > mostPoints,
+    ...(queries.length > 0 && { recorded: queries }),
+  });
+}
+
+function toLineProtocol(text: string, measurement: string): Result<string, string> {
   if (isCsv(text)) return csvToLines(text, measurement);
   return isSeries(text) ? seriesToLines(text, { mostPoints: defaultLimits.inputRows }) : ok(text);
 }
 
 /** Merges writes to the same database and retention policy. A few long strings parse faster than many short ones. */
-function placed(writes: ResponseTo<typeof getRecordedData>['writes']): readonly PreviewWrite[] {
+function mergeByPlace(writes: ResponseTo<typeof getRecordedData>['writes']): readonly PreviewWrite[] {
   const joined: { readonly place: Dbrp; readonly lines: string[] }[] = [];
   for (const { db, rp, lines } of writes) {
     const last = joined.at(-1);
@@ -95,6 +110,7 @@ function placed(writes: ResponseTo<typeof getRecordedData>['writes']): readonly 
     if (last?.place.db === db && last.place.rp === rp) last.lines.push(text);
     else joined.push({ place: { db, rp }, lines: [text] });
   }
+
   return joined.map(({ place, lines }) => ({ place, points: lines.join('') }));
 }
 
@@ -111,38 +127,49 @@ const nothingYet: TryDataState = { data: null, error: null };
  * are read once, because its InfluxDB has other work.
  */
 export function useTryData(source: TrySource | null): TryDataState {
-  const [{ bridge }, isLab] = [useLab(), useIsLab()];
+  const { bridge } = useLab();
+  const isLab = useIsLab();
   const key = JSON.stringify(source);
   const [state, setState] = useState({ key, read: nothingYet });
+
   useEffect(() => {
-    const of = JSON.parse(key) as TrySource | null;
-    if (of === null) return;
-    let isOver = false;
+    const wanted = JSON.parse(key) as TrySource | null;
+    if (wanted === null) return;
+
+    let isStopped = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let hasFailed = false;
+
     const read = async (): Promise<void> => {
       clearTimeout(timer);
       hasFailed = false;
       if (!document.hidden) {
-        const answer = await readTryData(bridge, of);
-        if (isOver) return;
+        const answer = await readTryData(bridge, wanted);
+        if (isStopped) return;
+
         hasFailed = !answer.ok;
+
         setState((before) => {
           const last = before.key === key ? before.read.data : null;
           return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
         });
       }
-      if ('seconds' in of && (isLab || document.hidden)) timer = setTimeout(() => void read(), refreshMs);
+      if (wanted.kind === 'recent' && (isLab || document.hidden)) timer = setTimeout(() => void read(), refreshMs);
     };
+
     // When the user changes something on a member, refetch only if the last read failed, because this data can be
     // large.
-    const stop = onChange(() => void (hasFailed && read()));
+    const stopListening = onChange(() => {
+      if (hasFailed) void read();
+    });
     void read();
+
     return () => {
-      stop();
-      isOver = true;
+      stopListening();
+      isStopped = true;
       clearTimeout(timer);
     };
   }, [bridge, key, isLab]);
+
   return state.key === key ? state.read : nothingYet;
 }

@@ -9,7 +9,7 @@ const said = (policies, points) =>
     policies.map((rp) => ({ db: 'shop', rp, measurement: 'new orders', points: 1 })),
     [{ place, points }],
     'http://lab',
-  );
+  )?.text ?? null;
 
 test('data that went straight to the members is not denied', () => {
   expect(said(['autogen'], 'new\\ orders_old n=1')).toBe(

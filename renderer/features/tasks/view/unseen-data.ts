@@ -1,4 +1,7 @@
-/** A lab keeps a copy only of the points that pass through it. This keeps a trial from denying all the others. */
+/**
+ * Explains a replay without points, although the members have received some. A lab keeps a copy only of the points
+ * that are written through it.
+ */
 import { useMemo } from 'react';
 import type { Arrival } from '../../../../electron/contract/member-counts.ts';
 import { writeExamples } from '../../../../electron/contract/write-examples.ts';
@@ -7,8 +10,11 @@ import { useArrivals } from '../../../shared/api/arrivals.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { placesOf, readerOf, type PlacedScript } from '../../../shared/tasks/script-sources.ts';
 
-/** How the sentence begins if the task has got points that the lab has not kept. */
-export const receivedWords = 'The members have received';
+export interface UnseenData {
+  /** With `not-kept`, the task has got the points. With `no-policy`, it has not. */
+  readonly kind: 'not-kept' | 'no-policy';
+  readonly text: string;
+}
 
 /** Says what the members have received for this script, if `writes` lacks it. `url` is the lab's address for writing. */
 export function unseenData(
@@ -16,22 +22,30 @@ export function unseenData(
   arrivals: readonly Arrival[],
   writes: readonly PreviewWrite[],
   url: string,
-): string | null {
+): UnseenData | null {
   const reads = readerOf(task);
-  const read = arrivals.filter((one) => reads(one, one.measurement));
-  const unseen = read.find((one) => !writes.some((write) => holds(write, one)));
-  if (unseen !== undefined)
-    return `${receivedWords} ${unseen.measurement}, but the lab has no recent copy to try. It keeps only what you write to ${url}.`;
+  const received = arrivals.filter((arrival) => reads(arrival, arrival.measurement));
+
+  const unkept = received.find((arrival) => !writes.some((write) => holds(write, arrival)));
+  if (unkept !== undefined) {
+    const text = `The members have received ${unkept.measurement}, but the lab has no recent copy to try. It keeps only what you write to ${url}.`;
+    return { kind: 'not-kept', text };
+  }
+
   for (const place of placesOf(task)) {
     const astray = arrivals.find(
       ({ db, rp, measurement }) => db === place.db && rp === '' && reads(place, measurement),
     );
-    if (astray !== undefined && !read.some(({ measurement }) => measurement === astray.measurement))
-      return `${astray.measurement} has arrived without a retention policy, so this task does not get it. Write with rp=${place.rp}.`;
+    if (astray === undefined || received.some(({ measurement }) => measurement === astray.measurement)) continue;
+
+    const text = `${astray.measurement} has arrived without a retention policy, so this task does not get it. Write with rp=${place.rp}.`;
+    return { kind: 'no-policy', text };
   }
+
   return null;
 }
 
+/** Whether this write has points of the measurement that has arrived. */
 function holds({ place, points }: PreviewWrite, { db, rp, measurement }: Arrival): boolean {
   if (place?.db !== db || place.rp !== rp || typeof points !== 'string') return false;
   const name = measurement.replaceAll(/[, ]/g, String.raw`\$&`);
@@ -42,7 +56,7 @@ function holds({ place, points }: PreviewWrite, { db, rp, measurement }: Arrival
 export function useUnseenData(
   { script, vars, dbrps }: PlacedScript,
   writes: readonly PreviewWrite[] | null,
-): string | null {
+): UnseenData | null {
   const arrivals = useArrivals();
   const url = useHost((host) => writeExamples(host.lab.plan).url);
   return useMemo(

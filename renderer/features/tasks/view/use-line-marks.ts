@@ -8,6 +8,7 @@ import type { ViewPaneState } from './use-view-pane.ts';
 
 const noLines: readonly number[] = [];
 
+/** `otherwise` are the lines to mark if no step is open, and the points stop nowhere. */
 export function useLineMarks(
   { seen, trouble, step }: ViewPaneState,
   { live }: MemberCounters,

@@ -21,38 +21,35 @@ export interface SampleView extends ViewState {
   readonly data: TryData | null;
 }
 
+interface Answered {
+  /** The last replay of this data. It stays while a later one fails. */
+  readonly seen: Seen | null;
+  readonly last: ViewAnswer;
+  /** What `last` answers. */
+  readonly question: unknown;
+  readonly data: TryData;
+}
+
 /** If `asked` is null, nothing runs. */
 export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice: DataChoice): SampleView {
   const question = useStable(asked);
-  const { measurement, lagMs } = useMemo(() => factsFor(question?.draft), [question]);
-  const source = useStable(question && sourceOf(choice, measurement));
+  const { measurement, lagMs } = useMemo(() => scriptNeeds(question?.draft), [question]);
+  const source = useStable(question && chosenSource(choice, measurement));
   const { data, error } = useTryData(source);
-  const [state, setState] = useState<{ seen: Seen | null; last: ViewAnswer; of: unknown; data: TryData } | null>(null);
+  const [state, setState] = useState<Answered | null>(null);
 
   useEffect(() => {
     if (question === null || data === null) return undefined;
 
-    // A test runs with its own vars.
-    const { vars, ...settings } = data.settings ?? {};
-    const withVars = (version: ScriptVersion): ScriptVersion => ({ ...version, vars: vars ?? version.vars });
-    const sample = {
-      writes: data.writes,
-      ...(data.recorded && { recorded: data.recorded }),
-      restNs: choice.kind === 'lines' ? BigInt(lagMs) * 1_000_000n : 0n,
-      ...settings,
-    };
-    const input = {
-      question: { ...question, draft: withVars(question.draft), saved: question.saved && withVars(question.saved) },
-      sample,
-      nowMs: wallNow(),
-    };
-
+    const input = replayInput(question, data, choice.kind === 'lines' ? lagMs : 0);
     let cancel = (): void => undefined;
+
     const show = (last: ViewAnswer): void =>
       setState((before) => {
         const kept = before?.data === data ? before.seen : null;
-        return { seen: last.kind === 'seen' ? last : kept, last, of: question, data };
+        return { seen: last.kind === 'seen' ? last : kept, last, question, data };
       });
+
     const timer = setTimeout(() => (cancel = startSeeing(input, show)), typingPauseMs);
 
     return () => {
@@ -62,24 +59,44 @@ export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice:
   }, [question, data, lagMs, choice.kind]);
 
   const current = state?.data === data ? state : null;
-  const failure = error === null ? null : ({ kind: 'failed', cause: 'data', message: error.message } as const);
+  const dataTrouble = error === null ? null : ({ kind: 'failed', cause: 'data', message: error.message } as const);
+  const replayTrouble = current === null || current.last.kind === 'seen' ? null : current.last;
+
   return {
     data,
     seen: current?.seen ?? null,
-    trouble: failure ?? (current === null || current.last.kind === 'seen' ? null : current.last),
-    isBusy: source !== null && error === null && current?.of !== question,
+    trouble: dataTrouble ?? replayTrouble,
+    isBusy: source !== null && error === null && current?.question !== question,
     allow: readAgain,
   };
 }
 
-function sourceOf({ kind, text, recording, test }: DataChoice, measurement: string): TrySource | null {
+/** `restMs` is how long the clock runs on after the last point. */
+function replayInput(question: ViewQuestion<ScriptVersion>, data: TryData, restMs: number) {
+  // A test runs with its own vars.
+  const { vars, ...settings } = data.settings ?? {};
+  const withVars = (version: ScriptVersion): ScriptVersion => ({ ...version, vars: vars ?? version.vars });
+
+  return {
+    question: { ...question, draft: withVars(question.draft), saved: question.saved && withVars(question.saved) },
+    sample: {
+      writes: data.writes,
+      ...(data.recorded && { recorded: data.recorded }),
+      restNs: BigInt(restMs) * 1_000_000n,
+      ...settings,
+    },
+    nowMs: wallNow(),
+  };
+}
+
+function chosenSource({ kind, text, recording, test }: DataChoice, measurement: string): TrySource | null {
   if (kind === 'lines') return text.trim() === '' ? null : { kind, text, measurement };
   if (kind === 'test') return test && { kind, path: test.path };
   return kind === 'recording' && recording !== null ? { kind, ...recording } : null;
 }
 
 /** The measurement for pasted CSV, and the time after a point by which every query has read it. */
-function factsFor(version: ScriptVersion | undefined): { readonly measurement: string; readonly lagMs: number } {
+function scriptNeeds(version: ScriptVersion | undefined): { readonly measurement: string; readonly lagMs: number } {
   const vars = jsonVars(version?.vars as WireValue | undefined);
   const defined = vars.ok ? definePipeline(version?.script ?? '', { vars: vars.value }) : vars;
   if (!defined.ok) return { measurement: '', lagMs: 0 };

@@ -2,11 +2,12 @@
 import { useId, useMemo, useState } from 'react';
 import { levelRank } from '../../../../member/alerts/model/level.ts';
 import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { AlertName, RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
 import { claimsOf, type Claim } from '../../../shared/rule-view/claims.ts';
 import type { RuleRecord } from '../../../shared/rule-view/record.ts';
 import { useRecord } from '../../../shared/rule-view/use-record.ts';
 import { useRuleView, versionOf, type ViewState } from '../../../shared/rule-view/use-view.ts';
+import { isAboutScript } from '../../../shared/rule-view/view-trouble.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import type { HealthRow } from '../health/use-health.ts';
 import { alertSubject } from '../life/left-behind.ts';
@@ -15,6 +16,7 @@ import { useChoiceFor, type DataChoice } from './data-choice.ts';
 import type { TryData } from './try-data.ts';
 import { useSampleView } from './use-sample-view.ts';
 
+/** The rule that a view is about. */
 export interface ViewSubject {
   readonly draft: ScriptVersion;
   /** The task as the members have it. */
@@ -39,6 +41,7 @@ export interface ViewPaneState extends ViewState {
   /** The chosen group over the whole range, if that was shortened for all. */
   readonly alone: RuleView | undefined;
   readonly setChart: (chart: number) => void;
+  /** The node whose details are open. */
   readonly step: string | null;
   readonly openStep: (node: string | null) => void;
 }
@@ -49,8 +52,8 @@ const mostDrawnAlerts = 12;
 
 export function useViewPane(subject: ViewSubject): ViewPaneState {
   const { draft, row } = subject;
-  const unsaved = useId();
-  const choice = useChoiceFor(draft.task, row?.id ?? unsaved);
+  const newRuleId = useId();
+  const choice = useChoiceFor(draft.task, row?.id ?? newRuleId);
   const [chosen, choose] = useState<GroupChoice | null>(null);
   const [chart, setChart] = useState(0);
   const [step, openStep] = useState<string | null>(null);
@@ -61,26 +64,21 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   const isLive = choice.kind === 'recent';
   const record = useRecord(isLive ? row?.model : undefined, row?.enabledOn.length === 0);
 
-  const worstFirst = (record?.open ?? []).toSorted((a, b) => levelRank(b.level) - levelRank(a.level));
-  const wanted = [...(chosen ? [chosen] : []), ...worstFirst.slice(0, mostDrawnAlerts)].map(({ id, tags }) => ({
-    id,
-    tags,
-  }));
-  const question =
-    isHidden || draft.script.trim() === ''
-      ? null
-      : { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined };
+  const wanted = groupsToDraw(chosen, record);
+  const canReplay = !isHidden && draft.script.trim() !== '';
+  const question = canReplay ? { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined } : null;
+
   const { lengthMs } = choice;
   const live = useRuleView(isLive ? question : null, { lengthMs });
   const sample = useSampleView(isLive ? null : question, choice);
 
+  // If the range was shortened for all groups, the chosen one is read again by itself.
   const needsMore = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
   const alone = useRuleView(needsMore ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
 
   const state = isLive ? live : sample;
   const last = question === null ? null : state.seen;
-  const isOutdated = state.trouble?.kind === 'failed' && ['script', 'unreplayable'].includes(state.trouble.cause);
-  const hasOnlyCurves = isOutdated || subject.unfinished !== undefined;
+  const hasOnlyCurves = isAboutScript(state.trouble) || subject.unfinished !== undefined;
   const seen = useMemo(
     () => (last && hasOnlyCurves ? { ...last, sight: onlyCurves(last.sight) } : last),
     [last, hasOnlyCurves],
@@ -106,13 +104,20 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   };
 }
 
+/** The groups that get a curve whatever their rank: the chosen one, and those with the worst open alerts. */
+function groupsToDraw(chosen: GroupChoice | null, record: RuleRecord | null): AlertName[] {
+  const worstFirst = (record?.open ?? []).toSorted((a, b) => levelRank(b.level) - levelRank(a.level));
+  const alerts = worstFirst.slice(0, mostDrawnAlerts);
+  return (chosen ? [chosen, ...alerts] : alerts).map(({ id, tags }) => ({ id, tags }));
+}
+
 /** A script that names its databases is saved without any. */
 function isSameVersion(saved: ScriptVersion, draft: ScriptVersion): boolean {
   const hasSamePlaces = draft.dbrps.length === 0 || JSON.stringify(saved.dbrps) === JSON.stringify(draft.dbrps);
   return saved.script === draft.script && hasSamePlaces && JSON.stringify(saved.vars) === JSON.stringify(draft.vars);
 }
 
-/** A stand-in threshold has no real levels, and an earlier draft's levels and errors are not those of this one. */
+/** Strips the levels and errors from a replay that has run with a stand-in threshold, or with an earlier draft. */
 function onlyCurves(view: RuleView): RuleView {
   const unjudged = { standing: { kind: 'unknown' }, spells: [], raised: null, reset: null, change: null } as const;
   const untroubled = { stop: null, error: null, remarks: [] };

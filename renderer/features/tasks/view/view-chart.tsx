@@ -5,19 +5,14 @@ import { getHistory } from '../../../../member/api/routes/alerts.ts';
 import type { RuleView, Spell, Threshold } from '../../../../member/base/rule-view.ts';
 import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
 import { useLacks } from '../../../shared/app/lab-context.tsx';
-import {
-  chartThresholds,
-  lineOf,
-  recordedChanges,
-  recordedSpells,
-  stateLane,
-  versionLanes,
-} from '../../../shared/rule-view/chart-parts.ts';
+import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
+import { TimeChart } from '../../../shared/chart/time-chart.tsx';
+import { recordedChanges, recordedSpells } from '../../../shared/rule-view/chart-parts.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
-import { TimeChart, type ChartLane } from '../../../shared/chart/time-chart.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
+import { chartContent } from './chart-content.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
@@ -32,89 +27,86 @@ interface ViewChartProps {
   readonly editorOf: ThresholdEditor | undefined;
 }
 
-const mostStates = 8;
-
-export function ViewChart({ pane, view: all, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
-  const view = pane.alone ?? all;
-  const { captions, chart, kind } = view;
-  const hasLevels = pane.subject.unfinished === undefined;
+export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
+  const view = pane.alone ?? ofAllGroups;
   const isLive = pane.choice.kind === 'recent';
 
-  // Unless the user has chosen a group, the bar is about the one that fires.
-  const subject =
-    pane.chosen !== null || pane.isEdited ? chosen : (rows.find(({ level }) => level !== undefined) ?? chosen);
-  const record = useRecordedSpells(pane, subject, view.fromMs);
-  const group = view.groups.find(({ key }) => key === subject?.key);
+  // Unless the user has chosen a group, the lane is about the one that fires.
+  const firing = rows.find(({ level }) => level !== undefined);
+  const laneRow = pane.chosen !== null || pane.isEdited ? chosen : (firing ?? chosen);
+  const recorded = useRecordedSpells(pane, laneRow, view.fromMs);
 
-  // A line gets a level's colour only if it shows why.
-  const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
-  const levels = new Map(explained.map(({ key, level }) => [key, hasLevels && !pane.isEdited ? level : undefined]));
-  const drawn = view.groups.filter(({ curve }) => curve !== undefined);
-  const lines = drawn.map((one) =>
-    lineOf(one, levels.get(one.key) ?? (one.key === chosen?.key ? 'chosen' : undefined)),
-  );
+  const { fromMs, lines, thresholds, lanes } = chartContent({
+    view,
+    rows,
+    chosen,
+    laneRow,
+    recorded,
+    isLive,
+    isEdited: pane.isEdited,
+    hasLevels: pane.subject.unfinished === undefined,
+  });
 
-  const lanes = (): readonly ChartLane[] => {
-    if (!hasLevels || subject === undefined) return [];
-    if (pane.isEdited && group !== undefined && subject.cause === undefined) return versionLanes(group);
-    return [
-      record === null
-        ? { label: 'Replay', spells: group?.spells ?? [], note: subject.name }
-        : { label: 'Raised', spells: record, isRecord: true, note: subject.name },
-    ];
+  const withEditor = (threshold: ChartThreshold): ChartThreshold =>
+    threshold.look === 'was' ? threshold : { ...threshold, onChange: editorOf?.(threshold) };
+
+  const choose = (key: string): void => {
+    const clicked = rows.find((row) => row.key === key);
+    if (clicked !== undefined) pane.choose(clicked);
   };
-
-  // A young lab's data would be a sliver of the whole range.
-  const firstMs = Math.min(view.toMs - 60_000, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
-  const thresholds = chartThresholds(view).map((one) =>
-    one.look === 'was' ? one : { ...one, onChange: editorOf?.(one) },
-  );
 
   return (
     <div className={classes('shrink-0', pane.trouble !== null && 'opacity-60 grayscale')}>
       <div className="flex h-5 items-center pl-12 text-2xs text-ink-3">
-        {captions.length === 1 ? (
-          <span className="truncate">{captions[0]}</span>
-        ) : (
-          <ButtonMenu
-            label="Charted value"
-            width={320}
-            groups={[
-              captions.map((name, index) => ({
-                id: String(index),
-                name,
-                isChecked: index === chart,
-                run: () => pane.setChart(index),
-              })),
-            ]}
-            trigger={
-              <button
-                type="button"
-                aria-label={`Charted value: ${captions[chart]}`}
-                className="flex min-h-6 min-w-0 items-center gap-1 hover:text-ink-1"
-              >
-                <span className="truncate">{captions[chart]}</span>
-                <Icon of={ChevronDown} size={12} className="shrink-0" />
-              </button>
-            }
-          />
-        )}
+        <Caption view={view} onChoose={pane.setChart} />
       </div>
       <TimeChart
-        label={`Chart of ${captions[chart]}`}
-        fromMs={isLive ? Math.max(view.fromMs, firstMs) : view.fromMs}
+        label={`Chart of ${view.captions[view.chart]}`}
+        fromMs={fromMs}
         toMs={view.toMs}
         endsNow={isLive}
         height={height}
-        lines={kind === 'value' ? lines : []}
-        thresholds={hasLevels ? thresholds : []}
-        lanes={kind === 'value' ? lanes() : [...drawn.slice(0, mostStates).map((one) => stateLane(one)), ...lanes()]}
-        onChoose={(key) => {
-          const row = rows.find((one) => one.key === key);
-          if (row !== undefined) pane.choose(row);
-        }}
+        lines={lines}
+        thresholds={thresholds.map(withEditor)}
+        lanes={lanes}
+        onChoose={choose}
       />
     </div>
+  );
+}
+
+interface CaptionProps {
+  readonly view: RuleView;
+  readonly onChoose: (chart: number) => void;
+}
+
+/** Names the charted value. If the rule tests several, it is a menu of them. */
+function Caption({ view: { captions, chart }, onChoose }: CaptionProps): ReactElement {
+  if (captions.length === 1) return <span className="truncate">{captions[0]}</span>;
+
+  const items = captions.map((name, index) => ({
+    id: String(index),
+    name,
+    isChecked: index === chart,
+    run: () => onChoose(index),
+  }));
+
+  return (
+    <ButtonMenu
+      label="Charted value"
+      width={320}
+      groups={[items]}
+      trigger={
+        <button
+          type="button"
+          aria-label={`Charted value: ${captions[chart]}`}
+          className="flex min-h-6 min-w-0 items-center gap-1 hover:text-ink-1"
+        >
+          <span className="truncate">{captions[chart]}</span>
+          <Icon of={ChevronDown} size={12} className="shrink-0" />
+        </button>
+      }
+    />
   );
 }
 
@@ -140,6 +132,7 @@ function useRecordedSpells(
     recordedChanges(value?.entries ?? [], row.id, subject.row?.model.type === 'batch'),
     row.alert && { level: row.alert.level, sinceMs: row.sinceMs },
   );
+
   // A rule without recoveries leaves its last change open.
   const ended = spells.map((spell) =>
     spell.toMs === null && row.alert === undefined ? { ...spell, toMs: spell.fromMs } : spell,

@@ -34,15 +34,15 @@ export function viewHeadline(situation: Situation): Headline {
   const { view, claims, record, isLive, edit } = situation;
   const firing = claims.filter(({ level }) => level !== undefined);
   const isFiring = record !== null && firing.length > 0;
-  const failure = failureOf(situation, isFiring);
+  const failure = describeFailure(situation, isFiring);
 
   if (edit !== undefined) return failure ?? effectHeadline(view, claims, isLive, edit.isRedirected);
   if (failure === null) return levelsHeadline(situation, firing);
   return isFiring ? { title: firingWords(firing, true), text: `${failure.title} ${failure.text}` } : failure;
 }
 
-/** If the members have had points, the replay must not deny them. */
-function failureOf({ view, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
+/** Why the replay has no values, if so. If the members have had points, it must not deny them. */
+function describeFailure({ view, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
   const failure = failureHeadline(view, source, isLive);
   if (failure === null || view.hasPoints) return failure;
 
@@ -64,6 +64,7 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
     level === undefined && verdict !== 'differs' ? (group ?? []) : [],
   );
   const [next, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
+
   // "The other hosts" would include those that differ.
   const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, view);
 
@@ -76,6 +77,7 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
 
   const earlier = record === null ? replayedEarlier(view, isLive) : recordedEarlier(view, record);
   if (differing.length > 0) return { title: 'Nothing is firing on the members.', text: `${difference} ${earlier}` };
+
   if (next === undefined) {
     if (calm.some(({ isOld }) => isOld)) return { title: 'The values of all groups have stopped.', text: earlier };
     return {
@@ -97,8 +99,9 @@ function firingWords([first, ...others]: readonly Claim[], hasRecord: boolean): 
 
 function firstFiringWords({ name, group, value, level = 'INFO', sinceMs, verdict }: Claim, hasRecord: boolean): string {
   if (!hasRecord) {
-    const named = group?.field ? `with ${group.field} ` : '';
-    return `${name} would be ${levelWords[level]}${typeof value === 'number' ? `, ${named}at ${valueWords(value)}` : ''}.`;
+    const would = `${name} would be ${levelWords[level]}`;
+    const withField = group?.field ? `with ${group.field} ` : '';
+    return typeof value === 'number' ? `${would}, ${withField}at ${valueWords(value)}.` : `${would}.`;
   }
 
   const since = `${name} is ${levelWords[level]} since ${hourMinute(sinceMs)}`;
@@ -111,7 +114,8 @@ function firstFiringWords({ name, group, value, level = 'INFO', sinceMs, verdict
 }
 
 function thresholdText(value: number, field: string | null): string {
-  return `the threshold of ${exactWords(value)}${field === null ? '' : ` for ${field}`}`;
+  const threshold = `the threshold of ${exactWords(value)}`;
+  return field === null ? threshold : `${threshold} for ${field}`;
 }
 
 function sharingWords(firing: readonly Claim[]): string {
@@ -120,6 +124,7 @@ function sharingWords(firing: readonly Claim[]): string {
   return `${figure(shared.sharers + 1)} groups share the ID ${shared.id}, so they are one alert, and their levels are replayed.`;
 }
 
+/** Describes the group that is nearest to firing. */
 function nearestWords(
   { name, value, standing, field, series }: ViewGroup,
   { lacksLeadIn, captions, chart }: RuleView,
@@ -135,7 +140,8 @@ function nearestWords(
   switch (standing.kind) {
     case 'beyond':
       if (standing.heldBy !== null) return `${name} is ${beyond}, but ${standing.heldBy} holds it back.`;
-      return `${name} is ${beyond}, but ${series > 1 ? `another of its ${series} series ends the alert` : 'has no alert'}.`;
+      if (series > 1) return `${name} is ${beyond}, but another of its ${series} series ends the alert.`;
+      return `${name} is ${beyond}, but has no alert.`;
     case 'holding':
       return `${name} has been ${beyond} for ${holdWords(standing, lacksLeadIn)}.`;
     case 'brief':
@@ -145,10 +151,12 @@ function nearestWords(
   }
 }
 
+/** Sums up the remaining groups, as in `The other 4 hosts are at 60 or less.` */
 function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount, thresholds }: RuleView): string {
   const values = others.flatMap(({ value, field }) => (typeof value === 'number' && field === null ? value : []));
   const isAbove = thresholds[0]?.isAbove;
-  if (values.length === 0 || isAbove === undefined || thresholds.some((one) => one.isAbove !== isAbove)) return '';
+  if (values.length === 0 || isAbove === undefined || thresholds.some((threshold) => threshold.isAbove !== isAbove))
+    return '';
 
   const count = values.length + groupCount - groups.length;
   const noun = groupTags.join() === 'host' ? 'host' : 'group';
@@ -158,6 +166,7 @@ function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount
     : `The other ${figure(count)} ${noun}s are at ${worst} or ${isAbove ? 'less' : 'more'}.`;
 }
 
+/** When the members last raised an alert in the range. Empty if they have not. */
 function recordedEarlier({ running, fromMs }: RuleView, { changes }: RuleRecord): string {
   const find = traceFinder(running.traces);
 
@@ -165,9 +174,11 @@ function recordedEarlier({ running, fromMs }: RuleView, { changes }: RuleRecord)
     const [trace] = change.level !== 'OK' && change.atMs >= fromMs ? find(change) : [];
     if (trace !== undefined) return `It last fired for ${trace.name} at ${hourMinute(change.atMs)}.`;
   }
+
   return '';
 }
 
+/** When the replay last raised an alert. Empty if it has not. */
 function replayedEarlier(view: RuleView, isLive: boolean): string {
   const last = view.events.find(({ level }) => level !== 'OK');
   if (last === undefined) return '';

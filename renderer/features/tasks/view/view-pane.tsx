@@ -1,15 +1,12 @@
-/** What a rule sees. Values are replayed, and levels come from the members. */
+/** The pane that shows what a rule sees: a headline, a chart and three lists. Values are replayed, and levels come from the members. */
 import { useEffect, useRef, useState, type ReactElement } from 'react';
-import type { RuleView } from '../../../../member/base/rule-view.ts';
 import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import type { RuleView } from '../../../../member/base/rule-view.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { useCanChange, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
-import { ViewHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../../shared/rule-view/view-parts.tsx';
-import type { Headline } from '../../../shared/rule-view/view-words.ts';
-import { versionOf } from '../../../shared/rule-view/use-view.ts';
+import { SourceLine, TroubleRemedy, ViewHeadline } from '../../../shared/rule-view/view-parts.tsx';
 import { wantedGroup } from '../../../shared/rule-view/wanted-group.ts';
-import { changesReceivers } from '../../../shared/tasks/task-facts.ts';
-import { clock, counted, figure } from '../../../state/selectors/words.ts';
+import { counted, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { useSize } from '../../../ui/use-size.ts';
@@ -18,14 +15,15 @@ import { RecordingsDialog } from '../recordings/recordings-dialog.tsx';
 import type { MemberCounters } from '../use-pipeline.ts';
 import { useDataChoice } from './data-choice.ts';
 import { DataMenu } from './data-menu.tsx';
+import { paneHeadline, sourceWords } from './pane-words.ts';
 import { PastedLines } from './pasted-lines.tsx';
-import { StopInputs } from './steps-table.tsx';
+import { selectedRow } from './selected-row.ts';
+import { StopInputs } from './stop-inputs.tsx';
 import { cutNotice } from './try-data.ts';
-import { receivedWords, useUnseenData } from './unseen-data.ts';
+import { useUnseenData } from './unseen-data.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 import { ViewChart, type ThresholdEditor } from './view-chart.tsx';
-import { viewHeadline } from './view-headline.ts';
-import { matchesSearch, ViewTables } from './view-tables.tsx';
+import { ViewTables } from './view-tables.tsx';
 
 interface ViewPaneProps {
   readonly pane: ViewPaneState;
@@ -40,28 +38,24 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const view = seen?.sight;
   const box = useRef<HTMLElement>(null);
   const height = useSize(box)?.height ?? 0;
-  const source = useIsLab() ? 'the lab' : 'InfluxDB';
+  const isLab = useIsLab();
   const [areRecordingsOpen, setRecordingsOpen] = useState(false);
   const [search, setSearch] = useState(() => wantedGroup.getState().text);
   useEffect(() => wantedGroup.setState({ text: '' }), []);
 
-  const found = rows.filter((row) => matchesSearch(row, search));
-  const usual = pane.isEdited || search !== '' ? found[0] : (rows.find(({ level }) => level === undefined) ?? rows[0]);
-  const chosen = rows.find(({ key }) => key === pane.chosen?.key) ?? usual;
-
+  const chosen = selectedRow(rows, { key: pane.chosen?.key, search, isEdited: pane.isEdited });
   const arrived = useArrivalNote(pane, counters);
-  const headline = headlineOf(
-    pane,
-    choice.kind === 'recent' ? source : 'this data',
-    source === 'the lab' && arrived?.isUnseen === true,
-  );
+  const headline = paneHeadline(pane, { isLab, isUnseen: arrived?.isUnseen === true });
+
   const notes = [
     arrived?.text,
     pane.sample?.isCut === true && cutNotice,
     useUnheardTopic(view),
     ...(view?.remarks ?? []),
   ].filter(Boolean);
+
   const more = seen?.read.more;
+
   // The lists give way first, and then the chart.
   const chartHeight = Math.max(116, Math.min(340, height - (choice.kind === 'lines' ? 390 : 290)));
 
@@ -107,7 +101,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
       </div>
       <ViewTables {...{ pane, rows, chosen, search, counters, script }} onSearch={setSearch} />
       <SourceLine read={seen?.read} className="border-t border-line-1 px-6 @max-[620px]:px-4">
-        {sourceWords(pane, source)}
+        {sourceWords(pane, isLab)}
       </SourceLine>
       {areRecordingsOpen && <RecordingsDialog task={subject.row?.model} onClose={() => setRecordingsOpen(false)} />}
     </section>
@@ -120,40 +114,6 @@ function RecordButton({ onClick }: { readonly onClick: () => void }): ReactEleme
       Record a minute
     </Button>
   ) : null;
-}
-
-function headlineOf(pane: ViewPaneState, source: string, isUnseen: boolean): Headline {
-  const { seen, trouble, choice, subject, record, claims } = pane;
-  const isLive = choice.kind === 'recent';
-  if (subject.unfinished !== undefined) return { title: subject.unfinished, text: '' };
-  if (trouble !== null) return troubleHeadline(trouble);
-  if (subject.draft.script.trim() === '')
-    return { title: 'Write a script to see what it does with the data.', text: '' };
-  if (choice.kind === 'lines' && choice.text.trim() === '')
-    return { title: 'Paste line protocol or CSV, or describe a series.', text: '' };
-  if (seen === null) return { title: 'Reading the data', text: '' };
-
-  const edit = pane.isEdited ? { isRedirected: isRedirected(subject) } : undefined;
-  const headline = viewHeadline({ view: seen.sight, claims, record, source, isLive, edit, isUnseen });
-  const isDisabled = isLive && !pane.isEdited && subject.row?.enabledOn.length === 0;
-  return isDisabled ? { ...headline, text: `The task is disabled. ${headline.text}` } : headline;
-}
-
-function isRedirected({ row, draft, isRedirected: changesHandler }: ViewPaneState['subject']): boolean {
-  return changesHandler === true || changesReceivers(row ? versionOf(row.model) : null, draft);
-}
-
-function sourceWords({ seen, choice, record, isEdited }: ViewPaneState, source: string): string {
-  if (seen === null) return record === null ? 'Nothing is sent.' : 'Levels come from the members.';
-
-  const given = { lines: 'the pasted lines', test: 'the test’s data', recording: 'the recording' };
-  const data = source === 'the lab' ? 'the lab’s data' : source;
-  const start = seen.read.isShortened ? `only from ${clock(seen.sight.fromMs)} ` : '';
-  const from = choice.kind === 'recent' ? `${data}, ${start}up to ${clock(seen.sight.toMs)}` : given[choice.kind];
-  if (isEdited) return `Both versions are replayed from ${from}. Nothing is sent.`;
-  return record === null
-    ? `Replayed from ${from}. Nothing is sent.`
-    : `Values are replayed from ${from}. Levels come from the members.`;
 }
 
 /** Says if the members get points that the replay lacks. */
@@ -169,7 +129,7 @@ function useArrivalNote(
   const received = live?.pipeline.nodes.find(({ title }) => title === 'from')?.passed ?? 0;
   if (!isEmpty) return null;
 
-  if (unseen !== null) return { text: unseen, isUnseen: unseen.startsWith(receivedWords) };
+  if (unseen !== null) return { text: unseen.text, isUnseen: unseen.kind === 'not-kept' };
   if (received === 0) return null;
 
   const text = `${member ?? 'The cluster'} has received ${counted(received, 'point')} for it since the task started.`;
@@ -178,16 +138,15 @@ function useArrivalNote(
 
 const noWrites: readonly PreviewWrite[] = [];
 
-/** Kapacitor 1.5.4 doesn't report its topics. */
+/** Says if the replayed events would go to a topic without handlers. */
 function useUnheardTopic(view: RuleView | undefined): string | null {
   const topics = useHost((host) => host.topics);
-  if (
-    useLacks('alerts') ||
-    view === undefined ||
-    view.eventCount === 0 ||
-    view.topics.some((topic) => taskOfTopic(topic) !== undefined)
-  )
-    return null;
+  // Kapacitor 1.5.4 doesn't report its topics.
+  const areTopicsUnknown = useLacks('alerts');
+  if (areTopicsUnknown || view === undefined || view.eventCount === 0) return null;
+
+  const hasScriptHandlers = view.topics.some((topic) => taskOfTopic(topic) !== undefined);
+  if (hasScriptHandlers) return null;
 
   const unheard = view.topics.find((name) => !topics.some(({ topic, handlers }) => topic === name && handlers > 0));
   return unheard === undefined ? null : `The topic ${unheard} has no handlers yet.`;

@@ -1,9 +1,9 @@
 /** The three lists below a rule's chart: its groups, its events and its steps. */
 import { ChevronDown } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { countedSegment } from '../../../shared/screen/list-parts.tsx';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { spanWords } from '../../../shared/rule-view/view-words.ts';
+import { countedSegment } from '../../../shared/screen/list-parts.tsx';
 import { capital } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -13,8 +13,10 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import type { ScriptNodes } from '../editor/script-nodes.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
-import { EventsList, SaveAsTest } from './events-list.tsx';
+import { EventsList } from './events-list.tsx';
 import { figureCell, GroupsTable, nameCell } from './groups-table.tsx';
+import { SaveAsTest } from './save-as-test.tsx';
+import { matchesSearch } from './selected-row.ts';
 import { counterCell, StepsTable } from './steps-table.tsx';
 import type { ViewPaneState } from './use-view-pane.ts';
 
@@ -31,11 +33,12 @@ interface ViewTablesProps {
 }
 
 export function ViewTables({ pane, rows, chosen, search, onSearch, counters, script }: ViewTablesProps): ReactElement {
-  const [wanted, setTab] = useState<Tab | null>(null);
+  const [clickedTab, setTab] = useState<Tab | null>(null);
   const view = pane.seen?.sight;
   const hasNoValues = view === undefined ? pane.trouble !== null : view.groupCount === 0;
-  const tab = wanted ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
+  const tab = clickedTab ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
   const groupCount = Math.max(rows.length, view?.groupCount ?? 0);
+  const testedGroup = pane.chosen ?? rows.find(({ group }) => group?.spells.length) ?? chosen;
 
   return (
     <>
@@ -73,12 +76,7 @@ export function ViewTables({ pane, rows, chosen, search, onSearch, counters, scr
             />
           </>
         )}
-        {tab === 'events' && (
-          <SaveAsTest
-            pane={pane}
-            tags={pane.chosen?.tags ?? rows.find(({ group }) => group?.spells.length)?.tags ?? chosen?.tags ?? {}}
-          />
-        )}
+        {tab === 'events' && <SaveAsTest pane={pane} tags={testedGroup?.tags ?? {}} />}
         {tab === 'steps' && (
           <>
             <span className={classes(figureCell, '@max-[460px]:hidden')}>Groups</span>
@@ -108,13 +106,10 @@ export function ViewTables({ pane, rows, chosen, search, onSearch, counters, scr
   );
 }
 
-export function matchesSearch({ name, key }: Claim, search: string): boolean {
-  return `${name} ${key}`.toLowerCase().includes(search.trim().toLowerCase());
-}
-
 /** Counters that are older than this say so. */
 const staleMs = 10_000;
 
+/** The menu for the member whose counters the steps show. Null stands for the sum of all. */
 function MemberChoice({
   counters: { live, member, holders, setMember },
 }: {
@@ -123,10 +118,10 @@ function MemberChoice({
   const ageMs = useNow(1_000) - (live?.readAt ?? Infinity);
   const age = ageMs > staleMs ? `, ${spanWords(ageMs)} old` : '';
   const name = `${member ?? 'All members'}${age}`;
-  const items = [...holders, ...(holders.length > 1 ? [null] : [])].map((one) => ({
-    name: one ?? 'All members',
-    isChecked: one === member,
-    run: () => setMember(one),
+  const items = [...holders, ...(holders.length > 1 ? [null] : [])].map((choice) => ({
+    name: choice ?? 'All members',
+    isChecked: choice === member,
+    run: () => setMember(choice),
   }));
 
   return (

@@ -1,0 +1,172 @@
+/**
+ * Saves a task on several members at once. If all accept it, a toast says so. Otherwise the user sees each member's
+ * answer, and may try again on those that have failed. A shared task is written once, to one member.
+ */
+import { Check, CircleX } from 'lucide-react';
+import {
+  definedAndEnabled,
+  type IntentOf,
+  type MemberOutcome,
+  type RuleFailure,
+  type RuleIntent,
+  type RuleOutcome,
+  type TaskContent,
+} from '../../../../electron/contract/rule-change.ts';
+import type { MemberApi } from '../../../shared/api/member-api.ts';
+import { plainFailure } from '../../../shared/api/plain-failure.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { failureSentence } from '../../../shared/tasks/task-changes.ts';
+import type { TaskSharing } from '../../../shared/tasks/task-sharing.ts';
+import { inWords } from '../../../state/selectors/words.ts';
+import { showNote } from '../../../ui/toasts.tsx';
+import { askAboutRest, changeRule, type Dialogue } from '../life/change-rule.ts';
+import type { RuleCluster } from '../life/rule-cluster.ts';
+import { askForMembers } from './members-dialog.tsx';
+import type { MemberOutcomes } from './members-words.ts';
+import { askToOverwrite, fetchOtherScripts, type OtherScripts } from './overwrite-dialog.tsx';
+
+/** All that one save needs, whichever members it goes to. */
+export interface SaveOrder {
+  readonly content: TaskContent;
+  /** The initial status of a new task. An existing task keeps its current status. */
+  readonly status: ListedTask['status'];
+  /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
+  readonly base: string | undefined;
+  /** What changes beside the task. */
+  readonly rule: Pick<IntentOf<'save'>, 'affected' | 'oldHandler' | 'newHandler'>;
+  /** The members that have the task now. While one of them keeps the old version, its alerts and its handler stay. */
+  readonly holders: readonly string[];
+  readonly dialogue: Pick<Dialogue, 'ask' | 'prepare' | 'isLeftBehind'>;
+  /** Called after each attempt in which a member has taken the task. */
+  readonly onDefined: () => void;
+  /** Called once all the chosen members have the task, even if that takes several attempts. */
+  readonly onSaved: () => void;
+  /** Runs after that, once the user has dealt with what is left. */
+  readonly next: (() => Promise<void>) | undefined;
+}
+
+/** Saves, unless somebody else has changed the rule and the user keeps that version. */
+export async function saveOnMembers(
+  cluster: RuleCluster,
+  api: MemberApi,
+  order: SaveOrder,
+  members: readonly string[],
+): Promise<void> {
+  const { content, base } = order;
+  const seenScripts = [base ?? '', content.script];
+
+  /** Why the last attempt was refused as outdated. */
+  let remark: string | undefined;
+
+  // Somebody may save again while the user is asked, so each answer is followed by another look.
+  for (;;) {
+    const mayConflict = base !== undefined || remark !== undefined;
+    const others: OtherScripts = mayConflict ? await fetchOtherScripts(api, content, members, seenScripts) : new Map();
+
+    if (others.size > 0 || remark !== undefined) {
+      const overwrites = await askToOverwrite(cluster.name, { id: content.id, base: base ?? '', others, remark });
+      if (!overwrites) return;
+
+      seenScripts.push(...others.keys());
+      remark = undefined;
+      continue;
+    }
+
+    const outdated = await new TaskSave(cluster, order).run(members);
+    if (outdated === null) return;
+
+    remark = failureSentence(outdated);
+  }
+}
+
+/** One save with its retries. It remembers what each member has answered. */
+class TaskSave {
+  readonly #cluster: RuleCluster;
+  readonly #order: SaveOrder;
+  readonly #isShared: boolean;
+  readonly #outcomes = new Map<string, MemberOutcome>();
+  #isSaved = false;
+  #outdated: RuleFailure | null = null;
+
+  constructor(cluster: RuleCluster, order: SaveOrder) {
+    this.#cluster = cluster;
+    this.#order = order;
+    this.#isShared = cluster.sharing.isSavedOnce(order.content);
+  }
+
+  /** Returns what somebody else has changed meanwhile, if that has stopped the save. */
+  async run(members: readonly string[]): Promise<RuleFailure | null> {
+    const { content, status, rule, dialogue, next } = this.#order;
+    const writers = this.#isShared ? this.#cluster.sharing.writersOf(content, members) : members;
+    const intent = { kind: 'save', id: content.id, content, status, ...rule, ...this.#targets(writers) } as const;
+
+    await changeRule(this.#cluster, intent, {
+      ...dialogue,
+      saves: { ...rule, content },
+      onOutcome: (outcome, remark) => this.#record(outcome, remark),
+      askAboutRest: (outcome) => this.#askAboutFailures(outcome),
+      onOutdated: (failure) => (this.#outdated = failure),
+    });
+
+    if (this.#isSaved && this.#outdated === null) await next?.();
+    return this.#outdated;
+  }
+
+  /** `staying` are the members that keep the old version after an attempt on these. */
+  #targets(members: readonly string[]) {
+    const keepsOld = (member: string) => !members.includes(member) && this.#outcomes.get(member)?.result !== 'done';
+    const staying = this.#isShared ? [] : this.#order.holders.filter(keepsOld);
+    return { members, staying, isShared: this.#isShared };
+  }
+
+  #failures(): readonly MemberOutcome[] {
+    return [...this.#outcomes.values()].filter(({ result }) => result !== 'done');
+  }
+
+  #record({ members }: RuleOutcome, remark: string | undefined): void {
+    for (const outcome of members) this.#outcomes.set(outcome.member, outcome);
+    if (members.some(({ result }) => result === 'done')) this.#order.onDefined();
+    if (this.#isSaved || members.length === 0 || this.#failures().length > 0) return;
+
+    this.#isSaved = true;
+    showSaved(this.#order.content.id, this.#outcomes, this.#isShared ? this.#cluster.sharing : null, remark);
+    this.#order.onSaved();
+  }
+
+  /** Returns the next attempt. Null if there is none. */
+  async #askAboutFailures(outcome: RuleOutcome): Promise<RuleIntent | null> {
+    const { content } = this.#order;
+    const failures = this.#failures();
+    const [first] = failures;
+    if (outcome.retry === null || outcome.members.length === 0 || first === undefined)
+      return askAboutRest(this.#cluster, outcome);
+
+    if (this.#isShared && first.result === 'refused') {
+      const title = `${first.member} did not save ${content.id}.`;
+      showNote({ title, original: plainFailure(first.text), icon: CircleX, tone: 'bad', durationMs: 20_000 });
+      return null;
+    }
+    if (this.#isShared) return askAboutRest(this.#cluster, outcome);
+
+    const ticked = failures.map(({ member }) => member);
+
+    // The dialog's rows say enough about the task itself.
+    const left = outcome.left.filter((text) => !text.startsWith(`${content.id} might not have been`));
+    const members = await askForMembers(this.#cluster, { content, ticked, outcomes: this.#outcomes, left });
+    return members && { ...outcome.retry, ...this.#targets(members) };
+  }
+}
+
+/** `sharing` is given for a shared task. */
+function showSaved(id: string, outcomes: MemberOutcomes, sharing: TaskSharing | null, text: string | undefined): void {
+  const [writer = ''] = outcomes.keys();
+  const isEnabled = [...outcomes.values()].every((outcome) => outcome.text === definedAndEnabled);
+  const place = sharing?.placeOf(writer) ?? (outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`);
+
+  showNote({
+    title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,
+    text,
+    icon: Check,
+    durationMs: text === undefined ? 4_000 : 10_000,
+  });
+}

@@ -1,0 +1,68 @@
+/** Works out what the chart of a rule's view draws. This module has no side effects. */
+import type { RuleView, Spell, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
+import type { ChartLane, ChartLine } from '../../../shared/chart/time-chart.tsx';
+import { chartThresholds, lineOf, stateLane, versionLanes } from '../../../shared/rule-view/chart-parts.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+
+interface ChartInput {
+  readonly view: RuleView;
+  readonly rows: readonly Claim[];
+  /** The group whose line is highlighted. */
+  readonly chosen: Claim | undefined;
+  /** The group whose levels are drawn below the plot. */
+  readonly laneRow: Claim | undefined;
+  /** Its levels as the members have recorded them. Null without a record. */
+  readonly recorded: readonly Spell[] | null;
+  readonly isLive: boolean;
+  readonly isEdited: boolean;
+  /** False while the rule runs with a stand-in for its threshold. */
+  readonly hasLevels: boolean;
+}
+
+interface ChartContent {
+  readonly fromMs: number;
+  readonly lines: readonly ChartLine[];
+  readonly thresholds: readonly ChartThreshold[];
+  readonly lanes: readonly ChartLane[];
+}
+
+const mostStates = 8;
+const shortestMs = 60_000;
+
+/** A number is drawn as a line for each group, and a state as a lane for each. */
+export function chartContent(input: ChartInput): ChartContent {
+  const { view, isLive, hasLevels } = input;
+  const drawn = view.groups.filter(({ curve }) => curve !== undefined);
+
+  // A young lab's data would be a sliver of the whole range.
+  const firstMs = Math.min(view.toMs - shortestMs, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
+  const fromMs = isLive ? Math.max(view.fromMs, firstMs) : view.fromMs;
+
+  const thresholds = hasLevels ? chartThresholds(view) : [];
+  const lanes = hasLevels ? levelLanes(input) : [];
+  if (view.kind === 'value') return { fromMs, thresholds, lanes, lines: valueLines(drawn, input) };
+
+  const states = drawn.slice(0, mostStates).map((group) => stateLane(group));
+  return { fromMs, thresholds, lanes: [...states, ...lanes], lines: [] };
+}
+
+function valueLines(groups: readonly ViewGroup[], { rows, chosen, hasLevels, isEdited }: ChartInput): ChartLine[] {
+  // A line gets a level's colour only if it shows why.
+  const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
+  const levels = new Map(hasLevels && !isEdited ? explained.map(({ key, level }) => [key, level]) : []);
+
+  return groups.map((group) => {
+    const calmTone = group.key === chosen?.key ? 'chosen' : undefined;
+    return lineOf(group, levels.get(group.key) ?? calmTone);
+  });
+}
+
+function levelLanes({ view, laneRow, recorded, isEdited }: ChartInput): readonly ChartLane[] {
+  if (laneRow === undefined) return [];
+
+  const group = view.groups.find(({ key }) => key === laneRow.key);
+  if (isEdited && group !== undefined && laneRow.cause === undefined) return versionLanes(group);
+  if (recorded === null) return [{ label: 'Replay', spells: group?.spells ?? [], note: laneRow.name }];
+  return [{ label: 'Raised', spells: recorded, isRecord: true, note: laneRow.name }];
+}
