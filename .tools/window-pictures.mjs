@@ -204,7 +204,7 @@ const shots = {
     async (page) => {
       await misspell(page);
       await page.getByRole('button', { name: 'Save', exact: true }).click();
-      await page.waitForTimeout(600);
+      await page.getByRole('alertdialog').waitFor();
     },
   ],
   'tasks-tests': [

@@ -1,5 +1,5 @@
 /** The counts at the end of a script's lines: what each node passes on. */
-import type { RuleView } from '../../../member/base/rule-view.ts';
+import type { RuleView, ViewStep } from '../../../member/base/rule-view.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import type { ScriptNodes } from './editor/script-nodes.ts';
@@ -7,18 +7,21 @@ import { passedOn, type Pipeline } from './pipeline-figures.ts';
 
 /** From the replay of the script on screen. */
 export function replayFigures({ steps, stop }: RuleView): ReadonlyMap<number, LineNote> {
-  // A line with several nodes shows the last one's count, unless the points stop there.
-  const ordered = steps.toSorted((a, b) => Number(a.node === stop?.node) - Number(b.node === stop?.node));
+  const notes = new Map(steps.map((step) => [step.line, stepNote(step)]));
 
-  return new Map(
-    ordered.map(({ node, title, line, received, passed, errors }) => {
-      const isReached = received > 0 || passed > 0 || node === stop?.node;
-      const note = isReached
-        ? noteOf(title, title === 'alert' || passed > 0 || node === stop?.node ? passed : null, errors)
-        : { text: 'nothing in' };
-      return [line, node === stop?.node ? { ...note, tone: 'warning' } : note];
-    }),
-  );
+  // A line with several nodes shows the last one's count, unless the points stop there.
+  const stopping = steps.find(({ node }) => node === stop?.node);
+  if (stopping !== undefined) {
+    const { line, title, passed, errors } = stopping;
+    notes.set(line, { ...countNote(title, passed, errors), tone: 'warning' });
+  }
+
+  return notes;
+}
+
+function stepNote({ title, received, passed, errors }: ViewStep): LineNote {
+  if (received === 0 && passed === 0) return { text: 'nothing in' };
+  return countNote(title, title === 'alert' || passed > 0 ? passed : null, errors);
 }
 
 /** From a member's counters. Empty if the script's nodes differ from the running task's, because the counts would mislead. */
@@ -29,13 +32,14 @@ export function memberFigures({ nodes }: Pipeline, script: ScriptNodes): Readonl
   for (const node of nodes) {
     const [line] = script.linesOf(node.name);
     if (line !== undefined && Object.keys(node.stats).length > 1)
-      notes.set(line, noteOf(node.title, passedOn(node), node.stats['errors'] ?? 0));
+      notes.set(line, countNote(node.title, passedOn(node), node.stats['errors'] ?? 0));
   }
+
   return notes;
 }
 
 /** `passed` is null for a node that has got points, and only sends or writes them. */
-function noteOf(title: string, passed: number | null, errors: number): LineNote {
+function countNote(title: string, passed: number | null, errors: number): LineNote {
   if (errors > 0) return { figure: figure(errors), text: errors === 1 ? 'error' : 'errors', tone: 'bad' };
   if (passed === null) return { text: '' };
   if (title === 'alert') return { figure: figure(passed), text: passed === 1 ? 'event' : 'events' };

@@ -37,38 +37,44 @@ type NodeStats = Readonly<Record<string, number>>;
 export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
   const stats = new Map<string, NodeStats[]>();
   const edges = new Map<string, PipelineEdge>();
-  for (const { dot, stats: all } of details) {
-    const ofNodes = all?.['node-stats'] ?? {};
-    const drawn = edgesOf(dot);
+
+  for (const { dot, stats: taskStats } of details) {
+    const ofNodes = taskStats?.['node-stats'] ?? {};
+    const drawn = parseEdges(dot);
+
     for (const name of new Set([...drawn.flatMap(({ from, to }) => [from, to]), ...Object.keys(ofNodes)])) {
       // Skip a batch task's root node, `batch0`. It has statistics but is not in the graph, which begins at the query
       // nodes.
       if (name === 'batch0' && !dot.includes('batch0')) continue;
       stats.set(name, [...(stats.get(name) ?? []), ofNodes[name] ?? {}]);
     }
+
     for (const edge of drawn) {
       const key = `${edge.from} ${edge.to}`;
       edges.set(key, { ...edge, processed: edge.processed + (edges.get(key)?.processed ?? 0) });
     }
   }
+
   const passed = new Map([...edges.values()].map(({ from, processed }) => [from, processed]));
-  const nodes = [...stats].map(([name, each]) => ({
+
+  const nodes = [...stats].map(([name, byMember]) => ({
     name,
     title: titleOf(name),
-    stats: sumOf(each),
+    stats: combineStats(byMember),
     passed: passed.get(name) ?? 0,
     isLast: !passed.has(name),
   }));
-  return { nodes: nodes.toSorted((a, b) => numberIn(a.name) - numberIn(b.name)), edges: [...edges.values()] };
+
+  return { nodes: nodes.toSorted((a, b) => nodeNumber(a.name) - nodeNumber(b.name)), edges: [...edges.values()] };
 }
 
-function edgesOf(dot: string): readonly PipelineEdge[] {
+function parseEdges(dot: string): readonly PipelineEdge[] {
   return [...dot.matchAll(/^[ \t]*(\S+) -> (\S+?)(?: \[processed="(\d+)"\])?;$/gm)].map(
     ([, from = '', to = '', processed = '0']) => ({ from, to, processed: Number(processed) }),
   );
 }
 
-function numberIn(name: string): number {
+function nodeNumber(name: string): number {
   return Number(/(?<!\d)\d+$/.exec(name)?.[0] ?? 0);
 }
 
@@ -79,18 +85,20 @@ function titleOf(name: string): string {
   return oddTitles[kind] ?? kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-function sumOf(each: readonly NodeStats[]): NodeStats {
+function combineStats(byMember: readonly NodeStats[]): NodeStats {
   const total: Record<string, number> = {};
-  for (const stats of each) {
+  for (const stats of byMember) {
     for (const [key, value] of Object.entries(stats)) {
       if (key === 'working_cardinality') total[key] = Math.max(total[key] ?? 0, value);
       else if (key !== 'avg_exec_time_ns') total[key] = (total[key] ?? 0) + value;
     }
   }
+
   const collected = total['collected'] ?? 0;
-  const spent = each.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0) * (stats['collected'] ?? 0), 0);
-  const plain = each.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0), 0) / Math.max(1, each.length);
-  return { ...total, avg_exec_time_ns: collected === 0 ? plain : spent / collected };
+  const spent = byMember.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0) * (stats['collected'] ?? 0), 0);
+  const plainMean =
+    byMember.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0), 0) / Math.max(1, byMember.length);
+  return { ...total, avg_exec_time_ns: collected === 0 ? plainMean : spent / collected };
 }
 
 /** For an alert node, its events. Another node without children has passed on what it has got. */
@@ -101,7 +109,8 @@ export function passedOn({ stats, passed, isLast }: PipelineNode): number {
 /** Formats a short duration, such as `840 ns`, `14 µs` or `2.1 ms`. */
 export function shortTime(ns: number): string {
   if (ns < 1_000) return `${Math.round(ns)} ns`;
-  const [value, unit] = ns < 1e6 ? [ns / 1_000, 'µs'] : [ns / 1e6, 'ms'];
+  const unit = ns < 1e6 ? 'µs' : 'ms';
+  const value = unit === 'µs' ? ns / 1_000 : ns / 1e6;
   return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`;
 }
 
@@ -116,18 +125,20 @@ const rateOverMs = 10_000;
 export function withSample(samples: readonly Sample[], next: Sample): readonly Sample[] {
   const last = samples.at(-1);
   if (last !== undefined && last.atMs === next.atMs) return samples;
-  const hasRestarted = last !== undefined && totalOf(next) < totalOf(last);
+  const hasRestarted = last !== undefined && totalProcessed(next) < totalProcessed(last);
   return hasRestarted ? [next] : [...samples.filter(({ atMs }) => atMs > next.atMs - rateOverMs), next];
 }
 
-function totalOf({ edges }: Sample): number {
+function totalProcessed({ edges }: Sample): number {
   return edges.reduce((sum, { processed }) => sum + processed, 0);
 }
 
 /** Throughput in points or batches per second. Null until there are two readings. */
 export function rateOf(samples: readonly Sample[], from: string, to: string): number | null {
-  const [first, last] = [samples[0], samples.at(-1)];
+  const first = samples[0];
+  const last = samples.at(-1);
   if (first === undefined || last === undefined || first === last) return null;
+
   const count = ({ edges }: Sample): number =>
     edges.find((edge) => edge.from === from && edge.to === to)?.processed ?? 0;
   return ((count(last) - count(first)) * 1_000) / (last.atMs - first.atMs);

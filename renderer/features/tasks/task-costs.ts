@@ -30,8 +30,10 @@ const shortestGrowthMs = 30_000;
  */
 export function growthOf(readings: readonly SeriesReading[], node: string): number | null {
   const counts = readings.map(({ atMs, series }) => ({ atMs, count: series[node] ?? 0 }));
-  const [first, last] = [counts[0], counts.at(-1)];
+  const first = counts[0];
+  const last = counts.at(-1);
   if (first === undefined || last === undefined || last.atMs - first.atMs < shortestGrowthMs) return null;
+
   const marks = Array.from(
     { length: growthParts + 1 },
     (_, part) => counts[Math.round((part * (counts.length - 1)) / growthParts)]?.count ?? 0,
@@ -43,10 +45,13 @@ export function growthOf(readings: readonly SeriesReading[], node: string): numb
 /** How many points a `window` node keeps in memory. Null for other nodes. */
 export function heldPoints(script: ScriptNode | undefined, pointsPerSecond: number | null): number | null {
   if (script?.call.name !== 'window') return null;
+
   const valueOf = (property: string) => script.properties.find(({ name }) => name === property)?.args[0];
-  const [period, count] = [valueOf('period'), valueOf('periodCount')];
+  const period = valueOf('period');
+  const count = valueOf('periodCount');
   if (count?.kind === 'int') return Number(count.value);
   if (period?.kind !== 'duration' || pointsPerSecond === null) return null;
+
   const length = parseDuration(period.literal);
   return length.ok ? (Number(length.value) / 1e9) * pointsPerSecond : null;
 }
@@ -63,20 +68,21 @@ interface NodeCost {
  */
 export function costWarnings({ node: { title, stats }, growth, held }: NodeCost): readonly string[] {
   const { working_cardinality: series = 0 } = stats;
-  const perPoint =
-    title === 'window' ? 'The latest points of each series are kept in memory' : 'Each series uses memory';
+  const cost = title === 'window' ? 'The latest points of each series are kept in memory' : 'Each series uses memory';
   const remedy = 'Group by fewer tags, or drop old series with |barrier().idle(10m).delete(TRUE).';
-  return [
-    ...(growth === null
-      ? []
-      : [`grows without bound: ${figure(series)} series, ${figure(growth)} more each minute. ${perPoint}. ${remedy}`]),
-    ...(growth === null && series >= costLimits.series
-      ? [`handles ${figure(series)} series. ${perPoint}. Group by fewer tags.`]
-      : []),
-    ...(held !== null && held >= costLimits.heldPoints
-      ? [
-          `keeps about ${figure(held)} points in memory. Choose a shorter period, or reduce the data before it reaches this node.`,
-        ]
-      : []),
-  ];
+
+  const warnings: string[] = [];
+  if (growth !== null)
+    warnings.push(
+      `grows without bound: ${figure(series)} series, ${figure(growth)} more each minute. ${cost}. ${remedy}`,
+    );
+  else if (series >= costLimits.series)
+    warnings.push(`handles ${figure(series)} series. ${cost}. Group by fewer tags.`);
+
+  if (held !== null && held >= costLimits.heldPoints)
+    warnings.push(
+      `keeps about ${figure(held)} points in memory. Choose a shorter period, or reduce the data before it reaches this node.`,
+    );
+
+  return warnings;
 }

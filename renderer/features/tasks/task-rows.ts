@@ -2,6 +2,7 @@
  * Merges the task and template lists from all members. The result records which members have each item, and which of
  * them have a different version.
  */
+import { grouped } from '../../../member/base/grouped.ts';
 import { ruleNameOf } from '../../../member/base/rule-name.ts';
 import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
@@ -29,8 +30,9 @@ export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): rea
       new Set(tasks.filter(({ status }) => status === 'enabled').map(({ id }) => id)),
     ]),
   );
-  const rows = joined(lists, ({ script, dbrps, status, vars }) =>
-    JSON.stringify([withoutEndings(script), dbrps, status, vars ?? {}]),
+
+  const rows = mergeLists(lists, ({ script, dbrps, status, vars }) =>
+    JSON.stringify([withoutTrailingSpaces(script), dbrps, status, vars ?? {}]),
   );
   return rows.map((row) => ({
     ...row,
@@ -39,43 +41,43 @@ export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): rea
 }
 
 export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[]>): readonly TemplateRow[] {
-  return joined(lists, ({ script }) => withoutEndings(script));
+  return mergeLists(lists, ({ script }) => withoutTrailingSpaces(script));
 }
 
 /** Strips trailing spaces from each line, so that comparisons ignore them. */
-function withoutEndings(script: string): string {
+function withoutTrailingSpaces(script: string): string {
   return script.replace(/(?<![^\S\n])[^\S\n]+$/gm, '').trimEnd();
 }
 
-function joined<T extends { readonly id: string; readonly script: string }>(
+function mergeLists<T extends { readonly id: string; readonly script: string }>(
   lists: ReadonlyMap<string, readonly T[]>,
   versionOf: (item: T) => string,
 ): readonly Row<T>[] {
-  const found = new Map<string, Map<string, T>>();
+  const copies = new Map<string, Map<string, T>>();
   for (const [member, items] of lists) {
-    for (const item of items) found.set(item.id, (found.get(item.id) ?? new Map<string, T>()).set(member, item));
+    for (const item of items) {
+      const byMember = copies.get(item.id) ?? new Map<string, T>();
+      copies.set(item.id, byMember.set(member, item));
+    }
   }
-  return [...found]
-    .map(([id, versions]) => rowOf(id, versions, versionOf))
-    .map((row) => ({ row, name: ruleNameOf(row.id, row.model.script).toLowerCase() }))
-    .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
-    .map(({ row }) => row);
+
+  const rows = Array.from(copies, ([id, byMember]) => mergeCopies(id, byMember, versionOf));
+  const named = rows.map((row) => ({ row, name: ruleNameOf(row.id, row.model.script).toLowerCase() }));
+  named.sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
+  return named.map(({ row }) => row);
 }
 
-function rowOf<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
-  const counts = new Map<string, { readonly item: T; count: number }>();
-  for (const item of versions.values()) {
-    const known = counts.get(versionOf(item)) ?? { item, count: 0 };
-    known.count += 1;
-    counts.set(versionOf(item), known);
-  }
-  const [most] = [...counts.values()].toSorted((a, b) => b.count - a.count);
-  if (most === undefined) throw new Error(`no member has ${id}`);
-  const model = versionOf(most.item);
+function mergeCopies<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
+  const alike = [...grouped([...versions.values()], versionOf).values()];
+  const model = alike.sort((a, b) => b.length - a.length)[0]?.[0];
+  if (model === undefined) throw new Error(`no member has ${id}`);
+
+  const usual = versionOf(model);
+
   return {
     id,
-    model: most.item,
+    model,
     holders: [...versions.keys()],
-    differing: [...versions].filter(([, item]) => versionOf(item) !== model).map(([member]) => member),
+    differing: [...versions].filter(([, item]) => versionOf(item) !== usual).map(([member]) => member),
   };
 }

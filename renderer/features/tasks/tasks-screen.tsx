@@ -20,9 +20,10 @@ import { FilterButton, FilterChips } from '../../ui/filter.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
+import type { HealthRow } from './health/health-rows.ts';
 import { HealthTable } from './health/health-table.tsx';
 import { RowlessProblems } from './health/task-problems.tsx';
-import { useHealth, useOldestReading, type HealthRow } from './health/use-health.ts';
+import { useHealth, useOldestReading } from './health/use-health.ts';
 import { taskFacets, useListView } from './health/use-list-view.ts';
 import { NewRuleDialog } from './new-rule/new-rule-dialog.tsx';
 import { TaskPage } from './page/task-page.tsx';
@@ -31,7 +32,7 @@ import { templateRows, type TemplateRow } from './task-rows.ts';
 
 export default function TasksScreen(): ReactElement {
   const answering = useAnswering();
-  const all = useMemberNames();
+  const allMembers = useMemberNames();
   const areOriginals = useLacks('alerts');
   const isNew = useNewTask()?.isShown === true;
   const isNewRuleOpen = useIsNewRuleOpen();
@@ -39,7 +40,7 @@ export default function TasksScreen(): ReactElement {
 
   // The list shows old figures only if no member responds. A task's page knows that a member that is down still has it.
   // Originals don't stand in for each other, so the tasks of one that is down stay in the list.
-  const members = opened === null && !areOriginals && answering.length > 0 ? answering : all;
+  const members = opened === null && !areOriginals && answering.length > 0 ? answering : allMembers;
   const rows = useHealth(members);
   const read = useCatalogs(members);
   const templates = useMemo(
@@ -51,6 +52,7 @@ export default function TasksScreen(): ReactElement {
 
   // A new task keeps its page when it is saved, with the focus and the scroll position.
   const [created, setCreated] = useState({ key: '', count: 0 });
+
   const onCreated = (key: string): void => {
     setCreated({ key, count: created.count + 1 });
     discardNewTask();
@@ -147,9 +149,9 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
 /** Appears while a member doesn't respond, or a reading is overdue. */
 function ReadingNotice(): ReactElement {
   const answering = useAnswering();
-  const all = useMemberNames();
-  const away = all.filter((name) => !answering.includes(name));
-  const readAt = useOldestReading(answering.length > 0 ? answering : all);
+  const allMembers = useMemberNames();
+  const away = allMembers.filter((name) => !answering.includes(name));
+  const readAt = useOldestReading(answering.length > 0 ? answering : allMembers);
 
   return (
     <p
@@ -210,6 +212,7 @@ function TasksUnread({ members }: { readonly members: readonly string[] }): Reac
   const error = lives.find((live) => live.error !== null)?.error ?? null;
   if (error === null || progress !== undefined)
     return <LoadingPanel what={progress ?? 'Reading tasks from each member'} />;
+
   return (
     <ErrorPanel
       title="The tasks could not be read."

@@ -1,3 +1,4 @@
+/** Reads a running task's counters from its members, and works out rates and growth from successive readings. */
 import { useMemo, useState } from 'react';
 import { getTaskDetail, type TaskDetail } from '../../shared/api/tasks.ts';
 import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
@@ -22,29 +23,32 @@ function usePipeline(id: string, members: readonly string[], everyMs: number): L
   const details = useEachLive(members, getTaskDetail(id), { everyMs });
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
-  const known = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
-  const pipeline = useMemo(() => pipelineOf(known), [known]);
+  const answers = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
+  const pipeline = useMemo(() => pipelineOf(answers), [answers]);
   const readTimes = [...details.values()].flatMap(({ readAt }) => readAt ?? []);
   const atMs = Math.max(0, ...readTimes);
+
   // Totals are used only once all members have responded. Otherwise the numbers would jump.
-  const isWhole = known.length === members.length;
-  const next = isWhole ? withSample(samples, { atMs, edges: pipeline.edges }) : samples;
-  if (next !== samples) setSamples(next);
+  const isWhole = answers.length === members.length;
+  const nextSamples = isWhole ? withSample(samples, { atMs, edges: pipeline.edges }) : samples;
+  if (nextSamples !== samples) setSamples(nextSamples);
   const series = Object.fromEntries(pipeline.nodes.map(({ name, stats }) => [name, stats['working_cardinality'] ?? 0]));
   const nextReadings = isWhole ? withReading(readings, { atMs, series }) : readings;
   if (nextReadings !== readings) setReadings(nextReadings);
-  if (known.length === 0) return null;
-  const rate = (from: string, to: string): number | null => rateOf(next, from, to);
+  if (answers.length === 0) return null;
+
+  const rate = (from: string, to: string): number | null => rateOf(nextSamples, from, to);
+
   return {
     pipeline,
     details,
     growth: (node) => growthOf(nextReadings, node),
     arriving: (node) => {
       const rates = pipeline.edges.filter(({ to }) => to === node).map(({ from }) => rate(from, node));
-      return rates.includes(null) ? null : rates.reduce<number>((sum, each) => sum + (each ?? 0), 0);
+      return rates.includes(null) ? null : rates.reduce<number>((sum, value) => sum + (value ?? 0), 0);
     },
     readAt: readTimes.length === 0 ? null : Math.min(...readTimes),
-    isRunning: known.some(({ executing }) => executing),
+    isRunning: answers.some(({ executing }) => executing),
   };
 }
 
@@ -60,6 +64,7 @@ export interface MemberCounters {
 
 /** The running task's counters, on the member that the user has chosen. */
 export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
+  // An empty name means that the user has not chosen yet.
   const [chosen, setMember] = useState<string | null>('');
   const answering = useAnswering();
   const holders = task?.holders ?? [];
@@ -68,6 +73,7 @@ export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
   const live = usePipeline(task?.id ?? '', member === null ? holders : [member], 2_000);
 
   const [detail] = [...(live?.details.values() ?? [])].flatMap(({ value }) => value ?? []);
-  const templateId = task === undefined ? '' : (task.model['template-id'] ?? (detail && (detail['template-id'] ?? '')));
+  const idInDetails = detail && (detail['template-id'] ?? '');
+  const templateId = task === undefined ? '' : (task.model['template-id'] ?? idInDetails);
   return { live, holders, member, setMember, templateId };
 }

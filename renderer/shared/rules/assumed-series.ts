@@ -25,17 +25,20 @@ export function assumedSeries(
   const names: Names = { tags: new Map(), fields: new Map() };
   const inputOf = inputShapes(nodes, noNames);
   const isBatch = nodes.some((node) => node instanceof QueryNode);
+
   for (const node of nodes) {
-    if (node instanceof FromNode || node instanceof GroupByNode || node instanceof QueryNode)
-      for (const one of node.dimensions.flatMap((each) => (each.type === 'list' ? each.value : each)))
-        if (one.type === 'string' || one.type === 'star') addGroup(names, one.type === 'star' ? 'host' : one.value);
+    for (const tag of groupTags(node)) addGroup(names, tag);
+
     const select = node instanceof QueryNode ? parseSelect(node.query) : null;
     if (select?.ok === true) addQuery(names, select.value);
+
     // A name that an earlier node has made is not in the data.
     const { isClosed, fields } = inputOf(node);
     if (!isBatch && !isClosed) addNode(names, node, (field) => !fields.has(field));
   }
+
   const typed = [...names.fields].filter(([field]) => !names.tags.has(field));
+
   return values.map((number) => ({
     db,
     rp,
@@ -46,10 +49,26 @@ export function assumedSeries(
     fields: (typed.length > 0 ? typed : [['value', 'float'] as const]).map(([field, type]) => ({
       name: field,
       type,
-      value: type === 'string' ? 'normal' : type === 'bool' ? number > 0 : number,
+      value: fieldValue(type, number),
       perSecond: 0,
     })),
   }));
+}
+
+function fieldValue(type: RealField['type'], number: number): RealField['value'] {
+  if (type === 'string') return 'normal';
+  return type === 'bool' ? number > 0 : number;
+}
+
+/** The tags that a node groups by. `*` is taken for the host. */
+function groupTags(node: PipelineNode): readonly string[] {
+  if (!(node instanceof FromNode || node instanceof GroupByNode || node instanceof QueryNode)) return [];
+
+  const dimensions = node.dimensions.flatMap((dimension) => (dimension.type === 'list' ? dimension.value : dimension));
+  return dimensions.flatMap((dimension) => {
+    if (dimension.type === 'star') return 'host';
+    return dimension.type === 'string' ? dimension.value : [];
+  });
 }
 
 function addGroup({ tags }: Names, tag: string): void {
@@ -60,16 +79,19 @@ function addField({ fields }: Names, name: string, type: RealField['type'] = 'fl
   if (type !== 'float' || !fields.has(name)) fields.set(name, type);
 }
 
-/** A text that a filter asks for is taken for a tag. Elsewhere it is a field's state. */
+/** Adds the names that a node reads. A text that a filter asks for is taken for a tag, and any other for a field's state. */
 function addNode(names: Names, node: PipelineNode, isRaw: (field: string) => boolean): void {
   if ('field' in node && typeof node.field === 'string' && isRaw(node.field)) addField(names, node.field);
   const isFilter = node.kind === 'from' || node.kind === 'where';
+
   for (const part of lambdasOf(node).flatMap((lambda) => partsOf(lambda))) {
     if (part.kind === 'reference' && part.name !== 'time' && isRaw(part.name)) addField(names, part.name);
     if (part.kind !== 'binary' || part.left.kind !== 'reference' || !isRaw(part.left.name)) continue;
+
     const { left, operator, right } = part;
     if (right.kind === 'bool') addField(names, left.name, 'bool');
     if (right.kind !== 'string' && right.kind !== 'regex') continue;
+
     if (!isFilter) addField(names, left.name, 'string');
     else if (operator === '==' && right.kind === 'string') names.tags.set(left.name, right.value);
     else addGroup(names, left.name);
@@ -85,9 +107,10 @@ function partsIn(expression: Expression | undefined): readonly Expression[] {
 
 function addQuery(names: Names, { fields, condition, dimensions, sources }: SelectStatement): void {
   const inner = sources.filter(isSubquery);
-  for (const one of inner) addQuery(names, one);
-  for (const one of dimensions) if (one.kind === 'reference') addGroup(names, one.name);
+  for (const subquery of inner) addQuery(names, subquery);
+  for (const dimension of dimensions) if (dimension.kind === 'reference') addGroup(names, dimension.name);
   if (inner.length > 0) return;
+
   for (const part of [...fields.map(({ expression }) => expression), condition].flatMap(partsIn)) {
     if (part.kind === 'reference' && part.name !== 'time') addField(names, part.name);
     if (part.kind !== 'binary' || part.left.kind !== 'reference' || part.left.name === 'time') continue;

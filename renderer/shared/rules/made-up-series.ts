@@ -12,67 +12,79 @@ export interface MadeUpSeries {
 
 /** The rule fires and recovers again and again. */
 export function madeUpSeries(rule: Rule): MadeUpSeries {
-  return seriesOf(rule, `${stepsOf(rule)}, repeat`);
+  return writeSeries(rule, `${cycleSteps(rule)}, repeat`);
 }
 
 /** The rule fires until `end` replaces `raise`. Null if a steady value in a group of its own can't do that. */
 export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', MadeUpSeries>> | null {
   const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag || rule.only.isNot === true);
   if (rule.kind !== 'threshold' || rule.take === 'count' || !hasOwnGroup) return null;
-  const [calm, bad] = levelsOf(rule);
-  return { raise: seriesOf(rule, `${bad}`), end: seriesOf(rule, `${calm}`) };
+  const [calm, bad] = calmAndBadSteps(rule);
+  return { raise: writeSeries(rule, `${bad}`), end: writeSeries(rule, `${calm}`) };
 }
 
-function seriesOf(rule: Rule, steps: string): MadeUpSeries {
+function writeSeries(rule: Rule, steps: string): MadeUpSeries {
   const { measurement, only, each } = rule;
   const field = rule.field || 'value';
-  const filtered = only && { [only.tag]: only.isNot ? `made-up${only.value === 'made-up' ? '-too' : ''}` : only.value };
-  const tags = { ...Object.fromEntries(each.map((tag) => [tag, 'made-up'])), ...filtered };
+  const groupTags = Object.fromEntries(each.map((tag) => [tag, 'made-up']));
+  const tags = only === null ? groupTags : { ...groupTags, [only.tag]: passingValue(only) };
+
   const hasWhole = rule.kind !== 'deadman' && rule.take === 'ratio' && !['', field].includes(rule.whole);
-  const whole = hasWhole ? `  ${seriesField(rule.whole)}: ${steady(rule, 100)}\n` : '';
+  const whole = hasWhole ? `  ${seriesField(rule.whole)}: ${steadyStep(rule, 100)}\n` : '';
   return {
     name: `form-${measurement}-${field}`.replaceAll(/[^\w.-]+/g, '_').slice(0, 100),
     text: `every 1s\n${seriesKey(measurement, tags)}\n  ${seriesField(field)}: ${steps}\n${whole}`,
   };
 }
 
+/** A tag value that gets through the rule's filter. */
+function passingValue({ value, isNot }: NonNullable<Rule['only']>): string {
+  if (!isNot) return value;
+  return value === 'made-up' ? 'made-up-too' : 'made-up';
+}
+
 const seconds = (duration: string): number => Math.ceil(secondsOf(duration));
 
 /** The step in which each second brings this value. */
-function steady({ take, isCounter }: Rule, value: number): string {
+function steadyStep({ take, isCounter }: Rule, value: number): string {
   const text = formatFloatPlain(Number(value.toPrecision(12)));
   return isFromSums(take) && isCounter ? `0 rising ${value > 0 ? text : 0}/s` : text;
 }
 
 /** The steps in which the rule is calm, and in which it is at its worst. */
-function levelsOf(rule: Rule): readonly string[] {
+function calmAndBadSteps(rule: Rule): readonly string[] {
   // A sum adds up one point for each second of the window.
   const share = rule.take === 'sum' ? Math.max(1, seconds(rule.over)) : 1;
-  return (rule.kind === 'relative' ? changed(rule) : crossing(rule)).map((value) => steady(rule, value / share));
+  return (rule.kind === 'relative' ? changingValues(rule) : crossingValues(rule)).map((value) =>
+    steadyStep(rule, value / share),
+  );
 }
 
-function stepsOf(rule: Rule): string {
+function cycleSteps(rule: Rule): string {
   // Each value lasts until a whole window has held nothing else.
   const hold = seconds(rule.over) + seconds(rule.every) + 1;
   if (rule.kind === 'deadman') return `1 for 10s, gap for ${2 * seconds(rule.silence) + 5}s`;
   if (rule.take === 'count') return `1 for ${hold}s, gap for ${hold}s`;
-  const [calm, bad] = levelsOf(rule);
+
+  const [calm, bad] = calmAndBadSteps(rule);
   if (rule.kind === 'relative') return `${calm} for ${seconds(rule.ago) + 2 * hold}s, ${bad} for ${hold}s`;
   if (isFromSums(rule.take)) return `${calm} for ${hold}s, ${bad} for ${hold}s`;
   return `${calm} for ${hold}s, to ${bad} over 5s, ${bad} for ${hold}s, to ${calm} over 5s`;
 }
 
-/** From 100, a change is the same as a number and as a percentage. */
-function changed({ changes, direction }: Rule): readonly number[] {
+/** A value before and after a change that fires. From 100, a change is the same as a number and as a percentage. */
+function changingValues({ changes, direction }: Rule): readonly number[] {
   const by = 1.5 * Math.max(changes.warn ?? 0, changes.crit ?? 0, 10);
   return [100, direction === 'down' ? 100 - by : 100 + by];
 }
 
 /** A value that reaches no level, and one that reaches the worst. */
-function crossing(rule: Rule): readonly number[] {
+function crossingValues(rule: Rule): readonly number[] {
   const limits = (['warn', 'crit'] as const).flatMap((level) => amountOf(rule, level) ?? []);
   if (limits.length === 0) return [10, 90];
-  const [low, high] = [Math.min(...limits), Math.max(...limits)];
+
+  const low = Math.min(...limits);
+  const high = Math.max(...limits);
   const above = unitOf(rule) === ' %' && high < 100 ? (high + 100) / 2 : high + (Math.abs(high) / 2 || 1);
   const values = [low - (Math.abs(low) / 2 || 1), above, (low + high) / 2, ...limits];
   const worst = amountOf(rule, 'crit') === null ? 'warn' : 'crit';

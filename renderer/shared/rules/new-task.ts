@@ -37,6 +37,7 @@ function storedDestination({ kind, options, isPartial }: Destination): Destinati
   return { kind, options: Object.fromEntries(storable), ...(lacksSome && { isPartial: true }) };
 }
 
+/** One draft of a task's form. It is stored under these names. */
 export interface NewTask {
   /** Whether the draft is on screen. *Back to Tasks* sets this to false but keeps the draft. */
   readonly isShown: boolean;
@@ -53,9 +54,9 @@ export interface NewTask {
   /** The members that should not get the rule. */
   readonly leftOut: readonly string[];
   readonly shipped: RuleId;
-  /** The values that the user has typed for the shipped rule's vars. */
   /** What was typed into the form of a script's vars, and the script that came of it. */
   readonly typed?: { readonly script: string; readonly texts: Readonly<Record<string, string>> };
+  /** The values that the user has typed for the shipped rule's vars. */
   readonly shippedValues: Readonly<Record<string, string>>;
   /** Where the shipped rule's measurement arrives. */
   readonly shippedPlace: Dbrp | null;
@@ -101,18 +102,18 @@ const freshTask: NewTask = {
 export const newTaskDrafts: DraftStore<NewTask> = {
   prefix: 'new task\n',
   store: drafts,
-  read: (stored) =>
-    isObject(stored) && isObject(stored['rule'])
-      ? {
-          ...freshTask,
-          ...stored,
-          shipped: ruleId.catch(freshTask.shipped).parse(stored['shipped']),
-          rule: { ...freshRule, ...stored['rule'] },
-        }
-      : undefined,
+  read: readStoredDraft,
   isKept: ({ isSaved }) => !isSaved,
   toStored: (draft) => ({ ...draft, destination: draft.destination && storedDestination(draft.destination) }),
 };
+
+/** A field that an earlier release didn't store gets its default. */
+function readStoredDraft(stored: unknown): NewTask | undefined {
+  if (!isObject(stored) || !isObject(stored['rule'])) return undefined;
+
+  const shipped = ruleId.catch(freshTask.shipped).parse(stored['shipped']);
+  return { ...freshTask, ...stored, shipped, rule: { ...freshRule, ...stored['rule'] } };
+}
 
 /** How many drafts have an address that is lost with the page. */
 export function countTypedAddresses(): number {
@@ -123,7 +124,7 @@ export function countTypedAddresses(): number {
 /** Null if the user is not creating a task. */
 export function useNewTask(): NewTask | null {
   const cluster = useSession((state) => state.cluster);
-  return useStore(drafts, (all) => all[cluster] ?? null);
+  return useStore(drafts, (byKey) => byKey[cluster] ?? null);
 }
 
 /** The cluster for which the dialog *New rule* is open. */
@@ -167,6 +168,7 @@ export function startNewTask(part: Partial<NewTask>): void {
   discardNewTask();
   openNewTask(part);
   if (before === undefined || before.isSaved) return;
+
   const undo = (): void => drafts.setState({ [cluster]: { ...before, isShown: true } });
   showNote({ title: 'This task replaced your unfinished draft.', actions: [{ label: 'Undo', run: undo }] });
 }
@@ -183,12 +185,12 @@ const formKey = ({ cluster, task }: FormPlace): string => (task === null ? clust
 export const serviceFormName = (task: string | null): string => `rule:${task ?? ''}`;
 
 export function useTaskForm(place: FormPlace): NewTask {
-  return useStore(drafts, (all) => all[formKey(place)] ?? freshTask);
+  return useStore(drafts, (byKey) => byKey[formKey(place)] ?? freshTask);
 }
 
 export function changeTaskForm(place: FormPlace, part: Partial<NewTask>): void {
   const key = formKey(place);
-  drafts.setState((all) => ({ [key]: { ...(all[key] ?? freshTask), ...part } }));
+  drafts.setState((byKey) => ({ [key]: { ...(byKey[key] ?? freshTask), ...part } }));
 }
 
 export function discardTaskForm(place: FormPlace): void {

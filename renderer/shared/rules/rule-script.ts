@@ -6,21 +6,8 @@ import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';
-import type { CallNode, Node, StatementNode } from '../../../member/tick/syntax/node.ts';
-import {
-  amountOf,
-  calculations,
-  comparisons,
-  followingLimits,
-  isFromSums,
-  nodeOf,
-  percentileOf,
-  secondsOf,
-  type Calculation,
-  type Limit,
-  type Rule,
-  type RuleLevel,
-} from './rule.ts';
+import { readRule } from './read-rule.ts';
+import { amountOf, isFromSums, nodeOf, percentileOf, secondsOf, type Rule, type RuleLevel } from './rule.ts';
 import { referenceLiteral, stringLiteral } from './tick-literals.ts';
 
 const levels = ['warn', 'crit'] as const;
@@ -32,9 +19,9 @@ export function scriptOf(rule: Rule): string {
 
 /** Why one of the rule's texts can't be written into a script. Null if all can. */
 export function textProblem(rule: Rule): string | null {
-  const { db, rp, measurement, only, each, message, topic } = rule;
+  const { db, rp, measurement, only, each: groupTags, message, topic } = rule;
   const fields = usedFields(rule);
-  const strings = [db, rp, measurement, only?.value ?? '', ...each, ...fields, message, topic];
+  const strings = [db, rp, measurement, only?.value ?? '', ...groupTags, ...fields, message, topic];
   const references = [only?.tag ?? '', ...(hasCounters(rule) || rule.take === 'point' ? fields : [])];
 
   const refused =
@@ -57,9 +44,11 @@ function usedFields({ kind, take, field, whole }: Rule): readonly string[] {
 export function ruleOf(script: string, base: Rule): Rule | null {
   const parsed = parseScript(script);
   if (!parsed.ok) return null;
+
   const rule = readRule(parsed.value.statements, base);
   const written = scriptOf(rule);
-  return [written, written.replace(ratio, oldRatio)].some((one) => canonical(one) === canonical(script)) ? rule : null;
+  const accepted = [written, written.replace(ratio, oldRatio)];
+  return accepted.map(canonical).includes(canonical(script)) ? rule : null;
 }
 
 /**
@@ -73,6 +62,7 @@ function canonical(script: string): string | null {
   const shown = new RegExp(
     String.raw`(?<!\s)\s*\|eval\(lambda: ${rounded}, lambda: ${limit}\)\s*\.as\('rounded', 'limit'\)\s*\.keep\(\)`,
   );
+
   return parsed.ok
     ? formatProgram(parsed.value)
         .replace(shown, '')
@@ -80,12 +70,23 @@ function canonical(script: string): string | null {
     : null;
 }
 
-// ---- writing ----
-
 const bodies: Readonly<Record<Rule['kind'], (rule: Rule) => string>> = {
-  threshold: (rule) => `${amounts(rule)}${values(rule, '')}${shownFields(rule)}    |alert()
-${texts(rule)}${conditions(rule)}${sending(rule)}`,
-  relative: (rule) => `${amounts(rule)}${values(rule, 'var now = ')}
+  threshold: (rule) => varLines(rule) + valueNodes(rule, '') + alertNode(rule),
+  relative: (rule) => varLines(rule) + valueNodes(rule, 'var now = ') + changeSinceEarlier(rule) + alertNode(rule),
+  deadman: (rule) => `stream
+${fromNode(rule)}    |deadman(0.0, ${rule.silence})
+${idAndMessage(rule)}${sendingLines(rule)}`,
+};
+
+function alertNode(rule: Rule): string {
+  return `${shownFields(rule)}    |alert()
+${idAndMessage(rule)}${levelLines(rule)}${sendingLines(rule)}`;
+}
+
+/** Joins each value with the earlier one, and computes the field `change`. */
+function changeSinceEarlier(rule: Rule): string {
+  const withoutZero = rule.isPercent ? '    |where(lambda: "before.value" != 0.0)\n' : '';
+  return `
 var before = now
     |shift(${rule.ago})
 
@@ -93,21 +94,18 @@ now
     |join(before)
         .as('now', 'before')
         .tolerance(${rule.every})
-${rule.isPercent ? '    |where(lambda: "before.value" != 0.0)\n' : ''}    |eval${inParens(`lambda: ${change(rule)}`)}
+${withoutZero}    ${evalNode(changeExpression(rule))}
         .as('change')
         .keep('change', 'now.value', 'before.value')
-${shownFields(rule)}    |alert()
-${texts(rule)}${conditions(rule)}${sending(rule)}`,
-  deadman: (rule) => `stream
-${source(rule)}    |deadman(0.0, ${rule.silence})
-${texts(rule)}${sending(rule)}`,
-};
-
-function inParens(text: string): string {
-  return `(${text})`;
+`;
 }
 
-function amounts(rule: Rule): string {
+function evalNode(...expressions: readonly (string | undefined)[]): string {
+  const lambdas = expressions.map((expression) => `lambda: ${expression}`);
+  return `|eval(${lambdas.join(', ')})`;
+}
+
+function varLines(rule: Rule): string {
   const lines = levels.flatMap((level) => {
     const value = amountOf(rule, level);
     return value === null ? [] : [`var ${level} = ${floatText(value)}\n`];
@@ -123,7 +121,7 @@ function breach(rule: Rule, level: RuleLevel): string {
   return `${comparedField(rule)} ${rule.kind === 'relative' ? '>' : rule.limits[level].is} ${level}`;
 }
 
-function conditions(rule: Rule): string {
+function levelLines(rule: Rule): string {
   return usedLevels(rule)
     .map((level) => `        .${level}(lambda: ${breach(rule, level)})\n`)
     .join('');
@@ -133,11 +131,12 @@ function conditions(rule: Rule): string {
 function shownFields(rule: Rule): string {
   const used = usedLevels(rule);
   if (used.length === 0 || !/\.Fields "(?:rounded|limit)"/.test(rule.message)) return '';
+
   const smallest = Math.min(1, ...used.map((level) => Math.abs(amountOf(rule, level) || 1)));
   const scale = floatText(10 ** Math.min(12, 2 - Math.floor(Math.log10(smallest))));
   const rounded = `floor(float(${comparedField(rule)}) * ${scale} + 0.5) / ${scale}`;
   const limit = used.length === 1 ? used[0] : `if(${breach(rule, 'crit')}, crit, warn)`;
-  return `    |eval${inParens(`lambda: ${rounded}, lambda: ${limit}`)}
+  return `    ${evalNode(rounded, limit)}
         .as('rounded', 'limit')
         .keep()
 `;
@@ -149,56 +148,58 @@ function floatText(value: number): string {
 }
 
 /** The statements that compute the field `value`. The last one begins with `head`. */
-function values(rule: Rule, head: string): string {
+function valueNodes(rule: Rule, head: string): string {
   const { take, field, whole, over } = rule;
-  const stream = `stream\n${source(rule)}`;
+  const stream = `stream\n${fromNode(rule)}`;
   if (take === 'point') return head + stream + eachPoint(field);
   if (take === 'ratio')
     return `var data = ${stream}
 var whole = data
-${calculated(rule, whole)}
+${windowNodes(rule, whole)}
 ${head}data
-${calculated(rule, field)}    |join(whole)
+${windowNodes(rule, field)}    |join(whole)
         .as('part', 'whole')
 ${ratio}`;
-  const perSecond = take === 'rate' ? evaluated(`float("value") / ${floatText(secondsOf(over))}`) : '';
-  return `${head}${stream}${calculated(rule, field)}${perSecond}`;
+
+  const perSecond = take === 'rate' ? valueNode(`float("value") / ${floatText(secondsOf(over))}`) : '';
+  return `${head}${stream}${windowNodes(rule, field)}${perSecond}`;
 }
 
 function eachPoint(field: string): string {
-  const value = evaluated(`float(${reference(field)})`);
+  const value = valueNode(`float(${reference(field)})`);
   return `    |where(lambda: isPresent(${reference(field)}))\n${value}`;
 }
 
-function evaluated(expression: string): string {
-  return `    |eval${inParens(`lambda: ${expression}`)}\n        .as('value')\n`;
+function valueNode(expression: string): string {
+  return `    ${evalNode(expression)}\n        .as('value')\n`;
 }
 
 /** A divisor of 0 counts as tiny, so that failures without any success exceed every limit. 0 of 0 has no value. */
 const ratio = `    |where(lambda: float("part.value") != 0.0 OR float("whole.value") != 0.0)
-${evaluated('100.0 * float("part.value") / if(float("whole.value") == 0.0, 0.000001, float("whole.value"))')}`;
+${valueNode('100.0 * float("part.value") / if(float("whole.value") == 0.0, 0.000001, float("whole.value"))')}`;
 
 /** The form of 0.6.0 wrote this. Such a script still opens as a form, and gets `ratio` with its next change. */
 const oldRatio = `    |where(lambda: float("whole.value") != 0.0)
-${evaluated('100.0 * float("part.value") / float("whole.value")')}`;
+${valueNode('100.0 * float("part.value") / float("whole.value")')}`;
 
 const hasCounters = ({ kind, take, isCounter }: Rule): boolean => kind !== 'deadman' && isFromSums(take) && isCounter;
 
 /** Each series counts for itself, so the rule's groups are formed afterwards. A fall means that a counter was reset. */
-function increases({ each }: Rule, field: string): string {
+function increaseNodes({ each: groupTags }: Rule, field: string): string {
   return `    |difference(${quoted(field)})
         .as(${quoted(field)})
     |where(lambda: float(${reference(field)}) >= 0.0)
-    |groupBy(${each.map(quoted).join(', ')})
+    |groupBy(${groupTags.map(quoted).join(', ')})
 `;
 }
 
-function source(rule: Rule): string {
-  const { db, rp, measurement, only, each } = rule;
+function fromNode(rule: Rule): string {
+  const { db, rp, measurement, only, each: groupTags } = rule;
   const filter = only && `${reference(only.tag)} ${only.isNot ? '!=' : '=='} ${quoted(only.value)}`;
   const where = filter === null ? '' : `        .where(lambda: ${filter})\n`;
-  const tags = hasCounters(rule) ? '*' : each.map(quoted).join(', ');
+  const tags = hasCounters(rule) ? '*' : groupTags.map(quoted).join(', ');
   const groups = tags === '' ? '' : `        .groupBy(${tags})\n`;
+
   return `    |from()
         .database(${quoted(db)})
         .retentionPolicy(${quoted(rp)})
@@ -211,21 +212,26 @@ ${where}${groups}`;
  * regardless of when their tasks started. Chronograf aligns windows too. Relative rules, which compare a value with an
  * earlier one, need alignment because only values with the same timestamp can be joined. So do ratios.
  */
-function calculated(rule: Rule, field: string): string {
+function windowNodes(rule: Rule, field: string): string {
   const { over, every, take } = rule;
   const percentile = percentileOf(take);
   const isAligned = rule.isAligned || rule.kind === 'relative' || take === 'ratio';
+
   // A rate from the first, half-filled window would be too low.
   const filled = take === 'rate' ? '        .fillPeriod()\n' : '';
-  return `${hasCounters(rule) ? increases(rule, field) : ''}    |window()
+  const counted = hasCounters(rule) ? increaseNodes(rule, field) : '';
+  const aligned = isAligned ? '        .align()\n' : '';
+  const rank = percentile === undefined ? '' : `, ${percentile}.0`;
+
+  return `${counted}    |window()
         .period(${over})
         .every(${every})
-${isAligned ? '        .align()\n' : ''}${filled}    |${nodeOf(take)}(${quoted(field)}${percentile === undefined ? '' : `, ${percentile}.0`})
+${aligned}${filled}    |${nodeOf(take)}(${quoted(field)}${rank})
         .as('value')
 `;
 }
 
-function change({ direction, isPercent }: Rule): string {
+function changeExpression({ direction, isPercent }: Rule): string {
   const [from, to] = direction === 'down' ? ['now', 'before'] : ['before', 'now'];
   const difference = `float("${to}.value") - float("${from}.value")`;
   const size = direction === 'either' ? `abs(${difference})` : `(${difference})`;
@@ -233,14 +239,17 @@ function change({ direction, isPercent }: Rule): string {
   return direction === 'either' ? size : difference;
 }
 
-function texts({ each, message }: Rule): string {
-  const tags = each.map((tag) => `:{{ index .Tags ${JSON.stringify(stringLiteral(tag) === null ? '?' : tag)} }}`);
-  const id = `        .id(${quoted(`{{ .TaskName }}${tags.join('')}`)})\n`;
+function idAndMessage({ each: groupTags, message }: Rule): string {
+  const tags = groupTags.map((tag) => `:{{ index .Tags ${JSON.stringify(stringLiteral(tag) === null ? '?' : tag)} }}`);
+  const template = `{{ .TaskName }}${tags.join('')}`;
+  const id = `        .id(${quoted(template)})\n`;
   return message === '' ? id : `${id}        .message(${quoted(message)})\n`;
 }
 
-function sending({ onlyChanges, topic }: Rule): string {
-  return `${onlyChanges ? '        .stateChangesOnly()\n' : ''}${topic === '' ? '' : `        .topic(${quoted(topic)})\n`}`;
+function sendingLines({ onlyChanges, topic }: Rule): string {
+  const changesLine = onlyChanges ? '        .stateChangesOnly()\n' : '';
+  const topicLine = topic === '' ? '' : `        .topic(${quoted(topic)})\n`;
+  return changesLine + topicLine;
 }
 
 /** A text that no script can hold is written as `?`, and `textProblem` refuses the rule. */
@@ -250,144 +259,4 @@ function quoted(text: string): string {
 
 function reference(name: string): string {
   return referenceLiteral(name) ?? '"?"';
-}
-
-// ---- reading ----
-
-/**
- * Reads as many of a rule's settings from the script as it can. `ruleOf` then checks that the script contains nothing
- * else.
- */
-function readRule(statements: readonly StatementNode[], base: Rule): Rule {
-  const calls = statements.flatMap(callsIn);
-  const argsOf = (name: string): readonly Node[] | undefined => calls.findLast((call) => call.name === name)?.args;
-  const text = (name: string, otherwise: string): string => {
-    const [arg] = argsOf(name) ?? [];
-    return arg?.kind === 'string' ? arg.value : otherwise;
-  };
-  const duration = (name: string, otherwise: string, at = 0): string => {
-    const arg = argsOf(name)?.[at];
-    return arg?.kind === 'duration' ? arg.literal : otherwise;
-  };
-  const kind = argsOf('deadman') !== undefined ? 'deadman' : argsOf('shift') !== undefined ? 'relative' : 'threshold';
-  const pointField = kind === 'threshold' ? requiredField(calls) : undefined;
-  const take = pointField === undefined ? calculationOf(calls) : 'point';
-  const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
-  return {
-    ...base,
-    kind,
-    title: titleOf(statements),
-    db: text('database', ''),
-    rp: text('retentionPolicy', ''),
-    measurement: text('measurement', ''),
-    only: filterOf(calls),
-    each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
-    take: take ?? base.take,
-    field: take === undefined ? base.field : text(nodeOf(take), pointField ?? ''),
-    whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
-    isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
-    over: duration('period', base.over),
-    every: duration('every', base.every),
-    isAligned:
-      kind === 'threshold' && take !== 'ratio' && take !== 'point' ? argsOf('align') !== undefined : base.isAligned,
-    ago: duration('shift', base.ago),
-    silence: duration('deadman', base.silence, 1),
-    expectData: kind === 'deadman' ? base.expectData : expectedIn(statements),
-    ...(kind === 'threshold' ? { limits: limitsOf(statements, calls, base) } : {}),
-    ...(kind === 'relative' ? changeOf(statements, calls) : {}),
-    onlyChanges: argsOf('stateChangesOnly') !== undefined,
-    message: text('message', ''),
-    topic: text('topic', ''),
-  };
-}
-
-/** The field in `|where(lambda: isPresent("field"))`, with which a rule for each point begins. */
-function requiredField(calls: readonly CallNode[]): string | undefined {
-  const [lambda] = calls.findLast(({ name }) => name === 'where')?.args ?? [];
-  const test = lambda?.kind === 'lambda' ? lambda.expression : undefined;
-  const [field] = test?.kind === 'call' && test.name === 'isPresent' ? test.args : [];
-  return field?.kind === 'reference' ? field.name : undefined;
-}
-
-function calculationOf(calls: readonly CallNode[]): Calculation | undefined {
-  const named = (wanted: string): readonly CallNode[] => calls.filter(({ name }) => name === wanted);
-  if (named('sum').length > 1) return 'ratio';
-  if (named('fillPeriod').length > 0) return 'rate';
-  const rank = named('percentile')[0]?.args[1];
-  return calculations.find((name) => (rank === undefined ? named(name).length > 0 : name === `p${numberOf(rank)}`));
-}
-
-function callsIn(node: StatementNode): readonly CallNode[] {
-  if (node.kind === 'declaration') return callsIn(node.value);
-  if (node.kind === 'chain') return [...callsIn(node.left), ...callsIn(node.right)];
-  return node.kind === 'call' ? [node] : [];
-}
-
-function titleOf([first]: readonly StatementNode[]): string {
-  let node = first;
-  while (node?.kind === 'chain') node = node.left;
-  return node?.comment?.lines.join('\n') ?? '';
-}
-
-/** Reads the tag filter from the `from` node. It is the script's first `.where()` property. */
-function filterOf(calls: readonly CallNode[]): Rule['only'] {
-  const call = calls.find(({ name, callKind }) => name === 'where' && callKind === 'property');
-  const [lambda] = call?.args ?? [];
-  const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
-  if (condition?.kind !== 'binary') return null;
-
-  const { left, operator, right } = condition;
-  if (left.kind !== 'reference' || right.kind !== 'string') return null;
-  return { tag: left.name, value: right.value, ...(operator === '!=' && { isNot: true }) };
-}
-
-function expectedIn(statements: readonly StatementNode[]): string {
-  for (const one of statements)
-    if (one.kind === 'declaration' && one.name.name === expectDataVar && one.value.kind === 'duration')
-      return one.value.literal;
-  return '';
-}
-
-function declaredNumber(statements: readonly StatementNode[], name: string): number | null {
-  for (const statement of statements)
-    if (statement.kind === 'declaration' && statement.name.name === name) return numberOf(statement.value);
-  return null;
-}
-
-function numberOf(node: Node): number | null {
-  if (node.kind === 'unary' && node.operator === '-') {
-    const value = numberOf(node.operand);
-    return value === null ? null : -value;
-  }
-  return node.kind === 'float' || node.kind === 'int' ? Number(node.value) : null;
-}
-
-function limitsOf(statements: readonly StatementNode[], calls: readonly CallNode[], base: Rule): Rule['limits'] {
-  const limit = (level: RuleLevel): Limit => {
-    const [lambda] = calls.find(({ name }) => name === level)?.args ?? [];
-    const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
-    const is = comparisons.find((each) => condition?.kind === 'binary' && condition.operator === each);
-    return { is: is ?? base.limits[level].is, value: declaredNumber(statements, level) };
-  };
-  return followingLimits({ warn: limit('warn'), crit: limit('crit') });
-}
-
-/**
- * Reads the settings of a relative rule (one that compares a value with an earlier one) from its script. The expression
- * that computes the change has six forms (up, down or either; absolute or percent), which are told apart by searching
- * its text.
- */
-function changeOf(
-  statements: readonly StatementNode[],
-  calls: readonly CallNode[],
-): Pick<Rule, 'changes' | 'direction' | 'isPercent'> {
-  const [lambda] = calls.findLast(({ name, args }) => name === 'eval' && args.length === 1)?.args ?? [];
-  const written = lambda === undefined ? '' : formatProgram({ statements: [lambda] });
-  const isPercent = written.includes('100.0 *');
-  const isEither = written.includes('abs(float("now.value")');
-  return {
-    changes: { warn: declaredNumber(statements, 'warn'), crit: declaredNumber(statements, 'crit') },
-    direction: isEither ? 'either' : written.includes('float("before.value") - float("now.value")') ? 'down' : 'up',
-    isPercent,
-  };
 }

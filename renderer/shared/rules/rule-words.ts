@@ -2,11 +2,19 @@
 import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
-import { amountOf, missingIn, percentileOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
+import {
+  amountOf,
+  missingIn,
+  percentileOf,
+  type Comparison,
+  type Rule,
+  type RuleLevel,
+  type RulePart,
+} from './rule.ts';
 
 const gap = '…';
 
-export const comparisonWords: Readonly<Record<Comparison, string>> = {
+const comparisonWords: Readonly<Record<Comparison, string>> = {
   '<': 'is below',
   '<=': 'is at most',
   '>': 'is above',
@@ -15,7 +23,7 @@ export const comparisonWords: Readonly<Record<Comparison, string>> = {
   '!=': 'differs from',
 };
 
-export const directionWords: Readonly<Record<Rule['direction'], string>> = {
+const directionWords: Readonly<Record<Rule['direction'], string>> = {
   either: 'changes by more than',
   up: 'rises by more than',
   down: 'falls by more than',
@@ -29,35 +37,55 @@ export function unitOf(rule: Rule): string {
 }
 
 export function ruleSentence(rule: Rule): readonly StoryPart[] {
-  const subject =
-    rule.each.length === 0 ? 'the data' : `${/^[aeio]/i.test(rule.each[0] ?? '') ? 'an' : 'a'} ${listed(rule.each)}`;
-  if (rule.kind === 'deadman')
-    return [
-      'Critical when ',
-      { strong: subject },
-      ' has sent no ',
-      { strong: rule.measurement || gap },
-      ' points for ',
-      { strong: spaced(rule.silence) },
-      '.',
-    ];
-  const whose = rule.each.length === 0 ? '' : ` of ${subject}`;
-  const value: readonly StoryPart[] = [
-    `the ${takeWords[rule.take]} `,
-    { strong: `${rule.field || gap}${rule.take === 'ratio' ? ` to ${rule.whole || gap}` : ''}${whose}` },
-    rule.take === 'point' ? ' ' : ` over ${spaced(rule.over)} `,
+  if (rule.kind === 'deadman') return deadmanSentence(rule);
+
+  const value = valueParts(rule);
+  const within = rule.kind === 'relative' ? ` within ${spaced(rule.ago)}` : '';
+  const hasWarn = amountOf(rule, 'warn') !== null;
+  const hasCrit = amountOf(rule, 'crit') !== null;
+  if (hasCrit && !hasWarn) return ['Critical when ', ...value, ...levelParts(rule, 'crit'), `${within}.`];
+
+  const critical = hasCrit ? [' Critical when it ', ...levelParts(rule, 'crit'), '.'] : [];
+  return ['Warn when ', ...value, ...levelParts(rule, 'warn'), hasWarn ? `${within}.` : within, ...critical];
+}
+
+function deadmanSentence(rule: Rule): readonly StoryPart[] {
+  const subject = { strong: subjectWords(rule) };
+  const measurement = { strong: rule.measurement || gap };
+
+  return [
+    'Critical when ',
+    subject,
+    ' has sent no ',
+    measurement,
+    ' points for ',
+    { strong: spaced(rule.silence) },
+    '.',
   ];
-  const since = rule.kind === 'relative' ? ` within ${spaced(rule.ago)}` : '';
-  const amount = (level: RuleLevel): readonly StoryPart[] => {
-    const number = rule.kind === 'relative' ? rule.changes[level] : rule.limits[level].value;
-    const verb = rule.kind === 'relative' ? directionWords[rule.direction] : comparisonWords[rule.limits[level].is];
-    return [`${verb} `, { strong: number === null ? gap : `${numberText(number)}${unitOf(rule)}` }];
-  };
-  const hasWarn = (rule.kind === 'relative' ? rule.changes.warn : rule.limits.warn.value) !== null;
-  const hasCrit = (rule.kind === 'relative' ? rule.changes.crit : rule.limits.crit.value) !== null;
-  if (hasCrit && !hasWarn) return ['Critical when ', ...value, ...amount('crit'), `${since}.`];
-  const critical = hasCrit ? [' Critical when it ', ...amount('crit'), '.'] : [];
-  return ['Warn when ', ...value, ...amount('warn'), hasWarn ? `${since}.` : since, ...critical];
+}
+
+/** What each alert is about, as in `a host`. */
+function subjectWords({ each: tags }: Rule): string {
+  if (tags.length === 0) return 'the data';
+
+  const article = /^[aeio]/i.test(tags[0] ?? '') ? 'an' : 'a';
+  return `${article} ${listed(tags)}`;
+}
+
+/** As in `the mean usage_idle of a host over 10 s`. */
+function valueParts(rule: Rule): readonly StoryPart[] {
+  const field = rule.field || gap;
+  const divisor = rule.take === 'ratio' ? ` to ${rule.whole || gap}` : '';
+  const whose = rule.each.length === 0 ? '' : ` of ${subjectWords(rule)}`;
+  const period = rule.take === 'point' ? ' ' : ` over ${spaced(rule.over)} `;
+  return [`the ${takeWords[rule.take]} `, { strong: field + divisor + whose }, period];
+}
+
+/** As in `is below 10 %`. */
+function levelParts(rule: Rule, level: RuleLevel): readonly StoryPart[] {
+  const amount = amountOf(rule, level);
+  const verb = rule.kind === 'relative' ? directionWords[rule.direction] : comparisonWords[rule.limits[level].is];
+  return [`${verb} `, { strong: amount === null ? gap : numberText(amount) + unitOf(rule) }];
 }
 
 /** The condition of the rule's highest level in a few words, such as `p99 ms above 500`. */
@@ -106,5 +134,14 @@ export function numberText(value: number): string {
 
 /** What the rule lacks, as a request. */
 export function askFor(rule: Rule): string {
-  return `Enter ${listed(missingIn(rule)).replace('a threshold', 'a warning or critical threshold')}.`;
+  const missing = missingIn(rule).map((part) => partWords[part]);
+  return `Enter ${listed(missing)}.`;
 }
+
+const partWords: Readonly<Record<RulePart, string>> = {
+  database: 'a database',
+  measurement: 'a measurement',
+  field: 'a field',
+  whole: 'a second field',
+  threshold: 'a warning or critical threshold',
+};

@@ -31,7 +31,8 @@ export const isFromSums = (take: Calculation): boolean => take === 'rate' || tak
 /** The node that reduces a window to one value. */
 export function nodeOf(take: Calculation): string {
   if (take === 'point') return 'eval';
-  return isFromSums(take) ? 'sum' : percentileOf(take) === undefined ? take : 'percentile';
+  if (isFromSums(take)) return 'sum';
+  return percentileOf(take) === undefined ? take : 'percentile';
 }
 
 export const comparisons = ['<', '<=', '>', '>=', '==', '!='] as const;
@@ -58,11 +59,13 @@ export interface Rule {
   readonly each: readonly string[];
   /** The field whose values the rule checks. Not used by deadman rules. */
   readonly field: string;
+  /** What is calculated from the field's values in each window. */
   readonly take: Calculation;
   /** Used by ratios: the field that counts as 100 %. */
   readonly whole: string;
   /** Used by rates and ratios: whether the fields are running totals, of which only the increase counts. */
   readonly isCounter: boolean;
+  /** The window's length, and how often it is tested. */
   readonly over: string;
   readonly every: string;
   /**
@@ -131,7 +134,8 @@ export const freshRule: Rule = {
 
 /** The threshold for the given level. Null if the rule does not have this level. */
 export function amountOf(rule: Rule, level: RuleLevel): number | null {
-  return rule.kind === 'deadman' ? null : rule.kind === 'relative' ? rule.changes[level] : rule.limits[level].value;
+  if (rule.kind === 'deadman') return null;
+  return rule.kind === 'relative' ? rule.changes[level] : rule.limits[level].value;
 }
 
 export function withAmount(rule: Rule, level: RuleLevel, value: number | null): Rule {
@@ -192,16 +196,19 @@ export function withField(rule: Rule, field: string): Rule {
   return { ...rule, field, limits: { warn: limit, crit: limit } };
 }
 
+export type RulePart = 'database' | 'measurement' | 'field' | 'whole' | 'threshold';
+
 /** What a rule still needs before it can run. */
-export function missingIn(rule: Rule): readonly string[] {
-  const hasAmount = rule.kind === 'deadman' || amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;
-  return [
-    ...(rule.db === '' || rule.rp === '' ? ['a database'] : []),
-    ...(rule.measurement === '' ? ['a measurement'] : []),
-    ...(rule.kind !== 'deadman' && rule.field === '' ? ['a field'] : []),
-    ...(rule.kind !== 'deadman' && rule.take === 'ratio' && rule.whole === '' ? ['a second field'] : []),
-    ...(hasAmount ? [] : ['a threshold']),
-  ];
+export function missingIn(rule: Rule): readonly RulePart[] {
+  const missing: RulePart[] = [];
+  if (rule.db === '' || rule.rp === '') missing.push('database');
+  if (rule.measurement === '') missing.push('measurement');
+  if (rule.kind === 'deadman') return missing;
+
+  if (rule.field === '') missing.push('field');
+  if (rule.take === 'ratio' && rule.whole === '') missing.push('whole');
+  if (amountOf(rule, 'warn') === null && amountOf(rule, 'crit') === null) missing.push('threshold');
+  return missing;
 }
 
 /** The topic that the form suggests for a measurement's alerts. */

@@ -26,7 +26,7 @@ export function stepOf({ type, value, perSecond }: RealField): string {
   return perSecond > 0 ? `${start} rising ${formatFloatPlain(Number(perSecond.toPrecision(6)))}/s` : start;
 }
 
-export function seriesSteps({ name, tags, everySeconds, fields }: RealSeries, stepsOf = stepOf): string {
-  const lines = fields.map((field) => `  ${seriesField(field.name)}: ${stepsOf(field)}\n`);
+export function seriesSteps({ name, tags, everySeconds, fields }: RealSeries, fieldSteps = stepOf): string {
+  const lines = fields.map((field) => `  ${seriesField(field.name)}: ${fieldSteps(field)}\n`);
   return `every ${everySeconds}s\n${seriesKey(name, tags)}\n${lines.join('')}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds data that makes any task fire. A drill changes a real series, so its points are whole, and other rules find
- * their fields. No side effects.
+ * Finds data that makes any task fire. It tries changes to a real series until one reaches an alert, so the points are
+ * whole, and other rules find their fields. This module has no side effects.
  */
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import { hosts } from '../../../electron/contract/sample-data.ts';
@@ -46,6 +46,7 @@ interface Surroundings {
 
 type Compiled = ListedTask & PlacedTask;
 
+/** A change that makes the task fire, and the series that it changes. */
 interface Drilled {
   readonly model: RealSeries;
   readonly incident: Incident;
@@ -63,13 +64,8 @@ function compiled(task: ListedTask): readonly Compiled[] {
 
 /** The names of the measurements that a task reads. Undefined if it doesn't name them all. */
 export function measurementsOf(task: ListedTask): readonly string[] | undefined {
-  const names = [
-    ...new Set(
-      compiled(task)
-        .flatMap(readBy)
-        .map(({ name }) => name),
-    ),
-  ];
+  const reads = compiled(task).flatMap(readBy);
+  const names = [...new Set(reads.map(({ name }) => name))];
   return names.length === 0 || names.includes('') ? undefined : names;
 }
 
@@ -84,16 +80,15 @@ export function incidentFor(
   const [task] = compiled(listed);
   if (task === undefined) return err('its script does not compile here');
   if (!task.definition.nodes.some(({ kind }) => kind === 'alert')) return err('its script has no alert node');
+
   const reads = readBy(task);
   const named = { task: task.id, name: incidentSeriesName(task.id) };
-  const own = series.filter((one) => reads.some((read) => isRead(read, one)));
-  const rule = own.length === 0 ? ruleOf(task.script, freshRule) : null;
-  const made = rule && madeUpIncident(rule);
-  if (rule && made) {
-    const end = { text: made.end.text, seconds: calmSeconds([task], 1) };
-    return ok({ ...named, place: { db: rule.db, rp: rule.rp }, raise: made.raise.text, end });
-  }
-  const models = own.length === 0 ? assumedModels(task, reads) : ok(modelsOf(task, own, isFollowing));
+  const arrived = series.filter((candidate) => reads.some((read) => isRead(read, candidate)));
+
+  const formIncident = arrived.length === 0 ? incidentFromForm(task) : null;
+  if (formIncident !== null) return ok({ ...named, ...formIncident });
+
+  const models = arrived.length === 0 ? assumedModels(task, reads) : ok(realModels(task, arrived, isFollowing));
   if (!models.ok) return models;
   if (models.value.length === 0) return err(sharedGroup);
 
@@ -101,23 +96,38 @@ export function incidentFor(
   if (!drilled.ok) return drilled;
 
   const { model, incident, firesAtOnce } = drilled.value;
-  const replaces = own.includes(model);
-  const bad = (field: RealField): string => incidentStep(field, incident);
-  const readers = (): readonly Compiled[] =>
-    tasks
-      .filter(({ status }) => status === 'enabled')
-      .flatMap(compiled)
-      .filter((one) => readBy(one).some((read) => isRead(read, model)));
-  const end = replaces
-    ? null
-    : { text: seriesSteps(model), seconds: calmSeconds([task, ...readers()], model.everySeconds) };
+  const replacesReal = arrived.includes(model);
+  const end = replacesReal ? null : recoverySeries(task, model, tasks);
+
   // A deadman, or a rule on a change, must first see the new series as it normally is.
-  const needsLead = !replaces && (hasDeadman(task) || !firesAtOnce);
-  const lead = delaySeconds(task) + 3 * model.everySeconds;
-  const raise = seriesSteps(model, needsLead ? (field) => `${stepOf(field)} for ${lead}s, ${bad(field)}` : bad);
+  const needsLead = !replacesReal && (hasDeadman(task) || !firesAtOnce);
+  const leadSeconds = delaySeconds(task) + 3 * model.everySeconds;
+  const raise = seriesSteps(model, (field) => {
+    const bad = incidentStep(field, incident);
+    return needsLead ? `${stepOf(field)} for ${leadSeconds}s, ${bad}` : bad;
+  });
+
   return ok({ ...named, place: { db: model.db, rp: model.rp }, raise, end });
 }
 
+/** A rule that fits the form needs no search. Null for any other task. */
+function incidentFromForm(task: Compiled): Omit<TaskIncident, 'task' | 'name'> | null {
+  const rule = ruleOf(task.script, freshRule);
+  const series = rule && madeUpIncident(rule);
+  if (rule === null || series === null) return null;
+
+  const end = { text: series.end.text, seconds: calmSeconds([task], 1) };
+  return { place: { db: rule.db, rp: rule.rp }, raise: series.raise.text, end };
+}
+
+/** The model's normal values, for long enough that every task which reads them sends its OK. */
+function recoverySeries(task: Compiled, model: RealSeries, tasks: readonly ListedTask[]): TaskIncident['end'] {
+  const enabled = tasks.filter(({ status }) => status === 'enabled').flatMap(compiled);
+  const readers = enabled.filter((other) => readBy(other).some((read) => isRead(read, model)));
+  return { text: seriesSteps(model), seconds: calmSeconds([task, ...readers], model.everySeconds) };
+}
+
+/** Plays the script on each model series, and looks for a change that fires its highest level. */
 function drillModels({ id, script, dbrps, vars }: Compiled, models: readonly RealSeries[]): Result<Drilled, string> {
   const prepared = prepareScript({ task: id, script, dbrps, vars: vars ?? {} }, 0n, utc);
   if (!prepared.ok) return prepared;
@@ -146,11 +156,12 @@ function searchModels(players: readonly Player[], models: readonly RealSeries[])
   if (model === undefined) return err('no simulated point gets through to its alert at the level OK');
 
   let refusal = 'none of the values that the lab has tried reaches its condition';
-  for (const player of players) {
-    const found = findIncident(player, [model], proposeIncidents(player.path, [model], 'wide'), true);
-    if (found === undefined) continue;
 
-    const { incident, played } = found;
+  for (const player of players) {
+    const hit = findIncident(player, [model], proposeIncidents(player.path, [model], 'wide'), true);
+    if (hit === undefined) continue;
+
+    const { incident, played } = hit;
     const isShared = Object.values(model.tags).includes(madeUp) && !played.groups.some((id) => id.includes(madeUp));
     if (!isShared) return ok({ model, incident, firesAtOnce: player.play([model], incident, { before: 0 }).level > 0 });
 
@@ -188,21 +199,26 @@ function assumedModels(task: Compiled, reads: readonly ReadData[]): Result<reado
 const isSample = ({ db, tags }: RealSeries): boolean => db === samplePlace.db && hosts.includes(tags['host'] ?? '');
 
 /** The series to start from. Those whose tags the script names come first, because they are likely to pass its filter. */
-function modelsOf({ script, vars }: Compiled, own: readonly RealSeries[], isFollowing: boolean): readonly RealSeries[] {
+function realModels(
+  { script, vars }: Compiled,
+  arrived: readonly RealSeries[],
+  isFollowing: boolean,
+): readonly RealSeries[] {
   const text = script + JSON.stringify(vars);
   const isNamed = (value: string): boolean => text.includes(`'${value}'`) || text.includes(`:"${value}"`);
-  const ranked = own
-    .map((one) => ({ one, count: Object.values(one.tags).filter(isNamed).length }))
-    .sort((a, b) => b.count - a.count)
-    .map(({ one }) => one);
-  const replaceable = ranked.filter((one) => isFollowing && !isSample(one));
+  const namedTags = ({ tags }: RealSeries): number => Object.values(tags).filter(isNamed).length;
+  const ranked = arrived.toSorted((a, b) => namedTags(b) - namedTags(a));
+
+  const replaceable = ranked.filter((series) => isFollowing && !isSample(series));
   if (replaceable.length > 0) return replaceable;
-  return ranked.slice(0, mostSeries).flatMap((one) => {
-    const free = Object.keys(one.tags).filter((tag) => !isNamed(one.tags[tag] ?? ''));
+
+  // A copy with other tag values gets an alert of its own.
+  return ranked.slice(0, mostSeries).flatMap((series) => {
+    const free = Object.keys(series.tags).filter((tag) => !isNamed(series.tags[tag] ?? ''));
     const choices = free.length === 0 ? [] : [free, ...free.map((tag) => [tag])];
     return choices.map((tags) => ({
-      ...one,
-      tags: { ...one.tags, ...Object.fromEntries(tags.map((tag) => [tag, madeUp])) },
+      ...series,
+      tags: { ...series.tags, ...Object.fromEntries(tags.map((tag) => [tag, madeUp])) },
     }));
   });
 }

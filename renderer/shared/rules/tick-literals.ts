@@ -11,6 +11,7 @@ export function stringLiteral(text: string): string | null {
     const node = parseExpression(literal);
     if (node?.kind === 'string' && node.value === text) return literal;
   }
+
   return null;
 }
 

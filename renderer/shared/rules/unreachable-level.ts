@@ -20,10 +20,10 @@ export function unreachableLevel(rule: Rule): string | null {
 
   const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
   const reaches = (level: RuleLevel, value: number): boolean => isReached(rule, level, value);
-  const { isPossible, because } = rangeOf(rule);
-  const values = around([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
-  const outside = levels.find((level) => !values.some((value) => reaches(level, value)));
-  if (outside !== undefined) return `${levelNames[outside]} can never be reached${because}.`;
+  const { isPossible, because } = possibleValues(rule);
+  const values = samplesAround([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
+  const unreached = levels.find((level) => !values.some((value) => reaches(level, value)));
+  if (unreached !== undefined) return `${levelNames[unreached]} can never be reached${because}.`;
   if (levels.length < 2 || values.some((value) => reaches('warn', value) && !reaches('crit', value))) return null;
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
 }
@@ -49,7 +49,7 @@ export function isReached(rule: Rule, level: RuleLevel, value: number): boolean 
   return limit !== null && comparers[rule.kind === 'relative' ? '>' : rule.limits[level].is](value, limit);
 }
 
-function rangeOf(rule: Rule): { readonly isPossible: (value: number) => boolean; readonly because: string } {
+function possibleValues(rule: Rule): { readonly isPossible: (value: number) => boolean; readonly because: string } {
   if (rule.kind === 'threshold' && rule.take === 'count')
     return {
       isPossible: (value) => Number.isInteger(value) && value >= 0,
@@ -62,7 +62,7 @@ function rangeOf(rule: Rule): { readonly isPossible: (value: number) => boolean;
 }
 
 /** A comparison changes its result only at its limit, so the values at, beside and between the limits stand for all. */
-function around(limits: readonly number[]): readonly number[] {
+function samplesAround(limits: readonly number[]): readonly number[] {
   return limits.flatMap((limit) => [
     Math.ceil(limit) - 1,
     Math.floor(limit) + 1,

@@ -32,28 +32,37 @@ export async function readTasks(api: MemberApi, members: readonly string[]): Pro
   return [...new Map(tasks.map((task) => [task.id + task.status, task])).values()];
 }
 
+/** `open` are the incidents whose data the lab is writing now. */
 export function useTaskIncidents() {
-  const [{ bridge }, actions, api, members] = [useLab(), useActions(), useMemberApi(), useAnswering()];
+  const { bridge } = useLab();
+  const actions = useActions();
+  const api = useMemberApi();
+  const members = useAnswering();
   const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
   const written = useHost((host) => host.series);
   const isFollowing = useHost(({ data }) => data.following?.ended === null);
   const open = (written ?? []).flatMap(({ name, text }) => started.get(name + text) ?? []);
-  /** Returns why it can't, or null. */
+
+  /** Finds data that makes the task fire, and has the lab write it. Returns why it can't, or null. */
   const start = async (task: ListedTask, tasks: readonly ListedTask[]): Promise<Refusal | null> => {
     const recent = await bridge.request('data.recent', { seconds: recentSeconds, measurements: measurementsOf(task) });
     if (!recent.ok) return { why: `the lab’s data could not be read: ${recent.error.message}`, isOfTask: false };
-    const found = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
-    if (!found.ok) return { why: found.error, isOfTask: true };
-    const { name, raise: text, place } = found.value;
-    started.set(name + text, found.value);
+
+    const incident = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
+    if (!incident.ok) return { why: incident.error, isOfTask: true };
+
+    const { name, raise: text, place } = incident.value;
+    started.set(name + text, incident.value);
     const answer = await bridge.request('data.series', { name, text, db: place.db, rp: place.rp });
     return answer.ok ? null : { why: answer.error.message, isOfTask: false };
   };
+
   /** Makes the first of `wanted` fire for which data is found. Returns false if there is none, and nothing has been said. */
   const raise = async (wanted: readonly ListedTask[], tasks: readonly ListedTask[]): Promise<boolean> => {
     for (const task of wanted.slice(0, mostTriedTasks)) {
       const refusal = await start(task, tasks);
       if (refusal?.isOfTask === true) continue;
+
       showNote(
         refusal === null
           ? {
@@ -62,21 +71,26 @@ export function useTaskIncidents() {
             }
           : { title: 'Could not simulate data for this alert.', original: refusal.why, tone: 'bad' },
       );
+
       return true;
     }
     return false;
   };
+
   /** Makes a task fire as the members have it now. Returns a sentence that says why it can't, or null. */
   const raiseTask = async (id: string): Promise<string | null> => {
     const cannot = (why: string): string => `The lab can’t make ${id} fire: ${why}.`;
     if (isPaused) return cannot('its data is paused. Resume it in Data');
+
     const tasks = await readTasks(api, members);
-    const own = tasks.filter((task) => task.id === id);
-    const task = own.find(({ status }) => status === 'enabled');
-    if (task === undefined) return cannot(own.length > 0 ? 'it is disabled' : 'no member that responds has it');
+    const copies = tasks.filter((task) => task.id === id);
+    const task = copies.find(({ status }) => status === 'enabled');
+    if (task === undefined) return cannot(copies.length > 0 ? 'it is disabled' : 'no member that responds has it');
+
     const refusal = await start(task, tasks);
     return refusal && cannot(refusal.why);
   };
+
   const end = async ({ name, place, end: calm }: TaskIncident): Promise<void> => {
     const settings = { ...place, seconds: calm?.seconds };
     const isEnded = await actions.writeSeries(name, calm?.text ?? null, settings);
@@ -86,5 +100,6 @@ export function useTaskIncidents() {
         text: 'A deadman would miss it. You can stop it in Data.',
       });
   };
+
   return { open, isFollowing, raise, raiseTask, end };
 }

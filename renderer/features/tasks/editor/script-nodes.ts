@@ -23,10 +23,13 @@ export class ScriptNodes {
     this.names = defined.ok ? defined.value.nodeNames : [];
     this.lines = defined.ok ? linesOf(script, defined.value.places) : new Map();
     if (!program.ok || !defined.ok) return;
+
     const byPlace = new Map([...defined.value.places].map(([name, { line, char }]) => [`${line}:${char}`, name]));
+
     for (const statement of program.value.statements) {
       const chain = statement.kind === 'declaration' ? statement.value : statement;
       if (chain.kind !== 'chain') continue;
+
       for (const node of nodesIn(chain)) {
         const name = byPlace.get(`${node.call.position.line}:${node.call.position.char}`);
         if (name !== undefined) this.nodes.set(name, node);
@@ -57,10 +60,10 @@ export class ScriptNodes {
   }
 
   private args(node: string, property: string | null): readonly Node[] {
-    const found = this.nodes.get(node);
-    if (found === undefined) return [];
-    if (property === null) return found.call.args;
-    return found.properties.filter(({ name }) => name === property).flatMap(({ args }) => args);
+    const scriptNode = this.nodes.get(node);
+    if (scriptNode === undefined) return [];
+    if (property === null) return scriptNode.call.args;
+    return scriptNode.properties.filter(({ name }) => name === property).flatMap(({ args }) => args);
   }
 
   private textOf(node: Node): string | undefined {
@@ -76,6 +79,7 @@ function linesOf(
 ): ReadonlyMap<string, readonly number[]> {
   const text = script.split('\n');
   const starts = new Set([...places.values()].map(({ line }) => line));
+
   return new Map(
     [...places].map(([name, { line }]) => {
       let end = line;
@@ -90,10 +94,12 @@ function nodesIn(chain: ChainNode): readonly ScriptNode[] {
   const links: ChainNode[] = [];
   for (let link: Node = chain; link.kind === 'chain'; link = link.left) links.unshift(link);
   const nodes: { readonly call: CallNode; readonly properties: CallNode[] }[] = [];
+
   for (const { operator, right } of links) {
     if (right.kind !== 'call') continue;
     if (operator === '.') nodes.at(-1)?.properties.push(right);
     else nodes.push({ call: right, properties: [] });
   }
+
   return nodes;
 }

@@ -25,17 +25,19 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
 export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...props }: TickEditorProps): ReactElement {
   const names = useDataNames(!isPlainText);
   const onCursor = useCursorWords('TICKscript');
-  const [found, setFound] = useState<readonly Problem[]>([]);
+  const [problems, setProblems] = useState<readonly Problem[]>([]);
   const sameVars = useStable(vars ?? {});
   const isCluster = useHost((host) => host.members.length > 1);
   const sharesHandlers = useScriptSharing();
   const hidesWarnings = useHost((host) => host.exercise !== undefined);
+
   // Kapacitor 1.5.4 doesn't report its topics, and no member does while it is down.
   const topics = useHost((host) => host.topics);
   const knowsTopics = !useLacks('alerts') && topics.length > 0;
   const handled = useStable(
     knowsTopics ? { handledTopics: topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic) } : {},
   );
+
   const extensions = useMemo(
     () =>
       tickscript({
@@ -46,16 +48,17 @@ export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...p
         hidesWarnings,
         ...handled,
         vars: varsOf(sameVars),
-        onProblems: setFound,
+        onProblems: setProblems,
       }),
     [names, isTemplate, isCluster, sharesHandlers, hidesWarnings, handled, sameVars],
   );
+
   return (
     <>
       <CodeEditor onCursor={onCursor} {...props} {...(!isPlainText && { extensions })} />
       {/* Screen readers don't announce errors shown inside the editor, so the first one is repeated here. */}
       <span role="alert" className="sr-only">
-        {found.find(({ severity }) => severity !== 'warning')?.message}
+        {problems.find(({ severity }) => severity !== 'warning')?.message}
       </span>
     </>
   );

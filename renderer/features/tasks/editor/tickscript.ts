@@ -19,25 +19,31 @@ interface TickscriptOptions extends CheckOptions {
   readonly onProblems?: (problems: readonly Problem[]) => void;
 }
 
-export function tickscript({ names, onProblems, hidesWarnings = false, ...kind }: TickscriptOptions): Extension {
+export function tickscript({
+  names,
+  onProblems,
+  hidesWarnings = false,
+  ...checkOptions
+}: TickscriptOptions): Extension {
   return [
     tickLanguage,
     tickLanguage.data.of({ autocomplete: (context: CompletionContext) => complete(context, names) }),
     hoverTooltip((view, position) => {
       const word = view.state.wordAt(position);
       if (word === null) return null;
-      const found = wordAt(view.state.doc.toString(), word.from, word.to);
-      const dom = found === null ? null : helpElement(found);
+
+      const helped = wordAt(view.state.doc.toString(), word.from, word.to);
+      const dom = helped === null ? null : helpElement(helped);
       const above = !isNearProblem(view.state, position);
       return dom === null ? null : { pos: word.from, end: word.to, above, create: () => ({ dom }) };
     }),
     problems((script) => {
       // The editor has one mark for all that doesn't stop a script.
-      const found = findProblems(script, { ...kind, names })
+      const findings = findProblems(script, { ...checkOptions, names })
         .filter(({ severity }) => !hidesWarnings || severity === 'error')
         .map(({ severity, ...finding }) => ({ ...finding, severity: severity === 'note' ? 'warning' : severity }));
-      onProblems?.(found);
-      return found;
+      onProblems?.(findings);
+      return findings;
     }),
   ];
 }
@@ -50,10 +56,10 @@ export function formatScript(script: string): string {
 }
 
 function complete(context: CompletionContext, names: DataNames): CompletionResult | null {
-  const found = wordsAtEnd(context.state.sliceDoc(0, context.pos), names);
-  if (found === null || found.words.length === 0) return null;
-  if (found.isUnasked === true && !context.explicit) return null;
-  return { from: found.from, options: found.words.map(completionOf), validFor: /^[\p{L}\p{N}_.-]*$/u };
+  const offer = wordsAtEnd(context.state.sliceDoc(0, context.pos), names);
+  if (offer === null || offer.words.length === 0) return null;
+  if (offer.isUnasked === true && !context.explicit) return null;
+  return { from: offer.from, options: offer.words.map(completionOf), validFor: /^[\p{L}\p{N}_.-]*$/u };
 }
 
 function completionOf(word: Word): Completion {
@@ -70,6 +76,7 @@ function completionOf(word: Word): Completion {
 function insertCall(view: EditorView, { name, detail }: Word, from: number, to: number): void {
   const hasBrackets = view.state.sliceDoc(to, to + 1) === '(';
   const takesArguments = hasBrackets || !detail.startsWith('()');
+
   view.dispatch({
     changes: { from, to, insert: hasBrackets ? name : `${name}()` },
     selection: { anchor: from + name.length + (takesArguments ? 1 : 2) },
@@ -79,14 +86,13 @@ function insertCall(view: EditorView, { name, detail }: Word, from: number, to: 
 
 function helpElement({ name, detail, help }: Word): HTMLElement | null {
   if (help === undefined) return null;
+
   const [text, example] = help;
   const box = document.createElement('div');
   box.className = 'cm-help';
-  const [head, body, code] = [
-    document.createElement('code'),
-    document.createElement('p'),
-    document.createElement('code'),
-  ];
+  const head = document.createElement('code');
+  const body = document.createElement('p');
+  const code = document.createElement('code');
   head.textContent = name + detail;
   body.textContent = text;
   code.textContent = example;

@@ -12,24 +12,29 @@ const secondsBack = 60;
  * They are fetched only once, because they rarely change while a script is being edited.
  */
 export function useDataNames(isWanted = true): DataNames {
-  const [{ bridge }, isLab, { stored }] = [useLab(), useIsLab(), useStoredMeasurements(isWanted ? [] : 'nothing')];
+  const { bridge } = useLab();
+  const isLab = useIsLab();
+  const { stored } = useStoredMeasurements(isWanted ? [] : 'nothing');
   const [names, setNames] = useState(noNames);
+
   useEffect(() => {
-    let isOver = false;
+    let isUnmounted = false;
     const read = async (): Promise<void> => {
       const answer = await bridge.request('data.recent', { seconds: secondsBack });
       // If the request fails, the editor's autocomplete offers only TICKscript's built-in names.
-      if (answer.ok && !isOver) setNames(namesIn(answer.value.writes));
+      if (answer.ok && !isUnmounted) setNames(namesIn(answer.value.writes));
     };
+
     if (isLab) void read();
     return () => {
-      isOver = true;
+      isUnmounted = true;
     };
   }, [bridge, isLab]);
-  return useMemo(() => (stored === null ? names : namesOf(stored)), [names, stored]);
+
+  return useMemo(() => (stored === null ? names : storedNames(stored)), [names, stored]);
 }
 
-function namesOf(stored: readonly StoredMeasurement[]): DataNames {
+function storedNames(stored: readonly StoredMeasurement[]): DataNames {
   return {
     databases: [...new Set(stored.map(({ db }) => db))],
     retentionPolicies: [...new Set(stored.map(({ rp }) => rp))],

@@ -1,3 +1,4 @@
+/** Finds out whether the handlers in a script send once for the cluster, or once for each member. */
 import { getCluster } from '../../../../member/api/routes/cluster.ts';
 import { useLacks } from '../../../shared/app/lab-context.tsx';
 import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
@@ -7,7 +8,8 @@ import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
  * every alert, so an unknown setting must not count as off.
  */
 export function useScriptSharing(): boolean {
-  const [members, areOriginals] = [useAsked(), useLacks('alerts')];
+  const members = useAsked();
+  const areOriginals = useLacks('alerts');
   const read = useEachLive(areOriginals ? [] : members, getCluster(['shared-script-handlers']), { everyMs: 30_000 });
   if (areOriginals) return false;
 

@@ -1,3 +1,4 @@
+/** Reads the measurements, fields and tags that a connection's InfluxDB has. */
 import { useEffect, useState } from 'react';
 import type { HostError, StoredMeasurement } from '../../../../electron/contract/requests.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
@@ -13,20 +14,25 @@ interface Stored {
  * switched off. Only the first `ofRule` counts. With 'nothing', nothing is read.
  */
 export function useStoredMeasurements(ofRule: readonly string[] | null | 'nothing'): Stored {
-  const [{ bridge }, isLab] = [useLab(), useIsLab()];
-  const [own] = useState(ofRule === 'nothing' ? [] : ofRule);
+  const { bridge } = useLab();
+  const isLab = useIsLab();
+  const [firstAsked] = useState(ofRule === 'nothing' ? [] : ofRule);
   const isWanted = !isLab && ofRule !== 'nothing';
   const [state, setState] = useState<Stored>({ stored: null, error: null });
+
   useEffect(() => {
-    let isOver = false;
+    let isUnmounted = false;
     const read = async (): Promise<void> => {
-      const answer = await bridge.request('connection.measurements', own);
-      if (!isOver) setState(answer.ok ? { stored: answer.value, error: null } : { stored: null, error: answer.error });
+      const answer = await bridge.request('connection.measurements', firstAsked);
+      if (!isUnmounted)
+        setState(answer.ok ? { stored: answer.value, error: null } : { stored: null, error: answer.error });
     };
+
     if (isWanted) void read();
     return () => {
-      isOver = true;
+      isUnmounted = true;
     };
-  }, [bridge, isWanted, own]);
+  }, [bridge, isWanted, firstAsked]);
+
   return state;
 }

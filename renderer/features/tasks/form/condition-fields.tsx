@@ -1,6 +1,6 @@
 /** The second step of a rule: when it fires. */
 import type { ReactElement } from 'react';
-import { comparisonWords, directionWords, spaced, takeName, unitOf } from '../../../shared/rules/rule-words.ts';
+import { spaced, takeName, unitOf } from '../../../shared/rules/rule-words.ts';
 import {
   amountOf,
   calculations,
@@ -22,9 +22,17 @@ import { measurementOf } from './measurements.ts';
 import { DurationChoice, NumberInput } from './typed-field.tsx';
 import type { RulePartProps } from './watch-fields.tsx';
 
-const otherNames: Partial<Record<Comparison, string>> = { '==': 'equal to', '!=': 'different from' };
+const comparisonNames: Readonly<Record<Comparison, string>> = {
+  '<': 'below',
+  '<=': 'at most',
+  '>': 'above',
+  '>=': 'at least',
+  '==': 'equal to',
+  '!=': 'different from',
+};
+const directionNames = { either: 'changing by more than', up: 'rising by more than', down: 'falling by more than' };
 
-export const comparisonName = (is: Comparison): string => otherNames[is] ?? comparisonWords[is].replace('is ', '');
+export const comparisonName = (is: Comparison): string => comparisonNames[is];
 
 const eachPoint = { value: 'point', name: 'value of each point' } as const;
 const windowed = calculations.map((take) => ({
@@ -32,29 +40,30 @@ const windowed = calculations.map((take) => ({
   name: percentileOf(take) === undefined ? takeName(take) : take,
 }));
 
+/** One choice of the field *Is*. */
 interface Condition {
   readonly value: string;
   readonly name: string;
-  readonly of: (rule: Rule) => Rule;
+  readonly apply: (rule: Rule) => Rule;
 }
 
 const conditions: readonly Condition[] = [
   ...comparisons.map((is) => ({
     value: is,
     name: comparisonName(is),
-    of: ({ limits: { warn, crit }, ...rule }: Rule) =>
+    apply: ({ limits: { warn, crit }, ...rule }: Rule) =>
       withKind({ ...rule, limits: { warn: { ...warn, is }, crit: { ...crit, is } } }, 'threshold'),
   })),
   ...(['either', 'up', 'down'] as const).map((direction) => ({
     value: direction,
-    name: directionWords[direction].replace(/^(\w+)s/, (_, verb: string) => `${verb.replace(/e$/, '')}ing`),
-    of: (rule: Rule) => withKind({ ...rule, direction }, 'relative'),
+    name: directionNames[direction],
+    apply: (rule: Rule) => withKind({ ...rule, direction }, 'relative'),
   })),
-  { value: 'silent', name: 'not arriving', of: (rule) => withKind(rule, 'deadman') },
+  { value: 'silent', name: 'not arriving', apply: (rule) => withKind(rule, 'deadman') },
 ];
 
 /** Empty if the two levels compare in different ways. */
-function conditionOf({ kind, direction, limits: { warn, crit } }: Rule): string {
+function chosenCondition({ kind, direction, limits: { warn, crit } }: Rule): string {
   if (kind !== 'threshold') return kind === 'deadman' ? 'silent' : direction;
   if (warn.value === null) return crit.is;
   return crit.value === null || warn.is === crit.is ? warn.is : '';
@@ -63,14 +72,16 @@ function conditionOf({ kind, direction, limits: { warn, crit } }: Rule): string 
 /** `step` is how much one key press changes a threshold. */
 export function ConditionFields(props: RulePartProps & { readonly step: number }): ReactElement {
   const { rule, set, known, step } = props;
-  const value = conditionOf(rule);
+  const value = chosenCondition(rule);
   const hasValue = rule.kind !== 'deadman';
-  const at = measurementOf(rule, known);
-  const others = (at?.fields ?? []).filter((field) => field !== rule.field);
+  const measurement = measurementOf(rule, known);
+  const otherFields = (measurement?.fields ?? []).filter((field) => field !== rule.field);
+
   const choose = (take: Rule['take'], whole: string): void => {
     const fields = take === 'ratio' ? [rule.field, whole] : [rule.field];
-    set({ take, whole, isCounter: at?.counters.some((name) => fields.includes(name)) ?? rule.isCounter });
+    set({ take, whole, isCounter: measurement?.counters.some((name) => fields.includes(name)) ?? rule.isCounter });
   };
+
   return (
     <>
       {hasValue && (
@@ -79,7 +90,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
             label="When the"
             value={rule.take}
             options={rule.kind === 'threshold' ? [eachPoint, ...windowed] : windowed}
-            onChange={(take) => choose(take, others.length === 1 ? others.join() : rule.whole)}
+            onChange={(take) => choose(take, otherFields.length === 1 ? otherFields.join() : rule.whole)}
           />
           {rule.take !== 'point' && (
             <DurationChoice label="Over" value={rule.over} onChange={(over) => set(withTimes(rule, { over }))} />
@@ -90,7 +101,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
         label={hasValue ? 'Is' : 'When the data is'}
         value={value}
         options={value === '' ? [{ value, name: 'compared for each level' }, ...conditions] : conditions}
-        onChange={(next) => set(conditions.find((one) => one.value === next)?.of(rule) ?? {})}
+        onChange={(next) => set(conditions.find((condition) => condition.value === next)?.apply(rule) ?? {})}
       />
       {hasValue ? (
         (['warn', 'crit'] as const).map((level) => (
@@ -111,17 +122,17 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
         <NameField
           label={`Divide ${rule.field || 'it'} by`}
           value={rule.whole}
-          known={others}
+          known={otherFields}
           onChange={(whole) => choose('ratio', whole)}
         />
       )}
       {hasValue && <RareFields {...props} />}
-      <Doubts {...props} />
+      <LevelWarnings {...props} />
     </>
   );
 }
 
-function Doubts({ rule, set }: RulePartProps): ReactElement {
+function LevelWarnings({ rule, set }: RulePartProps): ReactElement {
   const unreachable = unreachableLevel(rule);
   const opposite = unreachable === null ? oppositeLevels(rule) : null;
 

@@ -20,7 +20,7 @@ export interface DestinationField {
   readonly isWebhook?: boolean;
 }
 
-const shared = (key: string, label: string, placeholder = '', isWide = false): DestinationField => ({
+const serviceField = (key: string, label: string, placeholder = '', isWide = false): DestinationField => ({
   of: 'service',
   key,
   label,
@@ -28,7 +28,7 @@ const shared = (key: string, label: string, placeholder = '', isWide = false): D
   isWide,
 });
 const webhook = (key: string, start: string): DestinationField => ({
-  ...shared(key, 'Webhook address', `${start}…`, true),
+  ...serviceField(key, 'Webhook address', `${start}…`, true),
   isWebhook: true,
 });
 
@@ -40,19 +40,19 @@ export const destinationFields: Readonly<Record<string, readonly DestinationFiel
   ],
   teams: [webhook('channel-url', 'https://')],
   discord: [webhook('url', 'https://discord.com/api/webhooks/')],
-  pagerduty2: [shared('routing-key', 'Routing key', '', true)],
-  opsgenie2: [shared('api-key', 'API key', '', true)],
+  pagerduty2: [serviceField('routing-key', 'Routing key', '', true)],
+  opsgenie2: [serviceField('api-key', 'API key', '', true)],
   telegram: [
-    shared('token', 'Bot token', '', true),
+    serviceField('token', 'Bot token', '', true),
     { of: 'handler', key: 'chat-id', label: 'Chat ID', placeholder: '' },
   ],
   smtp: [
     { of: 'handler', key: 'to', label: 'To', placeholder: 'ops@example.com', isList: true },
-    shared('from', 'From', 'kapacitor@example.com'),
-    shared('host', 'Mail server'),
-    shared('port', 'Port'),
-    shared('username', 'User'),
-    shared('password', 'Password'),
+    serviceField('from', 'From', 'kapacitor@example.com'),
+    serviceField('host', 'Mail server'),
+    serviceField('port', 'Port'),
+    serviceField('username', 'User'),
+    serviceField('password', 'Password'),
   ],
   post: [{ of: 'handler', key: 'url', label: 'Address', placeholder: 'https://…', isWide: true }],
 };
@@ -71,8 +71,8 @@ const inboxUrl = (port: number, topic: string): string => `http://127.0.0.1:${po
 
 /** False if the user has widened the handler's match, so that other rules may reach it. */
 export function isOnlyFor({ match }: HandlerSpec, task: string): boolean {
-  const own = matchFor(task);
-  return match === own || (match.startsWith(`${own} AND `) && !/\bOR\b/.test(match));
+  const ruleMatch = matchFor(task);
+  return match === ruleMatch || (match.startsWith(`${ruleMatch} AND `) && !/\bOR\b/.test(match));
 }
 
 /** The handlers that may get this task's alerts too. The destinations of other rules don't. */

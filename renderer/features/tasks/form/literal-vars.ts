@@ -2,12 +2,12 @@
 import type { Threshold } from '../../../../member/base/rule-view.ts';
 import { ScriptText } from '../../../../member/pipeline/check/script-text.ts';
 import { partsOf } from '../../../../member/pipeline/graph/node-lambdas.ts';
+import type { Node, StatementNode } from '../../../../member/tick/syntax/node.ts';
 import { parseScript } from '../../../../member/tick/syntax/parser.ts';
 import type { ScriptVar } from '../../../shared/api/tasks.ts';
-import { stringLiteral } from '../../../shared/rules/tick-literals.ts';
 import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
+import { stringLiteral } from '../../../shared/rules/tick-literals.ts';
 import { templateRows, textOf, type TemplateRow } from './template-vars.ts';
-import type { Node } from '../../../../member/tick/syntax/node.ts';
 
 export interface LiteralVar extends ScriptVar {
   readonly name: string;
@@ -23,31 +23,40 @@ export function literalVars(script: string): readonly LiteralVar[] {
   if (!program.ok) return [];
 
   const text = new ScriptText(script);
-  const comments = program.value.statements.flatMap((statement) => {
-    if (statement.kind !== 'declaration' && statement.kind !== 'type-declaration') return [];
-    return [[statement, commentAbove(script, text.tokenAt(statement.name.position)?.from ?? 0)] as const];
-  });
-  // A comment at the very top is about the whole script, if the other vars have none.
-  const hasHeader = comments.length > 1 && comments.every(([, { words, isAtTop }]) => words === '' || isAtTop);
-  const descriptions = new Map<object, string>(
-    comments.map(([one, { words, isAtTop }]) => [one, isAtTop && hasHeader ? '' : words]),
-  );
+  const { statements } = program.value;
+  const descriptions = describeVars(statements, script, text);
 
-  return program.value.statements.flatMap((statement) => {
+  return statements.flatMap((statement) => {
     if (statement.kind !== 'declaration') return [];
 
-    const { name, value } = statement;
-    const parts = value.kind === 'list' ? [value, ...value.items] : partsOf(value);
-    const tokens = parts.flatMap(({ position }) => text.tokenAt(position) ?? []).sort((a, b) => a.from - b.from);
-    const first = tokens[0];
-    const last = tokens.at(-1);
-    if (first === undefined || last === undefined) return [];
+    const span = findSpan(statement.value, text);
+    if (span === undefined) return [];
 
-    const span = { from: first.from, to: text.endOfValue(last) };
-    const read = readLiteral(value, script.slice(span.from, span.to));
+    const literal = readLiteral(statement.value, script.slice(span.from, span.to));
     const description = descriptions.get(statement) ?? '';
-    return read === undefined ? [] : [{ ...read, ...span, name: name.name, description }];
+    return literal === undefined ? [] : [{ ...literal, ...span, name: statement.name.name, description }];
   });
+}
+
+/** The comment above each declaration. One at the very top is about the whole script, if the other vars have none. */
+function describeVars(statements: readonly StatementNode[], script: string, text: ScriptText): Map<object, string> {
+  const comments = statements.flatMap((statement) => {
+    if (statement.kind !== 'declaration' && statement.kind !== 'type-declaration') return [];
+    return { statement, ...commentAbove(script, text.tokenAt(statement.name.position)?.from ?? 0) };
+  });
+
+  const hasHeader = comments.length > 1 && comments.every(({ words, isAtTop }) => words === '' || isAtTop);
+  return new Map(comments.map(({ statement, words, isAtTop }) => [statement, isAtTop && hasHeader ? '' : words]));
+}
+
+/** Where a value is written in the script. */
+function findSpan(value: Node, text: ScriptText): Pick<LiteralVar, 'from' | 'to'> | undefined {
+  const parts = value.kind === 'list' ? [value, ...value.items] : partsOf(value);
+  const tokens = parts.flatMap(({ position }) => text.tokenAt(position) ?? []).sort((a, b) => a.from - b.from);
+
+  const first = tokens[0];
+  const last = tokens.at(-1);
+  return first === undefined || last === undefined ? undefined : { from: first.from, to: text.endOfValue(last) };
 }
 
 function readLiteral(node: Node, source: string): Pick<ScriptVar, 'type' | 'value'> | undefined {
@@ -91,25 +100,28 @@ function commentAbove(script: string, offset: number): { readonly words: string;
 
 /** Replaces only that literal, and keeps its type. Null if no literal of that type can hold the value. */
 export function withLiteral(script: string, name: string, value: ScriptVar['value']): string | null {
-  const before = literalVars(script);
-  const old = before.find((one) => one.name === name);
-  const literal = old && literalOf({ type: old.type, value });
+  const old = findVar(script, name);
+  const literal = old && writeLiteral({ type: old.type, value });
   if (old === undefined || !literal) return null;
 
   // A typed lambda may end its own statement, and begin another.
   const changed = script.slice(0, old.from) + literal + script.slice(old.to);
-  const now = literalVars(changed).find((one) => one.name === name);
+  const now = findVar(changed, name);
   return now?.type === old.type && now.to === old.from + literal.length ? changed : null;
 }
 
-function literalOf({ type, value }: Pick<ScriptVar, 'type' | 'value'>): string | null {
+function findVar(script: string, name: string): LiteralVar | undefined {
+  return literalVars(script).find((variable) => variable.name === name);
+}
+
+function writeLiteral({ type, value }: Pick<ScriptVar, 'type' | 'value'>): string | null {
   if (type === 'string') return stringLiteral(String(value));
-  if (type === 'regex') return `/${String(value).replace(/\\.|\//g, (found) => (found === '/' ? '\\/' : found))}/`;
+  if (type === 'regex') return `/${String(value).replace(/\\.|\//g, (match) => (match === '/' ? '\\/' : match))}/`;
   if (type === 'lambda') return `lambda: ${String(value).trim()}`;
   if (type === 'star') return '*';
   if (type !== 'list') return textOf({ type, value });
 
-  const items = (value as readonly ScriptVar[]).map(literalOf);
+  const items = (value as readonly ScriptVar[]).map(writeLiteral);
   return items.includes(null) ? null : `[${items.join(', ')}]`;
 }
 
@@ -144,7 +156,9 @@ export function varSections(script: string): ReadonlyMap<string, VarSection> {
   const program = parseScript(script);
   const statements = program.ok ? program.value.statements : [];
   const values = new Map(
-    statements.flatMap((one) => (one.kind === 'declaration' ? [[one.name.name, one.value] as const] : [])),
+    statements.flatMap((statement) =>
+      statement.kind === 'declaration' ? [[statement.name.name, statement.value] as const] : [],
+    ),
   );
   const sections = new Map<string, VarSection>();
 
@@ -160,6 +174,7 @@ export function varSections(script: string): ReadonlyMap<string, VarSection> {
 
   let node = '';
   const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
+
   for (const { callKind, name, args } of calls) {
     if (callKind === 'chain') node = name;
 
@@ -196,7 +211,8 @@ export function thresholdVar(
 /** The script after a text was typed into a var's field. The saved value comes back exactly as it was written. */
 export function withTyped(script: string, saved: string, name: string, text: string): string {
   const changed = withLiterals(script, literalRows(script, { [name]: text }));
-  const [now, old] = [changed, saved].map((own) => literalVars(own).find((one) => one.name === name));
+  const now = findVar(changed, name);
+  const old = findVar(saved, name);
   if (now === undefined || old === undefined || textOf(now) !== textOf(old)) return changed;
 
   return changed.slice(0, now.from) + saved.slice(old.from, old.to) + changed.slice(now.to);

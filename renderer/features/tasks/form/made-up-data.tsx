@@ -14,29 +14,26 @@ export function MadeUpData({
   readonly rule: Rule;
   readonly known: readonly KnownMeasurement[];
 }): ReactElement | null {
-  const [actions, isLab] = [useActions(), useCanBreak()];
+  const actions = useActions();
+  const isLab = useCanBreak();
   const { name, text } = madeUpSeries(rule);
-  const written = useHost((host) => host.series?.find((one) => one.name === name)?.text);
+  const written = useHost((host) => host.series?.find((series) => series.name === name)?.text);
   const { measurement, field, kind, db, rp } = rule;
   const fields = measurementOf(rule, known)?.fields;
   const hasArrived = kind === 'deadman' ? fields !== undefined : fields?.includes(field) === true;
   const isNamed = measurement !== '' && (kind === 'deadman' || field !== '');
   if (!isLab || !isNamed || (hasArrived && written === undefined)) return null;
+
   const what = kind === 'deadman' ? measurement : `${measurement}.${field}`;
   const write = async (next: string | null): Promise<void> => void (await actions.writeSeries(name, next, { db, rp }));
+
   return (
     <div
       role="group"
       aria-label="Simulated data"
       className="col-span-full flex items-center gap-2 rounded-md bg-grey-soft px-3 py-1.5 text-xs"
     >
-      <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">
-        {written === undefined
-          ? `No data for ${what} has arrived yet.`
-          : written === text
-            ? `The lab simulates ${what}, until you stop it here or in Data.`
-            : `The simulated data for ${what} fits an earlier version of this rule.`}
-      </p>
+      <p className="min-w-0 flex-1 text-ink-2 [overflow-wrap:anywhere]">{stateText(what, written, text)}</p>
       {written !== text && (
         <Button onClick={() => write(text)}>{written === undefined ? 'Simulate data' : 'Fit it'}</Button>
       )}
@@ -47,4 +44,11 @@ export function MadeUpData({
       )}
     </div>
   );
+}
+
+/** `written` is the series that the lab is writing, and `fitting` the one for the rule as it is now. */
+function stateText(what: string, written: string | undefined, fitting: string): string {
+  if (written === undefined) return `No data for ${what} has arrived yet.`;
+  if (written === fitting) return `The lab simulates ${what}, until you stop it here or in Data.`;
+  return `The simulated data for ${what} fits an earlier version of this rule.`;
 }

@@ -27,21 +27,25 @@ export interface KnownMeasurement {
 export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
   const parser = new LineProtocolParser();
   const encoder = new TextEncoder();
-  const found = new Map<string, Found>();
+  const tallies = new Map<string, Tally>();
+
   for (const { place, points } of writes) {
     if (place === undefined || typeof points !== 'string') continue;
+
     const { db, rp } = place;
     const request = { database: db, retentionPolicy: rp, precision: 'n', nowNs: 0n } as const;
     const body = parser.parse(encoder.encode(points), request);
     if (!body.ok) continue;
+
     for (const block of body.value.blocks) {
       const key = JSON.stringify([db, rp, block.name]);
-      const known = found.get(key) ?? { db, rp, name: block.name, points: 0, fields: new Map(), tags: new Map() };
-      found.set(key, known);
-      add(known, block);
+      const tally = tallies.get(key) ?? { db, rp, name: block.name, points: 0, fields: new Map(), tags: new Map() };
+      tallies.set(key, tally);
+      countBlock(tally, block);
     }
   }
-  return [...found.values()].toSorted((a, b) => b.points - a.points).map(shown);
+
+  return [...tallies.values()].toSorted((a, b) => b.points - a.points).map(summarise);
 }
 
 /** Adds the measurements of which only the names are known. */
@@ -50,7 +54,7 @@ export function withStored(
   stored: readonly StoredMeasurement[],
 ): readonly KnownMeasurement[] {
   const unread = stored
-    .filter(({ db, rp, name }) => !read.some((one) => one.db === db && one.rp === rp && one.name === name))
+    .filter(({ db, rp, name }) => !read.some((other) => other.db === db && other.rp === rp && other.name === name))
     .map(({ fields, tags, ...place }) => ({
       ...place,
       points: 0,
@@ -78,51 +82,67 @@ const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^pat
  * The rule for another measurement. The old filter and grouping are replaced, because they may use tags that the new
  * measurement doesn't have.
  */
-export function withMeasurement(rule: Rule, known: KnownMeasurement): Rule {
-  const tags = [...known.tags];
-  // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
-  const total = tags.find(([tag, values]) =>
-    values.length === 0 ? tag === 'cpu' && known.name === 'cpu' : values.length > 1 && values.includes('cpu-total'),
-  );
-  const others = tags.filter(([tag]) => tag !== total?.[0]);
-  // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
-  const telling = others.filter(([, values]) => values.length !== 1);
-  const detail = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
-  const choice = (telling.length > 0 ? telling : others).toSorted(([, a], [, b]) => detail(b) - detail(a));
-  const [group] = [...usualTags.flatMap((usual) => choice.filter(([tag]) => usual.test(tag))), ...choice];
-  const [field = ''] = [
-    ...usualFields.flatMap((usual) => known.fields.filter((one) => usual.test(one))),
-    ...known.fields,
-  ];
+export function withMeasurement(rule: Rule, measurement: KnownMeasurement): Rule {
+  const totalTag = findTotalTag(measurement);
+  const groupTag = proposeGroupTag([...measurement.tags].filter(([tag]) => tag !== totalTag));
+  const likelyFields = usualFields.flatMap((pattern) => measurement.fields.filter((name) => pattern.test(name)));
+  const field = likelyFields[0] ?? measurement.fields[0] ?? '';
+
   return {
     ...withField(rule, field),
-    take: takeFor(rule.take === 'point' ? { ...rule, take: 'mean' } : rule, field, known),
+    take: takeFor(rule.take === 'point' ? { ...rule, take: 'mean' } : rule, field, measurement),
     whole: '',
-    isCounter: known.counters.includes(field),
-    db: known.db,
-    rp: known.rp,
-    measurement: known.name,
-    only: total === undefined ? null : { tag: total[0], value: 'cpu-total' },
-    each: group === undefined ? [] : [group[0]],
+    isCounter: measurement.counters.includes(field),
+    db: measurement.db,
+    rp: measurement.rp,
+    measurement: measurement.name,
+    only: totalTag === undefined ? null : { tag: totalTag, value: 'cpu-total' },
+    each: groupTag === undefined ? [] : [groupTag],
   };
+}
+
+/** Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`. */
+function findTotalTag({ name, tags }: KnownMeasurement): string | undefined {
+  for (const [tag, values] of tags) {
+    const areValuesUnread = values.length === 0;
+    const hasTotal = areValuesUnread
+      ? tag === 'cpu' && name === 'cpu'
+      : values.length > 1 && values.includes('cpu-total');
+    if (hasTotal) return tag;
+  }
+
+  return undefined;
+}
+
+/** The tag to have one alert for each value of: a usual one, or else the one with the most values. */
+function proposeGroupTag(tags: readonly (readonly [tag: string, values: readonly string[]])[]): string | undefined {
+  // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
+  const varying = tags.filter(([, values]) => values.length !== 1);
+  const detail = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
+  const ranked = (varying.length > 0 ? varying : tags).toSorted(([, a], [, b]) => detail(b) - detail(a));
+
+  const names = ranked.map(([tag]) => tag);
+  const usual = usualTags.flatMap((pattern) => names.filter((tag) => pattern.test(tag)));
+  return usual[0] ?? names[0];
 }
 
 /** The sets of tags to offer for one alert each: none, each tag, each two that tell series apart, and all of those. */
 export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly string[])[] {
   const names = [...tags.keys()];
   const others = names.filter((tag) => tag !== 'host');
-  const telling = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
+  const varying = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
+
   // A host has several disks or interfaces, so each tag is offered together with it.
   const host = names.filter((tag) => tag === 'host');
   const pairs = [
     ...host.flatMap((first) => others.map((second) => [first, second])),
-    ...telling.flatMap((first, at) => telling.slice(at + 1).map((second) => [first, second])),
+    ...varying.flatMap((first, at) => varying.slice(at + 1).map((second) => [first, second])),
   ];
-  const all = [...host, ...telling];
-  return [[], ...names.map((tag) => [tag]), ...pairs, ...(all.length > 2 ? [all] : [])];
+  const combined = [...host, ...varying];
+  return [[], ...names.map((tag) => [tag]), ...pairs, ...(combined.length > 2 ? [combined] : [])];
 }
 
-interface FoundField {
+interface FieldTally {
   points: number;
   rises: number;
   falls: number;
@@ -133,21 +153,25 @@ interface FoundField {
 /** Fewer rises in a row could be chance. */
 const counterRises = 5;
 
-interface Found extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
+interface Tally extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
   points: number;
-  readonly fields: Map<string, FoundField>;
+  readonly fields: Map<string, FieldTally>;
   readonly tags: Map<string, Set<string>>;
 }
 
-function add(found: Found, block: Block): void {
-  found.points += block.length;
+function countBlock(tally: Tally, block: Block): void {
+  tally.points += block.length;
   for (const { name, column } of block.fields) {
     if (column.type !== 'float' && column.type !== 'int') continue;
-    const field = found.fields.get(name) ?? { points: 0, rises: 0, falls: 0, latest: new Map<unknown, number>() };
-    found.fields.set(name, field);
+
+    const field = tally.fields.get(name) ?? { points: 0, rises: 0, falls: 0, latest: new Map<unknown, number>() };
+    tally.fields.set(name, field);
+
     for (let row = 0; row < block.length; row++) {
       if (!hasValue(column, row)) continue;
-      const [series, value] = [block.tagIds[row], Number(column.values[row])];
+
+      const series = block.tagIds[row];
+      const value = Number(column.values[row]);
       const before = field.latest.get(series) ?? value;
       field.latest.set(series, value);
       field.points += 1;
@@ -155,15 +179,16 @@ function add(found: Found, block: Block): void {
       if (value < before) field.falls += 1;
     }
   }
+
   for (const id of new Set(block.tagIds.subarray(0, block.length))) {
     const { keys, values } = block.tagTable.at(id);
-    keys.forEach((key, index) => found.tags.set(key, (found.tags.get(key) ?? new Set()).add(values[index] ?? '')));
+    keys.forEach((key, index) => tally.tags.set(key, (tally.tags.get(key) ?? new Set()).add(values[index] ?? '')));
   }
 }
 
 const sparseBelow = { points: 50, pointsPerSeries: 4 };
 
-function shown({ fields, tags, ...rest }: Found): KnownMeasurement {
+function summarise({ fields, tags, ...rest }: Tally): KnownMeasurement {
   const series = Math.max(1, ...Array.from(fields.values(), ({ latest }) => latest.size));
   return {
     ...rest,
@@ -180,10 +205,11 @@ function shown({ fields, tags, ...rest }: Found): KnownMeasurement {
 export function takeFor(
   { kind, take, isCounter }: Rule,
   field: string,
-  known: KnownMeasurement | undefined,
+  measurement: KnownMeasurement | undefined,
 ): Rule['take'] {
   const isProposed = take === 'mean' || (take === 'rate' && isCounter);
-  if (!isProposed || known === undefined) return take;
-  if (known.isSparse && kind === 'threshold') return 'point';
-  return known.counters.includes(field) ? 'rate' : latency.test(field) ? 'p99' : 'mean';
+  if (!isProposed || measurement === undefined) return take;
+  if (measurement.isSparse && kind === 'threshold') return 'point';
+  if (measurement.counters.includes(field)) return 'rate';
+  return latency.test(field) ? 'p99' : 'mean';
 }

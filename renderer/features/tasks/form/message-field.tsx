@@ -18,11 +18,13 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
   const { message } = rule;
   /** The last cursor position. Null until the field has been focused. */
   const cursor = useRef<number | null>(null);
+
   const insert = (variable: string): void => {
     const at = cursor.current ?? message.length;
     onChange(message.slice(0, at) + variable + message.slice(at));
     cursor.current = at + variable.length;
   };
+
   return (
     <div className="relative">
       <LongTextField
@@ -63,6 +65,7 @@ function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [str
     ],
     deadman: [],
   } as const;
+
   return [
     ['{{ .ID }}', 'which alert, such as cpu_low:web-03'],
     ['{{ .Level }}', 'OK, WARNING or CRITICAL'],

@@ -42,14 +42,14 @@ export function MoreFields(props: MoreProps): ReactElement {
       </div>
       {isOpen && (
         <Editable>
-          <Fields {...props} />
+          <FoldedFields {...props} />
         </Editable>
       )}
     </>
   );
 }
 
-function Fields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
+function FoldedFields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
   return (
     <>
       <div className="col-span-full">
@@ -94,6 +94,7 @@ function Fields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
 function TopicField(field: { readonly value: string; readonly onChange: (topic: string) => void }): ReactElement {
   const list = useId();
   const topics = useHost((host) => host.topics);
+
   return (
     <>
       <TextField {...field} label="Topic" error={topicProblem(field.value)} list={list} />
@@ -109,6 +110,7 @@ function TopicField(field: { readonly value: string; readonly onChange: (topic: 
 function SaveOn({ id, leftOut }: { readonly id: string; readonly leftOut: readonly string[] }): ReactElement {
   const members = useMemberNames();
   if (useTaskSharing().isSavedOnce({ id })) return <p className="col-span-full text-xs text-ink-2">{everywhere}</p>;
+
   return (
     <div role="group" aria-label="Save on" className="col-span-full flex flex-wrap items-center gap-x-4">
       <span className="text-xs text-ink-2">Save on</span>

@@ -1,11 +1,12 @@
 /** Lists everything that a cluster sends to, and the tasks whose alerts get there. This module has no side effects. */
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { isSending } from '../../../../member/health/routes/route.ts';
 import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
 import { textOf } from '../../../../member/handlers/json-parts.ts';
 import { handlerKind, handlerKinds } from '../../../../member/handlers/registry.ts';
 import { inlineSpecs } from '../../../../member/handlers/routes/inline-specs.ts';
 import { routesOf, wiringOf } from '../../../../member/handlers/routes/routes.ts';
+import type { Outline } from '../../../../member/health/routes/outline.ts';
+import { isSending } from '../../../../member/health/routes/route.ts';
 import { outlineOf } from '../../../../member/pipeline/outline/outline.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import type { Entry } from '../../../shared/services/entries.ts';
@@ -26,6 +27,8 @@ export interface Receiver {
   readonly name: string;
   /** Such as `the handler chat of cpu-alerts`. */
   readonly origin: string;
+  /** False if a script names it. */
+  readonly isOfTopic: boolean;
   readonly tasks: readonly string[];
   /** False only if it is certainly on this computer. A secret address may be anywhere. */
   readonly mayLeave: boolean;
@@ -40,60 +43,62 @@ export function globalKinds(entries: readonly Entry[]): readonly { readonly kind
 export function receiversOf({ tasks, handlers, entries }: Setup): readonly Receiver[] {
   const globals = globalKinds(entries);
   const wiring = wiringOf(handlers, { globals: globals.map(({ kind }) => kind), obstacle: () => null });
-  const outlines = tasks.map(({ id, script, vars }) => ({
-    id,
-    outline: outlineOf(id, script, { vars: varsOf(vars) }),
-  }));
-  const routes = outlines.flatMap(({ outline }) => routesOf(outline, wiring)).filter(isSending);
-  const ofTopics = handlers.map((spec) => {
-    const own = routes.filter(
-      ({ via, levels }) => levels.length > 0 && via.at(-1)?.topic === spec.topic && via.at(-1)?.handler === spec.id,
-    );
-    return receiverOf(
-      spec,
-      `the handler ${spec.id} of ${spec.topic}`,
-      own.map(({ task }) => task),
-    );
-  });
-  const ofScripts = outlines.flatMap(({ id, outline }) => {
-    const other = (name: string): Receiver => ({
-      kind: '',
-      entry: '',
-      name,
-      origin: `the task ${id}`,
-      tasks: [id],
-      mayLeave: true,
-    });
-    if (outline.known === 'nothing') return [other('Whatever its unreadable script names')];
-    return [
-      ...outline.alerts
-        .flatMap((alert) => inlineSpecs(alert.handlers, globals, ''))
-        .map((spec) => receiverOf(spec, `the task ${id}`, [id])),
-      ...outline.outputs.filter(({ kind }) => kind === 'httpPost').map(() => other('The address of an httpPost node')),
-    ];
-  });
+  const scripts = tasks.map(({ id, script, vars }) => ({ id, outline: outlineOf(id, script, { vars: varsOf(vars) }) }));
+  const routes = scripts.flatMap(({ outline }) => routesOf(outline, wiring)).filter(isSending);
+
+  const tasksReaching = ({ topic, id }: HandlerSpec): readonly string[] =>
+    routes
+      .filter(({ via, levels }) => levels.length > 0 && via.at(-1)?.topic === topic && via.at(-1)?.handler === id)
+      .map(({ task }) => task);
+
+  const ofTopics = handlers.flatMap((handler) => handlerReceiver(handler, tasksReaching(handler)) ?? []);
+  const ofScripts = scripts.flatMap(({ id, outline }) => scriptReceivers(id, outline, globals));
+
   const mailHost = entries.find(({ section }) => section === 'smtp')?.options['host'];
   const isMailLocal = typeof mailHost === 'string' && isLocal(mailHost);
-  const all = [...ofTopics, ...ofScripts]
-    .filter((one) => one !== null)
-    .map((one) => (one.kind === 'smtp' && isMailLocal ? { ...one, mayLeave: false } : one));
-  return [...new Map(all.map((one) => [`${one.origin} ${one.name} ${one.entry}`, one])).values()];
+
+  const distinct = new Map<string, Receiver>();
+
+  for (const receiver of [...ofTopics, ...ofScripts]) {
+    const { kind, origin, name, entry, mayLeave } = receiver;
+    const staysHere = kind === 'smtp' && isMailLocal;
+    distinct.set(`${origin} ${name} ${entry}`, { ...receiver, mayLeave: mayLeave && !staysHere });
+  }
+
+  return [...distinct.values()];
 }
 
-/** Null for a handler that only passes alerts on to other topics. */
-export function receiverOf(spec: HandlerSpec, origin: string, tasks: readonly string[]): Receiver | null {
-  const [{ kind }, options, known] = [spec, spec.options ?? {}, handlerKind(spec.kind)];
-  if (known?.role === null) return null;
-  const entry = chosenEntry(spec);
+function scriptReceivers(task: string, outline: Outline, globals: ReturnType<typeof globalKinds>): Receiver[] {
+  const source = { origin: `the task ${task}`, isOfTopic: false, tasks: [task] };
+  const unknown = (name: string): Receiver => ({ ...source, name, kind: '', entry: '', mayLeave: true });
+  if (outline.known === 'nothing') return [unknown('Whatever its unreadable script names')];
+
+  const handlers = outline.alerts.flatMap((alert) => inlineSpecs(alert.handlers, globals, ''));
+  const posts = outline.outputs.filter(({ kind }) => kind === 'httpPost');
+  return [
+    ...handlers.flatMap((handler) => toReceiver(handler, source) ?? []),
+    ...posts.map(() => unknown('The address of an httpPost node')),
+  ];
+}
+
+/** The receiver of a topic's handler. Null if it only passes alerts on to other topics. */
+export function handlerReceiver(handler: HandlerSpec, tasks: readonly string[]): Receiver | null {
+  const origin = `the handler ${handler.id} of ${handler.topic}`;
+  return toReceiver(handler, { origin, isOfTopic: true, tasks: [...new Set(tasks)] });
+}
+
+function toReceiver(handler: HandlerSpec, source: Pick<Receiver, 'origin' | 'isOfTopic' | 'tasks'>): Receiver | null {
+  const { kind } = handler;
+  const definition = handlerKind(kind);
+  if (definition?.role === null) return null;
+
+  const options = handler.options ?? {};
+  const entry = chosenEntry(handler);
   const address = kind === 'tcp' ? `tcp://${textOf(options['address'])}` : textOf(options['url']);
   const hasAddress = (kind === 'post' || kind === 'tcp') && entry === '' && URL.canParse(address);
-  const title = known?.form.title ?? kind;
-  return {
-    kind,
-    entry,
-    name: hasAddress ? `${title} to ${new URL(address).host}` : (known?.form.about(options) ?? title),
-    origin,
-    tasks: [...new Set(tasks)],
-    mayLeave: !(kind === 'log' || kind === 'exec' || (hasAddress && isLocal(address))),
-  };
+
+  const title = definition?.form.title ?? kind;
+  const name = hasAddress ? `${title} to ${new URL(address).host}` : (definition?.form.about(options) ?? title);
+  const isHere = kind === 'log' || kind === 'exec' || (hasAddress && isLocal(address));
+  return { ...source, kind, entry, name, mayLeave: !isHere };
 }

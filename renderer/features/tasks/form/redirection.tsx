@@ -1,27 +1,18 @@
 /** Says whether the lab keeps a rule's alerts, and names who else is affected before an address starts to count. */
 import { Inbox, Send } from 'lucide-react';
-import { useCallback, useEffect, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { HostState } from '../../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { listTopics } from '../../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
 import { chosenEntry } from '../../../../member/handlers/assumed-services.ts';
-import { readCatalog } from '../../../shared/api/catalog.ts';
-import { useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
-import { plainFailure } from '../../../shared/api/plain-failure.ts';
-import { readHandlers } from '../../../shared/api/topics.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useIsLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useActions } from '../../../shared/app/use-actions.tsx';
-import { listEntries } from '../../../shared/services/entries.ts';
-import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { listed } from '../../../state/selectors/words.ts';
-import { wallNow } from '../../../ui/clock.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { ErrorPanel } from '../../../ui/panels.tsx';
-import { useStable } from '../../../ui/use-stable.ts';
-import { receiversOf, type Receiver } from './receivers.ts';
+import type { Receiver } from './receivers.ts';
 import { StepNote } from './rule-step.tsx';
+import { useReceivers } from './use-receivers.ts';
 
 /** False for copies, imports, profiles and untrusted projects, whose handlers may lead to real people. */
 export const canSendForReal = ({ connection, lab: { plan } }: HostState): boolean =>
@@ -46,6 +37,7 @@ export function RedirectionNote(): ReactElement | null {
         )}
       </StepNote>
     );
+
   return (
     <StepNote icon={Inbox}>
       This lab keeps alerts for other computers in the inbox.{' '}
@@ -63,6 +55,7 @@ interface SendForRealProps {
   readonly onClose: (isYes: boolean) => void;
 }
 
+/** Asks before a lab stops keeping its alerts in the inbox, and lists who would get them. */
 export function SendForRealDialog({ added = null, onClose }: SendForRealProps): ReactElement {
   const actions = useActions();
   // A member that is down would send for real too, once it is back.
@@ -70,10 +63,12 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
   const saved =
     read?.ok === true ? read.value.filter(({ mayLeave, origin }) => mayLeave && origin !== added?.origin) : null;
   const outside = saved && added ? [added, ...saved] : saved;
+
   const send = async (): Promise<void> => {
     await actions.catchAlerts(false);
     onClose(true);
   };
+
   return (
     <Dialog
       role="alertdialog"
@@ -86,20 +81,17 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
       <div className="grid min-h-0 gap-2.5 overflow-y-auto px-[22px] pb-4">
         <p className="text-ink-2">
           This applies to the whole lab, including the alerts that you raise to try things.{' '}
-          {outside === null
-            ? read === null && 'Reading the destinations…'
-            : outside.length === 0
-              ? 'No saved destination is on another computer yet.'
-              : 'These would get real alerts:'}
+          {read === null && 'Reading the destinations…'}
+          {outside !== null && outsideText(outside)}
         </p>
         {read?.ok === false && <Unread why={read.error} again={again} />}
         <ul aria-label="Destinations" className="grid gap-1.5 wrap-anywhere empty:hidden">
-          {outside?.map(({ name, entry, origin, tasks }) => (
+          {outside?.map(({ name, entry, origin, isOfTopic, tasks }) => (
             <li key={`${origin} ${name} ${entry}`}>
               <b className="font-[550]">{name}</b>
               <span className="block text-xs text-ink-2">
                 By {origin}
-                {origin.startsWith('the handler') && tasks.length > 0 && `, for ${listed(tasks)}`}
+                {isOfTopic && tasks.length > 0 && `, for ${listed(tasks)}`}
               </span>
             </li>
           ))}
@@ -109,7 +101,7 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
   );
 }
 
-/** All handlers of a kind share the service's address. */
+/** Asks before a service's saved address is replaced, because all handlers of that kind share it. */
 export function ReplaceAddressDialog({
   handler,
   task,
@@ -124,7 +116,8 @@ export function ReplaceAddressDialog({
   const isSame = ({ kind, entry }: Receiver): boolean =>
     kind === handler.kind && (chosenEntry(handler) === '' || ['', chosenEntry(handler)].includes(entry));
   const others = read?.ok === true ? [...new Set(read.value.filter(isSame).flatMap(({ tasks }) => tasks))] : null;
-  const affected = others?.filter((one) => one !== task) ?? null;
+  const affected = others?.filter((id) => id !== task) ?? null;
+
   return (
     <Dialog
       role="alertdialog"
@@ -134,15 +127,7 @@ export function ReplaceAddressDialog({
       confirm={{ children: 'Replace and save', isOff: affected === null, onClick: () => onClose(true) }}
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4 wrap-anywhere">
-        {read?.ok === false ? (
-          <Unread why={read.error} again={again} />
-        ) : affected === null ? (
-          'Reading the other rules…'
-        ) : affected.length === 0 ? (
-          'No other rule uses them.'
-        ) : (
-          `This also changes where the alerts of ${listed(affected)} go.`
-        )}
+        {read?.ok === false ? <Unread why={read.error} again={again} /> : affectedText(affected)}
         <p className="mt-2 text-ink-2">
           {task} then sends with what you have typed. The old receiver gets no OK for alerts that are open now.
         </p>
@@ -151,55 +136,16 @@ export function ReplaceAddressDialog({
   );
 }
 
+function outsideText(outside: readonly Receiver[]): string {
+  return outside.length === 0 ? 'No saved destination is on another computer yet.' : 'These would get real alerts:';
+}
+
+/** `tasks` is null while they are being read. */
+function affectedText(tasks: readonly string[] | null): string {
+  if (tasks === null) return 'Reading the other rules…';
+  return tasks.length === 0 ? 'No other rule uses them.' : `This also changes where the alerts of ${listed(tasks)} go.`;
+}
+
 function Unread({ why, again }: { readonly why: string; readonly again: () => void }): ReactElement {
   return <ErrorPanel title="The destinations could not be read." original={why} onRetry={again} className="p-0!" />;
-}
-
-/** `read` is null until every member has answered. */
-function useReceivers(names: readonly string[]) {
-  const [api, members] = [useMemberApi(), useStable(names)];
-  // A topic that has handlers but no events yet may be missing from a member's own list.
-  const topics = useStable(useHost((host) => host.topics).map(({ topic }) => topic));
-  const [read, setRead] = useState<Result<readonly Receiver[], string> | null>(null);
-  const again = useCallback((): void => {
-    void Promise.all(members.map((member) => readReceivers(api, member, topics))).then((all) => {
-      const found = all.flatMap((one) => (one.ok ? one.value : []));
-      const distinct = new Map<string, Receiver>();
-      for (const one of found) {
-        const key = JSON.stringify({ ...one, tasks: [] });
-        distinct.set(key, { ...one, tasks: [...new Set([...(distinct.get(key)?.tasks ?? []), ...one.tasks])] });
-      }
-      setRead(all.find((one) => !one.ok) ?? ok([...distinct.values()]));
-    });
-  }, [api, members, topics]);
-  useEffect(again, [again]);
-  return { read, again };
-}
-
-async function readReceivers(
-  api: MemberApi,
-  member: string,
-  known: readonly string[],
-): Promise<Result<readonly Receiver[], string>> {
-  const failed = ({ message }: { readonly message: string }) => err(`${member}: ${plainFailure(message)}`);
-  const [catalog, entries, topics] = await Promise.all([
-    readCatalog({ get: (request) => api.read(member, request), now: wallNow(), onProgress: () => {} }, null),
-    api.read(member, listEntries),
-    api.read(member, listTopics),
-  ]);
-  if (!catalog.ok) return failed(catalog.error);
-  if (!entries.ok) return failed(entries.error);
-  if (!topics.ok) return failed(topics.error);
-  const { tasks } = catalog.value;
-  const handlers: HandlerSpec[] = [];
-  for (const topic of new Set([
-    ...known,
-    ...topics.value.topics.map(({ id }) => id),
-    ...tasks.flatMap((task) => factsOf(task).topics),
-  ])) {
-    const read = await readHandlers(api, member, topic);
-    if (!read.ok) return failed(read.error);
-    handlers.push(...read.value);
-  }
-  return ok(receiversOf({ tasks, handlers, entries: entries.value }));
 }

@@ -1,3 +1,4 @@
+/** The layout of a rule's form: its sections, their notes, and the lock of a read-only connection. */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';

@@ -17,7 +17,7 @@ export function ShippedForm({ draft }: { readonly draft: TaskDraft }): ReactElem
   const shipped = shippedScript(task.shipped);
   const { measurement } = ruleFacts(shipped);
   const { known, ...recent } = useRuleData(measurement, 300);
-  const places = known.filter((one) => one.name === measurement && one.points > 0);
+  const places = known.filter((other) => other.name === measurement && other.points > 0);
   const place = places.find(({ db }) => db === 'telegraf') ?? places[0];
 
   const shippedPlace = useStable(place === undefined ? null : { db: place.db, rp: place.rp });

@@ -1,3 +1,4 @@
+/** The form of a task that uses a template, with one row for each variable. */
 import { FilePen, Info } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { defineWords } from '../../../../electron/contract/kapacitor-command.ts';
@@ -19,7 +20,6 @@ import { Editable } from './rule-step.tsx';
 import { presetsOf, type TemplateRow } from './template-vars.ts';
 import { formSection, VarForm } from './var-form.tsx';
 
-/** The form of a task that uses a template, with one row per variable. */
 export function TemplateForm({ draft }: { readonly draft: TaskDraft }): ReactElement {
   const { template, form } = draft;
   if (template !== undefined) return <TemplateBody draft={draft} template={template} />;
@@ -95,6 +95,7 @@ function missingSentence(rows: readonly TemplateRow[]): readonly StoryPart[] {
 function OnTheCommandLine({ content }: { readonly content: TaskContent }): ReactElement {
   const [answering] = useAnswering();
   const member = useHost((host) => host.members.find(({ name }) => name === answering));
+
   return (
     <div className={classes(formSection, 'justify-items-start text-xs text-ink-2')}>
       To keep these values in a file next to your scripts, copy them.

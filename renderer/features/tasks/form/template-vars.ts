@@ -54,10 +54,12 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
   const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
   const text = typed ?? preset ?? '';
   const isChanged = typed !== undefined && typed !== preset;
+
   // An empty field counts as missing. A string may be empty, though, so it is missing only if it has no default and the
   // user has not edited the field.
   const isMissing = text === '' && (type !== 'string' || (preset === null && typed === undefined));
   const read = isMissing ? null : readText(type, text);
+
   return {
     name,
     type,
@@ -75,6 +77,7 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
 function declaredLines(script: string): ReadonlyMap<string, number> {
   const parsed = parseScript(script);
   if (!parsed.ok) return new Map();
+
   return new Map(
     parsed.value.statements.flatMap((statement) =>
       statement.kind === 'declaration' || statement.kind === 'type-declaration'
@@ -89,6 +92,7 @@ const items = z.array(z.object({ type: z.string(), value: z.unknown() }));
 /** A value as it would be typed into a field. */
 export function textOf({ type, value }: Pick<ScriptVar, 'type' | 'value'>): string {
   if (type === 'star') return '*';
+
   if (type === 'list') {
     const list = items.safeParse(value);
     return list.success ? list.data.map(textOf).join(', ') : '';

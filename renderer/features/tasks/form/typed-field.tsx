@@ -30,6 +30,7 @@ function useTyped<T>(
   const [typed, setTyped] = useState<Typed<T> | null>(null);
   const text = typed !== null && Object.is(typed.value, value) ? typed.text : format(value);
   const now = read(text);
+
   return {
     text,
     error: 'error' in now ? now.error : null,
@@ -63,7 +64,9 @@ const usualDurations = ['10s', '30s', '1m', '5m', '15m', '1h'];
 export function DurationChoice(field: FieldProps<string>): ReactElement {
   const [isTyping, setTyping] = useState(false);
   if (isTyping) return <DurationField {...field} autoFocus />;
+
   const durations = [...new Set([...usualDurations, field.value])].toSorted((a, b) => secondsOf(a) - secondsOf(b));
+
   return (
     <SelectField
       {...field}
@@ -121,12 +124,14 @@ export function NumberInput({
     readNumber,
     onChange,
   );
+
   const onKeyDown = (event: KeyboardEvent): void => {
     const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (direction === undefined) return;
     event.preventDefault();
     onChange(stepped(value ?? 0, direction * step * (event.shiftKey ? 10 : 1)));
   };
+
   const parts: InputHTMLAttributes<HTMLInputElement> = {
     role: 'spinbutton',
     inputMode: 'decimal',
@@ -134,6 +139,7 @@ export function NumberInput({
     'aria-valuetext': value === null ? 'none' : `${numberText(value)}${unit}`,
     placeholder: 'none',
   };
+
   return (
     <Field label={label} error={error}>
       {(field) => (

@@ -72,13 +72,15 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   const entered = drafted && completed(drafted, saved);
   const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
 
-  const plain = handlerFor(withoutForeignCredentials(chosen, saved), { task: id, topic, inboxPort }, saved);
-  const service = useServiceInput(plain, serviceFormName(draft.key), true);
+  const enteredHandler = handlerFor(withoutForeignCredentials(chosen, saved), { task: id, topic, inboxPort }, saved);
+  const service = useServiceInput(enteredHandler, serviceFormName(draft.key), true);
 
   // Teams has no workspaces, so a further address goes into the handler. The stored draft has only an empty text for it.
   const hasOwnAddress = entered?.options['channel-url'] === '';
   const handler =
-    plain && hasOwnAddress ? { ...plain, options: { 'channel-url': service.drafts?.['channel-url'] ?? '' } } : plain;
+    enteredHandler && hasOwnAddress
+      ? { ...enteredHandler, options: { 'channel-url': service.drafts?.['channel-url'] ?? '' } }
+      : enteredHandler;
 
   const changesService = service.drafts !== undefined && !hasOwnAddress;
   const changesHandler = !isSameReceiver(handler, saved) || handler?.topic !== saved?.topic;
@@ -87,7 +89,7 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   // Without the saved handlers, Save could delete or double the rule's own.
   const needsHandlers = draft.start === 'rule' || mayUseInbox || isMoved || entered !== null;
   const hasInbox = isLab && (keepsAlerts || catchesAlerts);
-  const lack = isWritten && handler !== null ? findLack(handler, service, hasInbox) : null;
+  const inputProblem = isWritten && handler !== null ? findInputProblem(handler, service, hasInbox) : null;
 
   return {
     isOffered,
@@ -102,17 +104,19 @@ export function useDestination(draft: TaskDraft): RuleDestination {
     changesService,
     changesHandler,
     choose: (destination) => draft.change({ destination }),
-    problem: (needsHandlers ? unread : null) ?? lack,
+    problem: (needsHandlers ? unread : null) ?? inputProblem,
     isNewOutside: isWritten && handler !== null && isEnteredOutside(handler, service),
   };
 }
 
+/** Reads the handlers of the topics that the task has before and after the edit, and picks the rule's own. */
 function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   const answering = useAnswering();
   const member = answering.find((name) => holders.includes(name)) ?? answering[0] ?? null;
 
   const before = task === undefined ? [] : factsOf(task).topics;
   const outline = useMemo(() => outlineOfTask(content), [content]);
+
   // A half-typed script says nothing about its topics, and a template has no handler.
   const after = outline.known === 'nothing' || content.isTemplate === true ? before : topicsIn(outline);
   const topics = useStable([...new Set([...before, ...after])]);
@@ -157,7 +161,8 @@ export function serviceFieldProblem(
   return read.ok ? null : read.error;
 }
 
-function findLack(handler: HandlerSpec, service: ServiceInput, hasInbox: boolean): string | null {
+/** What the user must still enter or correct before the handler can be saved. Null if nothing. */
+function findInputProblem(handler: HandlerSpec, service: ServiceInput, hasInbox: boolean): string | null {
   if (handler.topic === '') return 'Enter a topic under Message and more.';
   if (topicProblem(handler.topic) !== null) return 'Correct the topic under Message and more.';
 
@@ -184,7 +189,7 @@ function findLack(handler: HandlerSpec, service: ServiceInput, hasInbox: boolean
   return service.lacking.length > 0 && !hasInbox && first !== undefined ? `Fill in “${first.label}”.` : null;
 }
 
-/** A field that the user has left alone counts with its saved value, such as the mail server `localhost`. */
+/** Whether the entered address is on another computer. A field that the user has left alone counts with its saved value. */
 function isEnteredOutside({ kind, options }: HandlerSpec, { drafts, need }: ServiceInput): boolean {
   if (kind === 'post') return !isLocal(textOf(options?.['url']));
   if (drafts === undefined) return false;

@@ -17,17 +17,20 @@ export function useRuleData(
   const isLab = useIsLab();
   const { stored, error } = useStoredMeasurements(measurement === null ? null : [measurement]);
   const isStored = stored?.some(({ name }) => name === measurement);
-  const recent = { kind: 'recent', seconds } as const;
-  const own =
-    isStored === true && measurement !== null ? { ...recent, measurements: [measurement], isForRule: true } : null;
-  const read = useTryData(isLab ? recent : own);
-  const arrived = useStable(
-    useArrivals().flatMap(({ db, rp, measurement: name }) => (rp === '' ? [] : { db, rp, name, fields: [], tags: [] })),
-  );
-  const known = useMemo(
+
+  const allPoints = { kind: 'recent', seconds } as const;
+  const canRead = isStored === true && measurement !== null;
+  const rulePoints = canRead ? { ...allPoints, measurements: [measurement], isForRule: true } : null;
+  const read = useTryData(isLab ? allPoints : rulePoints);
+
+  const arrivals = useArrivals().filter(({ rp }) => rp !== '');
+  const arrived = useStable(arrivals.map(({ db, rp, measurement: name }) => ({ db, rp, name, fields: [], tags: [] })));
+
+  const known = useMemo(() => {
     // The form must not begin with a bare name while the points are being read.
-    () => withStored(measurementsIn(read.data?.writes ?? []), stored ?? (read.data === null ? [] : arrived)),
-    [read.data, stored, arrived],
-  );
+    const namedOnly = stored ?? (read.data === null ? [] : arrived);
+    return withStored(measurementsIn(read.data?.writes ?? []), namedOnly);
+  }, [read.data, stored, arrived]);
+
   return { data: isStored === false ? noData : read.data, error: error ?? read.error, known };
 }

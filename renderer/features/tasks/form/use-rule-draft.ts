@@ -34,18 +34,25 @@ export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
 /** Fills a new form from the data. That may arrive only after the user has typed a threshold. */
 function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement[], isNew: boolean): void {
   const isLab = useIsLab();
-  const handled = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
+  const topicWithHandlers = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
+
   // A field that the user has deleted must not come back.
   const hasHadField = useRef(script !== null);
   const isUntouched = script === null;
   const arrived = measurementOf(rule, known);
+
   useEffect(() => {
     hasHadField.current = !isUntouched && (hasHadField.current || rule.field !== '');
     if (!isNew || arrived === undefined) return;
+
     const lacksField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
     if (!isUntouched && !lacksField) return;
-    const usual = arrived.name === 'cpu' || !isLab ? handled : topicFor(arrived.name);
-    const first = { ...withMeasurement(rule, arrived), topic: isUntouched || rule.topic === '' ? usual : rule.topic };
-    changeNewTask({ rule: first, script: scriptOf(first) });
-  }, [isUntouched, isNew, arrived, rule, handled, isLab]);
+
+    const usualTopic = arrived.name === 'cpu' || !isLab ? topicWithHandlers : topicFor(arrived.name);
+    const proposed = {
+      ...withMeasurement(rule, arrived),
+      topic: isUntouched || rule.topic === '' ? usualTopic : rule.topic,
+    };
+    changeNewTask({ rule: proposed, script: scriptOf(proposed) });
+  }, [isUntouched, isNew, arrived, rule, topicWithHandlers, isLab]);
 }

@@ -36,34 +36,34 @@ const chronografHelp: Readonly<Record<string, string>> = {
 
 export const formSection = 'grid grid-cols-1 gap-2.5 border-b border-line-1 px-5 pt-[15px] pb-[17px] last:border-0';
 
-export function VarForm({ script, rows, ...shared }: VarFormProps): ReactElement {
+export function VarForm({ script, rows, ...fieldProps }: VarFormProps): ReactElement {
   const used = useMemo(() => varSections(script), [script]);
   const isChronograf = rows.some(({ name }) => name === 'triggerType');
   const sectionOf = ({ name, preset }: TemplateRow): VarSection | undefined =>
     used.get(name) ?? (preset === null ? 'Data' : undefined);
   const others = rows.filter((row) => sectionOf(row) === undefined);
 
-  const fields = (own: readonly TemplateRow[]): ReactNode =>
-    own.map((row) => (
+  const fields = (sectionRows: readonly TemplateRow[]): ReactNode =>
+    sectionRows.map((row) => (
       <VarField
         key={row.name}
         row={row}
         help={row.description || (isChronograf ? ownOf(chronografHelp, row.name) : undefined)}
-        {...shared}
+        {...fieldProps}
       />
     ));
 
   return (
     <>
       {sections.map((section) => {
-        const own = rows
+        const sectionRows = rows
           .filter((row) => sectionOf(row) === section)
           .sort((a, b) => Number(a.type === 'duration') - Number(b.type === 'duration'));
         return (
-          own.length > 0 && (
+          sectionRows.length > 0 && (
             <section key={section} aria-label={section} className={formSection}>
               <h2 className="text-xs font-medium text-ink-3">{section}</h2>
-              {fields(own)}
+              {fields(sectionRows)}
             </section>
           )
         );
@@ -95,7 +95,7 @@ function VarField({ row, help, earlier, earlierWord = 'was', onChange }: VarFiel
 
   const before = earlier.get(name);
   const isSecret =
-    type === 'string' && [text, before ?? ''].some((one) => secretsIn(`var ${name} = '${one}'`).length > 0);
+    type === 'string' && [text, before ?? ''].some((value) => secretsIn(`var ${name} = '${value}'`).length > 0);
   const isHidden = isSecret && !isShown;
   const isShort = ['int', 'float', 'duration', 'bool'].includes(type);
   const isChanged =

@@ -19,25 +19,31 @@ const keyOf = ({ db, rp, name }: KnownMeasurement): string => `${db}.${rp}.${nam
 
 export function WatchFields(props: RulePartProps): ReactElement {
   const { rule, set, known } = props;
-  const at = measurementOf(rule, known);
+  const arrived = measurementOf(rule, known);
+
   // While the user types, the text must stay a text, even if it is a known name for a moment.
   const [isTyping, setTyping] = useState(false);
-  const move = (next: Rule): void =>
+  const setMeasurement = (next: Rule): void =>
     // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
     set({ ...next, topic: rule.topic === topicFor(rule.measurement) ? topicFor(next.measurement) : rule.topic });
-  const name = (measurement: string): void => {
-    const next = measurementOf({ ...rule, measurement }, known) ?? known.find((one) => one.name === measurement);
+
+  const typeName = (measurement: string): void => {
+    const next = measurementOf({ ...rule, measurement }, known) ?? known.find((other) => other.name === measurement);
     // What was chosen for a known measurement says nothing about one that has not arrived yet.
-    const reset = at === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
-    move(next === undefined ? { ...rule, measurement, ...reset } : withMeasurement(rule, next));
+    const reset =
+      arrived === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
+    setMeasurement(next === undefined ? { ...rule, measurement, ...reset } : withMeasurement(rule, next));
   };
-  const choose = (key: string): void => {
-    const next = known.find((one) => keyOf(one) === key);
+
+  const chooseByKey = (key: string): void => {
+    const next = known.find((other) => keyOf(other) === key);
     setTyping(next === undefined);
-    if (next === undefined) name('');
-    else move(withMeasurement(rule, next));
+    if (next === undefined) typeName('');
+    else setMeasurement(withMeasurement(rule, next));
   };
-  const isNew = isTyping || at === undefined;
+
+  const isNew = isTyping || arrived === undefined;
+
   return (
     <>
       {isNew ? (
@@ -47,31 +53,26 @@ export function WatchFields(props: RulePartProps): ReactElement {
           ref={(input) => void (isTyping && input?.focus())}
           onFocus={() => setTyping(true)}
           onBlur={() => setTyping(false)}
-          onChange={name}
+          onChange={typeName}
         />
       ) : (
         <SelectField
           label="Measurement"
-          value={keyOf(at)}
-          options={[
-            ...known
-              .map((one) => ({ value: keyOf(one), name: `${one.name} · ${one.db}.${one.rp}` }))
-              .toSorted((a, b) => a.name.localeCompare(b.name)),
-            { value: '', name: 'Another name…' },
-          ]}
-          onChange={choose}
+          value={keyOf(arrived)}
+          options={measurementOptions(known)}
+          onChange={chooseByKey}
         />
       )}
       {rule.kind !== 'deadman' && (
         <NameField
           label="Field"
           value={rule.field}
-          known={at?.fields ?? []}
+          known={arrived?.fields ?? []}
           onChange={(field) =>
             set({
               ...withField(rule, field),
-              take: takeFor(rule, field, at),
-              isCounter: at?.counters.includes(field) ?? rule.isCounter,
+              take: takeFor(rule, field, arrived),
+              isCounter: arrived?.counters.includes(field) ?? rule.isCounter,
             })
           }
         />
@@ -80,6 +81,16 @@ export function WatchFields(props: RulePartProps): ReactElement {
       <PlaceFields {...props} isNeeded={isNew && (isTyping || rule.measurement !== '')} />
     </>
   );
+}
+
+function measurementOptions(measurements: readonly KnownMeasurement[]): readonly Option[] {
+  const options = measurements.map((measurement) => {
+    const { name, db, rp } = measurement;
+    return { value: keyOf(measurement), name: `${name} · ${db}.${rp}` };
+  });
+
+  options.sort((a, b) => a.name.localeCompare(b.name));
+  return [...options, { value: '', name: 'Another name…' }];
 }
 
 /** A known measurement brings its place. Once these fields have the focus, they stay, whatever is typed in them. */
@@ -91,6 +102,7 @@ function PlaceFields({
 }: RulePartProps & { readonly isNeeded: boolean }): ReactElement | null {
   const [isUsed, setUsed] = useState(false);
   if (!isNeeded && !isUsed) return null;
+
   return (
     <div className="contents" onFocus={() => setUsed(true)}>
       <NameField
@@ -110,8 +122,8 @@ function PlaceFields({
 }
 
 function TagFields({ rule, set, known }: RulePartProps): ReactElement {
-  const at = measurementOf(rule, known);
-  const tags = [...(at?.tags ?? [])];
+  const arrived = measurementOf(rule, known);
+  const tags = [...(arrived?.tags ?? [])];
   const filters = tags.flatMap(([tag, values]) =>
     values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
   );
@@ -121,18 +133,11 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
     <>
       <SelectField
         label="Only where"
-        value={rule.only === null ? everything : JSON.stringify(rule.only)}
-        options={withValue(
-          [null, ...filters, ...exclusions].map((only) => ({
-            value: only === null ? everything : JSON.stringify(only),
-            name: filterText(only),
-          })),
-          rule.only === null ? everything : JSON.stringify(rule.only),
-          filterText(rule.only),
-        )}
+        value={filterOption(rule.only).value}
+        options={including([null, ...filters, ...exclusions].map(filterOption), filterOption(rule.only))}
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
-      {at === undefined || tags.length === 0 ? (
+      {arrived === undefined || tags.length === 0 ? (
         <NamesField
           label="One alert for each"
           placeholder="tags, such as host"
@@ -143,14 +148,7 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
         <SelectField
           label="One alert for each"
           value={JSON.stringify(rule.each)}
-          options={withValue(
-            groupingsOf(at).map((each) => ({
-              value: JSON.stringify(each),
-              name: each.length === 0 ? 'measurement' : listed(each),
-            })),
-            JSON.stringify(rule.each),
-            listed(rule.each),
-          )}
+          options={including(groupingsOf(arrived).map(groupingOption), groupingOption(rule.each))}
           onChange={(text) => set({ each: JSON.parse(text) as readonly string[] })}
         />
       )}
@@ -158,8 +156,13 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
   );
 }
 
-function filterText(only: Rule['only']): string {
-  return only === null ? 'all points' : `${only.tag} ${only.isNot ? 'is not' : 'is'} ${only.value}`;
+function filterOption(only: Rule['only']): Option {
+  if (only === null) return { value: everything, name: 'all points' };
+  return { value: JSON.stringify(only), name: `${only.tag} ${only.isNot ? 'is not' : 'is'} ${only.value}` };
+}
+
+function groupingOption(tags: readonly string[]): Option {
+  return { value: JSON.stringify(tags), name: tags.length === 0 ? 'measurement' : listed(tags) };
 }
 
 interface Option {
@@ -168,6 +171,6 @@ interface Option {
 }
 
 /** Adds the current value to the options if the data does not contain it, so that it can always be selected. */
-function withValue(options: readonly Option[], value: string, name: string): readonly Option[] {
-  return options.some((option) => option.value === value) ? options : [...options, { value, name }];
+function including(options: readonly Option[], current: Option): readonly Option[] {
+  return options.some(({ value }) => value === current.value) ? options : [...options, current];
 }

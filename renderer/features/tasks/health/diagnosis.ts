@@ -22,17 +22,19 @@ const ownLabels = {
 
 export type Problem = Exclude<Shown, 'unknown'> | keyof typeof ownLabels;
 
-const ofCauses = (isWanted: (row: { readonly state: string; readonly cause: string }) => boolean) =>
-  Object.entries(causes)
-    .filter(([cause, { state }]) => isWanted({ state, cause }))
+/** The kinds and labels of the judge's causes, worst first: those that count in the verdict, or those that don't. */
+function causeLabels({ areTroubled }: { readonly areTroubled: boolean }) {
+  return Object.entries(causes)
+    .filter(([cause, { state }]) => isTroubled({ state, cause }) === areTroubled)
     .sort(([, a], [, b]) => taskStates.indexOf(a.state) - taskStates.indexOf(b.state))
     .flatMap(([, { shown }]) => (shown === null || shown[0] === 'unknown' ? [] : [shown]));
+}
 
-/** The label of each, worst first. Those before `differs` count in the verdict, and those from `untold` on are only notes. */
+/** The label of each problem, worst first. Those before `differs` count in the verdict, and those from `untold` on are only notes. */
 export const problems = Object.fromEntries<string>([
-  ...ofCauses(isTroubled),
+  ...causeLabels({ areTroubled: true }),
   ...Object.entries(ownLabels),
-  ...ofCauses((row) => !isTroubled(row)),
+  ...causeLabels({ areTroubled: false }),
   // The cast is safe because the keys are those kinds.
 ]) as Readonly<Record<Problem, string>>;
 
@@ -74,84 +76,95 @@ export interface Evidence {
 /** Everything that applies, worst first. There is always at least one. */
 export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[]] {
   const isEnabled = evidence.row.enabledOn.length > 0;
-  const ofEnabled = isEnabled ? [...ofAbsence(evidence), ...ofOwnHandlers(evidence)] : [];
-  const [worst, ...others] = [...ofFindings(evidence), ...ofEnabled, ...ofDefinition(evidence)].sort(
-    (a, b) => rankOf(a) - rankOf(b),
-  );
+  const whileRunning = isEnabled ? [...absenceProblems(evidence), ...scriptHandlerProblems(evidence)] : [];
+  const diagnoses = [...reportedProblems(evidence), ...whileRunning, ...definitionProblems(evidence)];
+
+  const [worst, ...others] = diagnoses.sort((a, b) => rankOf(a) - rankOf(b));
   if (worst !== undefined) return [worst, ...others];
   if (isEnabled && evidence.isInputUnseen)
     return [{ kind: 'unknown', text: 'Health is unknown, because the app has not seen it get data yet.' }];
   return [isEnabled ? { kind: 'well', text: 'No problem found.' } : { kind: 'disabled', text: 'Disabled.' }];
 }
 
-function* ofFindings({ findings, facts }: Evidence): Iterable<Diagnosis> {
-  const all = [...findings].flatMap(([member, own]) => own.map((one) => ({ ...one, member })));
-  for (const [cause, alike] of grouped(all, (one) => one.cause)) {
+/** One for each cause that the members report. */
+function* reportedProblems({ findings, facts }: Evidence): Iterable<Diagnosis> {
+  const reported = [...findings].flatMap(([member, list]) => list.map((finding) => ({ ...finding, member })));
+
+  for (const [cause, alike] of grouped(reported, (finding) => finding.cause)) {
     const [first] = alike;
-    const kind = first && (ownOf(causes, cause)?.shown?.[0] ?? (isTroubled(first) ? 'other' : null));
-    if (first === undefined || !kind) continue;
+    const kind = ownOf(causes, cause)?.shown?.[0] ?? (isTroubled(first) ? 'other' : null);
+    if (kind === null) continue;
+
+    const lacksHandler = cause === 'unheard' || cause === 'receiver-lost';
+    const topic = first.topic ?? (lacksHandler && facts.topics.length === 1 ? facts.topics[0] : undefined);
+
+    const lead = kind === 'unknown' ? 'Health is unknown, because ' : '';
     const where = alike.length < findings.size ? `on ${listed(alike.map(({ member }) => member))}, ` : '';
-    const { text, error } = first;
-    const said =
-      error === undefined ? `${text}.` : ['stopped', 'failing'].includes(cause) ? error : `${text}: ${error}`;
-    const isOnly = facts.topics.length === 1 && ['unheard', 'receiver-lost'].includes(cause);
-    const topic = first.topic ?? (isOnly ? facts.topics[0] : undefined);
-    yield { kind, topic, text: `${kind === 'unknown' ? 'Health is unknown, because ' : ''}${where}${said}` };
+    yield { kind, topic, text: lead + where + findingText(first) };
   }
 }
 
-function* ofAbsence({ row: { enabledOn }, away, findings }: Evidence): Iterable<Diagnosis> {
-  if (enabledOn.every((name) => away.includes(name)))
-    yield {
-      kind: 'other',
-      text: `it runs only on ${listed(enabledOn)}, which ${enabledOn.length === 1 ? 'is' : 'are'} not responding.`,
-    };
-  else if (findings.size === 0)
-    yield { kind: 'unknown', text: 'Health is unknown, because no member has reported it.' };
+function findingText({ cause, text, error }: TaskFindings[number]): string {
+  if (error === undefined) return `${text}.`;
+  return cause === 'stopped' || cause === 'failing' ? error : `${text}: ${error}`;
 }
 
-function* ofOwnHandlers({ facts, members, row, areOriginals, sharesHandlers }: Evidence): Iterable<Diagnosis> {
+/** For a task about which no member reports. */
+function absenceProblems({ row: { enabledOn }, away, findings }: Evidence): Diagnosis[] {
+  if (enabledOn.every((name) => away.includes(name))) {
+    const verb = enabledOn.length === 1 ? 'is' : 'are';
+    return [{ kind: 'other', text: `it runs only on ${listed(enabledOn)}, which ${verb} not responding.` }];
+  }
+
+  return findings.size === 0
+    ? [{ kind: 'unknown', text: 'Health is unknown, because no member has reported it.' }]
+    : [];
+}
+
+/** In a cluster, a handler in the script either sends once for each member, or depends on a single one. */
+function scriptHandlerProblems({ facts, members, row, areOriginals, sharesHandlers }: Evidence): Diagnosis[] {
   const { enabledOn, model } = row;
-  // A list of members says that somebody has chosen where it runs.
-  if (areOriginals || !facts.hasHandlers || members.length < 2 || (model.members ?? []).length > 0) return;
+  if (areOriginals || !facts.hasHandlers || members.length < 2 || isPlaced(model)) return [];
+
   const advice = sharesHandlers === true ? '' : ` To page only once, set ${sharingOption}, or use a topic.`;
-  if (enabledOn.length === 1)
-    yield {
-      kind: 'inline',
-      text: `nobody is notified while ${listed(enabledOn)} is down. Run it on every member.${advice}`,
-    };
-  else if (sharesHandlers !== true)
-    yield {
-      kind: 'inline',
-      text: `each alert is sent ${enabledOn.length} times, once by each member that runs it.${advice}`,
-    };
+  if (enabledOn.length === 1) {
+    const text = `nobody is notified while ${listed(enabledOn)} is down. Run it on every member.${advice}`;
+    return [{ kind: 'inline', text }];
+  }
+  if (sharesHandlers === true) return [];
+
+  const text = `each alert is sent ${enabledOn.length} times, once by each member that runs it.${advice}`;
+  return [{ kind: 'inline', text }];
 }
 
-function* ofDefinition({
-  row: { model, holders, differing: unlike },
-  facts,
-  members,
-  areOriginals,
-  isEditedSinceLoad,
-  now,
-}: Evidence): Iterable<Diagnosis> {
-  const differing = unlike.filter((member) => members.includes(member));
-  const missing = members.filter((member) => !holders.includes(member));
+/** Whether somebody has chosen the members on which it runs. */
+const isPlaced = ({ members }: TaskRow['model']): boolean => (members ?? []).length > 0;
+
+/** For a task that differs between members, or between what is saved and what runs. */
+function* definitionProblems(evidence: Evidence): Iterable<Diagnosis> {
+  const { row, facts, members, areOriginals, isEditedSinceLoad, now } = evidence;
+  const { model } = row;
+
+  const differing = row.differing.filter((member) => members.includes(member));
   if (differing.length > 0)
     yield { kind: 'differs', text: `${listed(differing)} ${differing.length === 1 ? 'has' : 'have'} another version.` };
+
+  const missing = members.filter((member) => !row.holders.includes(member));
+
   // Another copy of such a task would send every alert again.
-  const isMeantAlone =
-    !areOriginals && facts.hasHandlers && model.status === 'enabled' && (model.members ?? []).length === 0;
-  if (missing.length > 0 && !isMeantAlone)
-    yield {
-      kind: 'differs',
-      text: `it is missing on ${missing.length > 3 ? counted(missing.length, 'member') : listed(missing)}.`,
-    };
-  const [modifiedAt, enabledAt] = [Date.parse(model.modified ?? ''), Date.parse(model['last-enabled'] ?? '')];
-  if (model.executing && modifiedAt > enabledAt + 1_000)
-    yield {
-      kind: 'outdated',
-      text: `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart${areOriginals ? ', unless it was only renamed' : ''}.`,
-    };
+  const isMeantAlone = !areOriginals && facts.hasHandlers && model.status === 'enabled' && !isPlaced(model);
+  if (missing.length > 0 && !isMeantAlone) {
+    const where = missing.length > 3 ? counted(missing.length, 'member') : listed(missing);
+    yield { kind: 'differs', text: `it is missing on ${where}.` };
+  }
+
+  const modifiedAt = Date.parse(model.modified ?? '');
+  const enabledAt = Date.parse(model['last-enabled'] ?? '');
+  if (model.executing && modifiedAt > enabledAt + 1_000) {
+    const unless = areOriginals ? ', unless it was only renamed' : '';
+    const text = `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart${unless}.`;
+    yield { kind: 'outdated', text };
+  }
+
   if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
 }

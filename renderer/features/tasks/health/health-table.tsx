@@ -9,10 +9,10 @@ import { HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { figure } from '../../../state/selectors/words.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { TemplateRow } from '../task-rows.ts';
+import type { HealthRow } from './health-rows.ts';
 import { TaskCells, TemplateCells } from './task-cells.tsx';
 import { listRows, noTaskFilter, type ListRow, type SectionHeading } from './task-sections.ts';
 import { useIsQuiet } from './task-state.ts';
-import type { HealthRow } from './use-health.ts';
 import type { ListView } from './use-list-view.ts';
 import { useWirings } from './use-sending.ts';
 
@@ -37,21 +37,25 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
   const box = useRef<HTMLDivElement>(null);
   const focusGrid = useCallback(() => box.current?.querySelector<HTMLElement>('[role=grid]')?.focus(), []);
   const [isReturn] = useState(view.chosen !== null);
+
   useEffect(() => {
     // After Back, the keyboard goes on from the task's row.
     if (isReturn && document.activeElement?.matches('body, h1') === true) focusGrid();
   }, [focusGrid, isReturn]);
 
+  const hasFile = (row: ListRow): boolean => {
+    if (row.kind !== 'template') return taskFile(project, row.key) !== undefined;
+    return project?.files.some(({ kind, path }) => kind === 'template' && idOfFile(path) === row.template.id) === true;
+  };
+
   const activate = (row: ListRow): void => {
     view.change({ chosen: row.key });
-    if (row.kind !== 'heading') {
-      const hasFile =
-        row.kind === 'template'
-          ? project?.files.some(({ kind, path }) => kind === 'template' && idOfFile(path) === row.template.id)
-          : taskFile(project, row.key);
-      return hasFile ? openTask(row.key) : session.setState({ task: row.key });
-    }
+    if (row.kind === 'heading') toggleSection(row);
+    else if (hasFile(row)) openTask(row.key);
+    else session.setState({ task: row.key });
+  };
 
+  const toggleSection = (row: SectionHeading): void => {
     const others = view.folded.filter((section) => section !== row.section);
     view.change({ folded: row.isOpen ? [...others, row.section] : others });
     setRevealed(parked.includes(row) ? row.key : null);
@@ -99,6 +103,7 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
         {(row) => {
           if (row.kind === 'task') return <TaskCells row={row.task} {...{ wirings, isQuiet, showsErrors }} />;
           if (row.kind === 'template') return <TemplateCells row={row.template} />;
+
           return (
             <div role="gridcell" aria-expanded={row.isOpen} className="col-span-full">
               <Heading of={row} />

@@ -1,3 +1,4 @@
+/** The remedy for a lab's topic that has no handlers. */
 import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { createHandler } from '../../../../member/api/routes/topics.ts';
@@ -10,10 +11,13 @@ import { useAddress, useCanBreak, useHost } from '../../../shared/app/lab-contex
 
 /** In a lab, offers to give a topic without handlers one that sends to the inbox. */
 export function SendToInbox({ topic }: { readonly topic: string }): ReactElement | null {
-  const [api, [member], isLab] = [useMemberApi(), useAnswering(), useCanBreak()];
+  const api = useMemberApi();
+  const [member] = useAnswering();
+  const isLab = useCanBreak();
   const address = useAddress(member ?? null);
   const port = useHost(({ lab }) => lab.plan.inboxPort);
   if (!isLab || member === undefined) return null;
+
   const add = async (): Promise<void> => {
     const url = `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;
     const added = await api.change(member, {
@@ -24,6 +28,7 @@ export function SendToInbox({ topic }: { readonly topic: string }): ReactElement
     if (added.ok) showNote({ title: `${topic} now sends to the inbox.`, text, icon: Inbox });
     else showNote({ title: `Could not add a handler to ${topic}.`, original: added.error.message, tone: 'bad' });
   };
+
   return (
     <Button icon={Inbox} onClick={add}>
       Route to the inbox

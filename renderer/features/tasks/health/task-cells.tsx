@@ -1,6 +1,7 @@
 /** The cells of one row in the task list. */
 import { LayoutTemplate } from 'lucide-react';
 import { memo, useMemo, type ReactElement, type ReactNode } from 'react';
+import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { countLevels } from '../../../shared/alerts/firing.ts';
 import { useDrafts } from '../../../shared/app/drafts.ts';
@@ -11,18 +12,17 @@ import { ruleOf } from '../../../shared/rules/rule-script.ts';
 import { shortCondition } from '../../../shared/rules/rule-words.ts';
 import { freshRule } from '../../../shared/rules/rule.ts';
 import { Cell } from '../../../shared/screen/row-grid.tsx';
-import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import { capital, coarseAge, counted, figure, listed } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import type { TemplateRow } from '../task-rows.ts';
-import { needsAttention } from './diagnosis.ts';
+import { needsAttention, type Diagnosis } from './diagnosis.ts';
+import type { HealthRow } from './health-rows.ts';
 import { useOutageText } from './task-problems.tsx';
 import type { TaskReceiver } from './task-receivers.ts';
 import { lookOf, quietState, subjectsText, worstFirst } from './task-state.ts';
-import type { HealthRow } from './use-health.ts';
 import { useSending, type Wirings } from './use-sending.ts';
 
 interface TaskCellsProps {
@@ -38,42 +38,58 @@ export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsE
   const [diagnosis] = row.diagnoses;
   const { icon, ink } = lookOf(diagnosis);
   const alerts = worstFirst(row.firing ?? []);
-  const isAiling = needsAttention(diagnosis);
-  const level = isAiling ? undefined : alerts[0]?.level;
-  const outage = useOutageText(row.id, diagnosis);
-  const isError = diagnosis.kind === 'stopped' || diagnosis.kind === 'failing';
+  const hasProblem = needsAttention(diagnosis);
+  const level = hasProblem ? undefined : alerts[0]?.level;
 
   return (
     <>
       <NameCell id={row.id} name={row.facts.name}>
         {level === undefined ? <Icon of={icon} size={14} className={ink} /> : <SeverityGlyph of={level} size={14} />}
       </NameCell>
-      <Cell title={level === undefined ? diagnosis.text : subjectsText(alerts)} className="text-xs text-ink-2">
-        {level === undefined ? (
-          <span className={classes('mr-1', isAiling && 'font-[550]', isAiling && ink)}>{quietState(row, isQuiet)}</span>
-        ) : (
-          <OpenAlerts alerts={alerts} />
-        )}{' '}
-        {level !== undefined && diagnosis.kind === 'disabled' ? '(disabled)' : whereText(row)}
-      </Cell>
+      {level === undefined ? (
+        <Cell title={diagnosis.text} className="text-xs text-ink-2">
+          <span className={classes('mr-1', hasProblem && 'font-[550]', hasProblem && ink)}>
+            {quietState(row, isQuiet)}
+          </span>{' '}
+          {whereText(row)}
+        </Cell>
+      ) : (
+        <Cell title={subjectsText(alerts)} className="text-xs text-ink-2">
+          <OpenAlerts alerts={alerts} /> {diagnosis.kind === 'disabled' ? '(disabled)' : whereText(row)}
+        </Cell>
+      )}
       {!isSlim && <WatchesCell row={row} />}
       <SendsToCell row={row} wirings={wirings} />
       {!isSlim && (
         <Cell className="num text-right text-xs text-ink-2">{showsErrors ? errorsText(row) : rateText(row)}</Cell>
       )}
-      {isAiling && (
-        <div role="gridcell" className="col-[2/-1] -mt-1 pb-2 text-xs wrap-anywhere text-ink-2">
-          <p className={classes('line-clamp-2', isError && outage === null && 'mono')}>{outage ?? diagnosis.text}</p>
-          {alerts.length > 0 && (
-            <p className="mt-0.5">
-              <OpenAlerts alerts={alerts} />
-            </p>
-          )}
-        </div>
-      )}
+      {hasProblem && <ProblemLine task={row.id} diagnosis={diagnosis} alerts={alerts} />}
     </>
   );
 });
+
+interface ProblemLineProps {
+  readonly task: string;
+  readonly diagnosis: Diagnosis;
+  readonly alerts: readonly Firing[];
+}
+
+/** The second line of a task that needs attention. */
+function ProblemLine({ task, diagnosis, alerts }: ProblemLineProps): ReactElement {
+  const outage = useOutageText(task, diagnosis);
+  const isError = diagnosis.kind === 'stopped' || diagnosis.kind === 'failing';
+
+  return (
+    <div role="gridcell" className="col-[2/-1] -mt-1 pb-2 text-xs wrap-anywhere text-ink-2">
+      <p className={classes('line-clamp-2', isError && outage === null && 'mono')}>{outage ?? diagnosis.text}</p>
+      {alerts.length > 0 && (
+        <p className="mt-0.5">
+          <OpenAlerts alerts={alerts} />
+        </p>
+      )}
+    </div>
+  );
+}
 
 export function TemplateCells({ row: { id, differing } }: { readonly row: TemplateRow }): ReactElement {
   return (
@@ -115,9 +131,9 @@ function whereText({ diagnoses: [{ kind }], stoppedOn, holders, differing }: Hea
 }
 
 const levelLooks = [
-  { level: 'CRITICAL', one: 'critical', many: 'critical', ink: 'text-dead' },
-  { level: 'WARNING', one: 'warning', many: 'warnings', ink: 'text-suspect' },
-  { level: 'INFO', one: 'info', many: 'info', ink: 'text-ink-1' },
+  { level: 'CRITICAL', singular: 'critical', plural: 'critical', ink: 'text-dead' },
+  { level: 'WARNING', singular: 'warning', plural: 'warnings', ink: 'text-suspect' },
+  { level: 'INFO', singular: 'info', plural: 'info', ink: 'text-ink-1' },
 ] as const;
 
 function OpenAlerts({ alerts }: { readonly alerts: readonly Firing[] }): ReactElement {
@@ -129,10 +145,10 @@ function OpenAlerts({ alerts }: { readonly alerts: readonly Firing[] }): ReactEl
       <b className="mr-1 font-[550]">
         {levelLooks
           .filter(({ level }) => counts[level] > 0)
-          .map(({ level, one, many, ink }, index) => (
+          .map(({ level, singular, plural, ink }, index) => (
             <span key={level} className={ink}>
               {index > 0 && ', '}
-              {only === undefined ? counted(counts[level], one, many) : capital(one)}
+              {only === undefined ? counted(counts[level], singular, plural) : capital(singular)}
             </span>
           ))}
       </b>{' '}

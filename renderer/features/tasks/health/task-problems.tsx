@@ -28,10 +28,10 @@ const withoutRow: ReadonlySet<string> = new Set([
   'task-without-server',
 ]);
 
-/** One line, which leads to the problems. */
+/** One line above the table, which leads to the problems that no row shows. */
 export function RowlessProblems(): ReactElement | null {
   const [first, ...others] = useVerdict(({ roots }) => roots).filter(
-    (one) => isTrouble(one) && withoutRow.has(one.code),
+    (problem) => isTrouble(problem) && withoutRow.has(problem.code),
   );
   const isLab = useIsLab();
   const { isNarrow } = useFrame();

@@ -29,47 +29,63 @@ export interface Sending {
   readonly topics: readonly string[];
 }
 
-/** `inbox` is the host and port of a lab's inbox. */
+/** Follows a script's alerts through the handlers. `inbox` is the host and port of a lab's inbox. */
 export function findSending(outline: Outline, wiring: Wiring, inbox: string | null): Sending {
   if (outline.known === 'nothing')
     return { receivers: [], former: [], topics: [], note: outline.why === 'hidden' ? 'Hidden' : 'Unknown' };
 
   const routes = routesOf(outline, wiring).filter(({ levels }) => levels.some((level) => level !== 'OK'));
-  const onTheWay = routes.flatMap(({ via, end }) => [
-    ...via.map(({ topic }) => topic),
-    ...(end.kind === 'destination' ? [] : [end.topic]),
-  ]);
-  const topics = [...new Set([...topicsIn(outline), ...onTheWay])].filter((topic) => taskOfTopic(topic) === undefined);
+  const topics = topicsOnTheWay(outline, routes);
 
   const globals = (wiring.services?.globals ?? []).map((kind) => ({ kind }));
-  const handlers = [
-    ...outline.alerts.flatMap((alert) =>
-      inlineSpecs(alert.handlers, globals, inlineTopicName(outline.task, alert.node)),
-    ),
-    ...topics.flatMap((topic) => wiring.handlersOf(topic) ?? []),
-  ];
+  const scriptHandlers = outline.alerts.flatMap((alert) =>
+    inlineSpecs(alert.handlers, globals, inlineTopicName(outline.task, alert.node)),
+  );
+  const handlers = [...scriptHandlers, ...topics.flatMap((topic) => wiring.handlersOf(topic) ?? [])];
+
+  const receivers = receiversAtEnds(routes, handlers, inbox);
+  const former = handlers.filter((handler) => isFormerHandler(handler, outline.task));
+  const withNote = (note: string | null): Sending => ({ topics, receivers, former, note });
+
+  if (routes.some(({ end }) => end.kind === 'unread')) return withNote('Not read yet');
+  if (receivers.length > 0) return withNote(null);
+  if (outline.alerts.length === 0) return withNote('Raises no alerts');
+
+  // The configuration may add a handler to every task.
+  return withNote(wiring.services === null ? 'No handler' : 'Nobody');
+}
+
+type Routes = ReturnType<typeof routesOf>;
+
+/** The named topics that the alerts pass, without those of a script's own handlers. */
+function topicsOnTheWay(outline: Outline, routes: Routes): readonly string[] {
+  const topics = new Set(topicsIn(outline));
+
+  for (const { via, end } of routes) {
+    for (const { topic } of via) topics.add(topic);
+    if (end.kind !== 'destination') topics.add(end.topic);
+  }
+
+  return [...topics].filter((topic) => taskOfTopic(topic) === undefined);
+}
+
+/** Each receiver once, with pagers first. */
+function receiversAtEnds(routes: Routes, handlers: readonly HandlerSpec[], inbox: string | null): TaskReceiver[] {
+  const sending = routes.filter(isSending);
+  sending.sort((a, b) => roleRank(b.end.destination.role) - roleRank(a.end.destination.role));
 
   const receivers = new Map<string, TaskReceiver>();
-  const sending = routes
-    .filter(isSending)
-    .toSorted((a, b) => roleRank(b.end.destination.role) - roleRank(a.end.destination.role));
+
   for (const { via } of sending) {
     const last = via.at(-1);
     const handler = handlers.find(({ topic, id }) => topic === last?.topic && id === last.handler);
-    const receiver = handler && describeReceiver(handler, inbox);
-    if (receiver !== undefined) receivers.set(`${receiver.title} ${receiver.name}`, receiver);
+    if (handler === undefined) continue;
+
+    const receiver = describeReceiver(handler, inbox);
+    receivers.set(`${receiver.title} ${receiver.name}`, receiver);
   }
 
-  const found = {
-    topics,
-    receivers: [...receivers.values()],
-    former: handlers.filter((handler) => isFormerHandler(handler, outline.task)),
-  };
-  if (routes.some(({ end }) => end.kind === 'unread')) return { ...found, note: 'Not read yet' };
-  if (receivers.size > 0) return { ...found, note: null };
-  if (outline.alerts.length === 0) return { ...found, note: 'Raises no alerts' };
-  // The configuration may add a handler to every task.
-  return { ...found, note: wiring.services === null ? 'No handler' : 'Nobody' };
+  return [...receivers.values()];
 }
 
 /** For a hidden script. A member tells only the kinds of its receivers. */
@@ -94,6 +110,6 @@ export function describeReceiver(handler: HandlerSpec, inbox: string | null): Ta
     return { handler, title: name, name };
   }
 
-  const isTelling = ['slack', 'smtp', 'post'].includes(handler.kind) && target !== '';
-  return { handler, title, name: isTelling ? target.replace(/^#/, '') : title };
+  const hasUsefulTarget = ['slack', 'smtp', 'post'].includes(handler.kind) && target !== '';
+  return { handler, title, name: hasUsefulTarget ? target.replace(/^#/, '') : title };
 }

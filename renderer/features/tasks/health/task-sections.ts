@@ -4,7 +4,7 @@ import { grouped } from '../../../../member/base/grouped.ts';
 import { templateKey } from '../../../shared/app/session.ts';
 import type { TemplateRow } from '../task-rows.ts';
 import { needsAttention, rankOf } from './diagnosis.ts';
-import type { HealthRow } from './use-health.ts';
+import type { HealthRow } from './health-rows.ts';
 
 const sections = ['Needs attention', 'Firing', 'Running', 'Disabled', 'Templates'] as const;
 export type Section = (typeof sections)[number];
@@ -62,6 +62,7 @@ export function listRows(
     (problem === '' || diagnoses.some(({ kind }) => kind === problem)) &&
     (source === '' || origin === source) &&
     [id, facts.name, ...facts.topics, ...facts.measurements].some(hasText);
+
   const bySection = grouped(tasks.filter(fits).sort(taskOrders[order]), sectionFor);
 
   const rowsIn = (section: Section): readonly ListRow[] =>
@@ -70,10 +71,12 @@ export function listRows(
           .filter(({ id }) => !hasFacet && hasText(id))
           .map((template) => ({ kind: 'template', key: templateKey(template.id), template }))
       : (bySection.get(section) ?? []).map((task) => ({ kind: 'task', key: task.id, task }));
+
   if (tasks.length < headingsFrom) return { rows: sections.flatMap(rowsIn), parked: [] };
 
   const rows: ListRow[] = [];
   const parked: SectionHeading[] = [];
+
   for (const section of sections) {
     const inside = rowsIn(section);
     if (inside.length === 0) continue;
@@ -84,5 +87,6 @@ export function listRows(
     else if (lastSections.includes(section) && rows.length > 0) parked.push(heading);
     else rows.push(heading);
   }
+
   return { rows, parked };
 }

@@ -7,8 +7,9 @@ import { useFiring } from '../../../shared/alerts/use-firing.ts';
 import { figure, listed } from '../../../state/selectors/words.ts';
 import { alertSubject } from '../life/left-behind.ts';
 import { isProblem, isSevere, needsAttention, problems, type Diagnosis } from './diagnosis.ts';
-import type { HealthRow } from './use-health.ts';
+import type { HealthRow } from './health-rows.ts';
 
+/** The icon and the colour for a task's worst diagnosis. */
 export function lookOf(diagnosis: Diagnosis) {
   if (needsAttention(diagnosis))
     return isSevere(diagnosis) ? { icon: CircleX, ink: 'text-dead' } : { icon: CircleAlert, ink: 'text-suspect' };

@@ -17,7 +17,7 @@ interface TaskReport {
   readonly receivers?: readonly ReportedReceiver[] | null | undefined;
 }
 
-interface Findings {
+export interface Findings {
   /** By the task's ID. */
   readonly tasks: ReadonlyMap<string, TaskReport>;
   readonly hasReceivers: boolean;
@@ -64,7 +64,7 @@ export function useJudging(): readonly string[] {
 
 /** By the member's name. One that does not respond is missing. */
 export function useFindings(): ReadonlyMap<string, Findings> {
-  const own = useValues(useFindingsSource(), useJudging());
+  const judged = useValues(useFindingsSource(), useJudging());
   const surveyed = useStable(
     useHost((host) => host.members).flatMap(({ name, process, survey }) =>
       process === 'running' && survey?.error === null
@@ -75,8 +75,9 @@ export function useFindings(): ReadonlyMap<string, Findings> {
         : [],
     ),
   );
+
   return useMemo(
-    () => new Map([...surveyed.map(({ name, tasks }) => [name, toFindings(tasks)] as const), ...own]),
-    [own, surveyed],
+    () => new Map([...surveyed.map(({ name, tasks }) => [name, toFindings(tasks)] as const), ...judged]),
+    [judged, surveyed],
   );
 }

@@ -6,8 +6,8 @@ import { useLab } from '../../../shared/app/lab-context.tsx';
 import { useWantedSearch } from '../../../shared/app/session.ts';
 import type { Facet } from '../../../ui/filter.tsx';
 import { problems } from './diagnosis.ts';
+import type { HealthRow } from './health-rows.ts';
 import { lastSections, noTaskFilter, taskOrders, type Section, type TaskFilter } from './task-sections.ts';
-import type { HealthRow } from './use-health.ts';
 
 interface ListState extends TaskFilter {
   readonly folded: readonly Section[];
@@ -36,6 +36,7 @@ export function useListView(): ListView {
     lists.set(bridge, next);
     setState(next);
   };
+
   return { ...state, change, top: scrollTops.get(bridge) ?? 0, onScroll: (top) => void scrollTops.set(bridge, top) };
 }
 
@@ -52,7 +53,7 @@ export function taskFacets(rows: readonly HealthRow[], view: ListView): readonly
     rows.flatMap(({ diagnoses }) => [...new Set(diagnoses.map(({ kind }) => kind))]),
     (kind) => kind,
   );
-  const found = Object.entries(problems).map(([value, name]) => ({
+  const problemOptions = Object.entries(problems).map(([value, name]) => ({
     value,
     name,
     count: kinds.get(value)?.length ?? 0,
@@ -64,7 +65,10 @@ export function taskFacets(rows: readonly HealthRow[], view: ListView): readonly
   const any = { value: '', name: 'Any' };
 
   return [
-    facet('Problem', 'problem', [any, ...found.filter(({ value, count }) => count > 0 || value === view.problem)]),
+    facet('Problem', 'problem', [
+      any,
+      ...problemOptions.filter(({ value, count }) => count > 0 || value === view.problem),
+    ]),
     facet('Source', 'source', [any, ...sources.sort((a, b) => a.name.localeCompare(b.name))]),
     facet(
       'Sort by',

@@ -16,8 +16,8 @@ import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { listEntries } from '../../../shared/services/entries.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { globalKinds } from '../form/receivers.ts';
+import type { HealthRow } from './health-rows.ts';
 import { describeReported, findSending, type Sending } from './task-receivers.ts';
-import type { HealthRow } from './use-health.ts';
 
 interface TopicReading {
   /** Null if the read has failed. */
@@ -44,35 +44,36 @@ let currentGeneration = 0;
 const outdate = (): void => void currentGeneration++;
 onChange(outdate);
 
-const memberHandlers = new SharedSource<ReadHandlers>({
-  async read({ get, getAtOnce = get, now }, before) {
-    const generation = currentGeneration;
-    const topics = new Map(before?.topics);
-    const readAt = (topic: string): number => topics.get(topic)?.at ?? 0;
-    const shown = [...new Set([...shownTopics].flat())];
+const memberHandlers = new SharedSource<ReadHandlers>({ read: fetchHandlers, everyMs: () => 2_000 });
 
-    const urgent = shown.filter(
-      (topic) => topics.get(topic)?.generation !== generation || now - readAt(topic) > oldestMs,
-    );
-    const isCurrent = before?.generation === generation;
-    if (isCurrent && urgent.length === 0 && now - before.at < turnMs) return ok(before);
+/** Reads the topics on screen that are new or outdated, or else the one whose turn it is. */
+async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: ReadHandlers | null) {
+  const generation = currentGeneration;
+  const topics = new Map(before?.topics);
+  const readAt = (topic: string): number => topics.get(topic)?.at ?? 0;
+  const isOutdated = (topic: string) => topics.get(topic)?.generation !== generation || now - readAt(topic) > oldestMs;
 
-    const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
-    for (const topic of due) {
-      const read = topics.has(topic) ? get : getAtOnce;
-      const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
-      // After a failure, the last reading stays on the screen.
-      if (!list.ok && list.error.code === 'unreachable') return list;
+  const shown = [...new Set([...shownTopics].flat())];
+  const urgent = shown.filter(isOutdated);
+  const isCurrent = before?.generation === generation;
+  if (isCurrent && urgent.length === 0 && now - before.at < turnMs) return ok(before);
 
-      const none = !list.ok && list.error.code === 'not-found' ? [] : null;
-      const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : none;
-      topics.set(topic, { handlers, generation, at: now });
-    }
+  const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
 
-    return ok({ topics, generation, at: now, globals: isCurrent ? before.globals : await fetchGlobals(getAtOnce) });
-  },
-  everyMs: () => 2_000,
-});
+  for (const topic of due) {
+    const read = topics.has(topic) ? get : getAtOnce;
+    const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
+    // After a failure, the last reading stays on the screen.
+    if (!list.ok && list.error.code === 'unreachable') return list;
+
+    const afterFailure = !list.ok && list.error.code === 'not-found' ? [] : null;
+    const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : afterFailure;
+    topics.set(topic, { handlers, generation, at: now });
+  }
+
+  const globals = isCurrent ? before.globals : await fetchGlobals(getAtOnce);
+  return ok({ topics, generation, globals, at: now });
+}
 
 async function fetchGlobals(get: Reading['get']): Promise<readonly string[] | null> {
   const check = await get(checkHandler('log'));
@@ -98,6 +99,7 @@ interface Sender extends Pick<HealthRow, 'holders' | 'enabledOn' | 'reportedRece
   readonly facts: Pick<HealthRow['facts'], 'outline'>;
 }
 
+/** Where a task's alerts go. While it is mounted, the task's topics are kept read. */
 export function useSending({ facts, holders, enabledOn, reportedReceivers }: Sender, wirings: Wirings): Sending {
   const { bridge } = useLab();
   const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
@@ -112,6 +114,7 @@ export function useSending({ facts, holders, enabledOn, reportedReceivers }: Sen
   );
 
   const topics = useStable(sending.topics);
+
   useEffect(() => {
     shownTopics.add(topics);
     // The other rows that have come into view are read along with this one.

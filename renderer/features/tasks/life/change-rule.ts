@@ -19,6 +19,7 @@ import type { RuleCluster } from './rule-cluster.ts';
 
 type Cluster = Pick<RuleCluster, 'name' | 'changes'>;
 
+/** What one kind of change asks and says. Each part is optional. */
 export interface Dialogue {
   /** Asks what the plan gives reason to ask. Null if the user cancels. */
   readonly ask?: (plan: RulePlan, intent: RuleIntent) => Promise<RuleChoice | null>;
@@ -88,6 +89,7 @@ function showOpened(alerts: readonly RuleAlert[]): void {
 
   const ids = [...new Set(alerts.map(({ id }) => id))];
   const names = listed(ids, { most: 3 });
+
   showNote({
     title: `${names} opened during the change, and no rule will send the OK.`,
     text: 'Use Clear in Alerts. If Alerts doesn’t offer that, end it at the receiver.',
@@ -102,6 +104,7 @@ export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Prom
   if (retry === null) return null;
 
   const skip = force === null ? undefined : forceLabel(force);
+
   const question = {
     title: `${title} is not finished`,
     failures: failures.map(failureSentence),
@@ -137,10 +140,11 @@ const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
 /** A change that has not ended by then is probably waiting for a receiver. */
 const patienceMs = 2_000;
 
-/** Null if the user has cancelled, or if nothing could be sent. */
+/** Plans, asks, confirms and sends once. Null if the user has cancelled, or if nothing could be sent. */
 async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue): Promise<RuleOutcome | null> {
   const planned = await planWithRetries(cluster, wanted, dialogue);
   if (planned === null) return null;
+
   const { intent, plan } = planned;
 
   const choice =
@@ -190,6 +194,7 @@ async function planWithRetries(
     const question = { title: `Could not read ${intent.id}`, failures: failures.map(failureSentence), left, skip };
     const answer = await askToRetry(cluster.name, question);
     if (answer === 'stop') return null;
+
     if (answer === 'skip') intent = { ...intent, members: others, staying: [...(intent.staying ?? []), ...unread] };
   }
 }

@@ -28,12 +28,14 @@ export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<vo
   if (changed.members.length === 0) return;
 
   showInstead(cluster, id, null);
+
   showNote({
     title: `${id} was deleted from ${placeText(cluster, intent, changed.members)}.`,
     text: changed.remark,
     icon: Trash2,
     actions: undoActions(cluster, changed),
   });
+
   if (changed.isEverywhere) await cluster.endPlaying(model);
 }
 
@@ -48,6 +50,7 @@ export function deletionDialogue(
     if (isRetry === true ? isQuiet(plan) : isOnlyTask(plan)) return nothingChosen;
 
     const withHandler = plan.leaving.length === 0 ? '' : ` and its handler ${handlerNames(plan.leaving)}`;
+
     return chooseAboutAlerts(cluster, plan, {
       title: `Delete ${name}?`,
       text: `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)}`,
@@ -56,6 +59,7 @@ export function deletionDialogue(
       usual: 'end',
     });
   };
+
   return { ask, isDestructive: isOnlyTask };
 }
 

@@ -29,10 +29,12 @@ interface JudgedEdit {
   readonly isLeftBehind: (alert: RuleAlert) => boolean;
 }
 
+/** Prepares a save's part in the dialogue: what the host must look at, and the question about the alerts that it leaves behind. */
 export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit {
   const { id, versions, oldHandler, newHandler } = edit;
   const judges = versions.flatMap(({ before, after }) => judgeEdit(before, after) ?? []);
-  const judge = (alert: RuleAlert) => judges.map((one) => one(alert)).find((found) => found !== null);
+  const judge = (alert: RuleAlert) =>
+    judges.map((judgeVersion) => judgeVersion(alert)).find((reason) => reason !== null);
 
   const tasks = versions.map(({ before }) => before);
   const affected =
@@ -52,6 +54,7 @@ export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit 
     if (isQuiet(shown)) return nothingChosen;
 
     const reasons = stranded.flatMap((alert) => judge(alert) ?? []);
+
     return chooseAboutAlerts(cluster, shown, {
       title: `Save ${id}?`,
       text: reasons.length === 0 && stuck.length > 0 ? redirectionText : strandingText(reasons),

@@ -40,7 +40,10 @@ function namingTags(id: string, tags: Readonly<Record<string, string>>): Record<
   return Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== '' && id.includes(value)));
 }
 
-/** Null if the edit can't leave any alert behind, as with a new threshold, or if the new script doesn't compile. */
+/**
+ * Returns a test of whether the edit leaves an open alert behind. Null if it can't leave any, as with a new threshold,
+ * or if the new script doesn't compile.
+ */
 export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJudge | null {
   const old = readSelection(before);
   const next = readSelection(after);

@@ -14,20 +14,24 @@ import { VisibleRows } from '../../../ui/visible-rows.tsx';
 const useQuestions = create<Readonly<Record<string, readonly ReactElement[]>>>(() => ({}));
 let askedCount = 0;
 
+/** Shows the oldest unanswered question of the cluster on screen. */
 export function OpenQuestion(): ReactElement | null {
   const cluster = useSession((state) => state.cluster);
-  return useQuestions((all) => all[cluster]?.[0] ?? null);
+  return useQuestions((byCluster) => byCluster[cluster]?.[0] ?? null);
 }
 
+/** Queues a dialog in this cluster's tab. Resolves with what the dialog passes to `answer`. */
 export function ask<T>(cluster: string, render: (answer: (value: T) => void) => ReactElement): Promise<T> {
   return new Promise((resolve) => {
     const answer = (value: T): void => {
-      useQuestions.setState((all) => ({ [cluster]: (all[cluster] ?? []).filter((other) => other !== question) }));
+      useQuestions.setState((byCluster) => ({
+        [cluster]: (byCluster[cluster] ?? []).filter((other) => other !== question),
+      }));
       resolve(value);
     };
 
     const question = <Fragment key={askedCount++}>{render(answer)}</Fragment>;
-    useQuestions.setState((all) => ({ [cluster]: [...(all[cluster] ?? []), question] }));
+    useQuestions.setState((byCluster) => ({ [cluster]: [...(byCluster[cluster] ?? []), question] }));
   });
 }
 

@@ -42,6 +42,7 @@ export function renameDialogue(
       cutOff.length > 0 &&
         `The handler ${listed(cutOff)} matches only the old name, and will get no alerts from ${newName}.`,
     ];
+
     return chooseAboutAlerts(cluster, plan, {
       title: `Rename ${id} to ${newName}?`,
       text: sentences.filter(Boolean).join(' '),

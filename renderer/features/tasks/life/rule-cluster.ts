@@ -23,7 +23,7 @@ export function useRuleCluster(): RuleCluster {
   return { name, changes: useRuleChanges(), sharing: useTaskSharing(), endPlaying: useEndPlaying() };
 }
 
-/** Any change shares the version of the member that takes it, so that must be the version on screen. */
+/** The members to send a change to. A shared task needs only one, and takes on its version, so that must be the version on screen. */
 export function findTargets(
   { sharing }: RuleCluster,
   row: Row<unknown>,

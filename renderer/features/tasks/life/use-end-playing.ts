@@ -1,4 +1,7 @@
-/** Ends what a lab plays and shows for a rule that has been deleted or renamed. No screen would offer that any more. */
+/**
+ * Stops the simulated data of a rule that has been deleted or renamed, and takes the map off its topic. No screen would
+ * offer to stop that data any more.
+ */
 import { incidentRule, isMadeFrom } from '../../../../electron/contract/shipped-rules.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
@@ -36,6 +39,7 @@ export function useEndPlaying(): EndPlaying {
     else if (isWritten(raising)) await actions.writeSeries(raising, null);
 
     const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
+
     // A member that shares the task might not have heard of the change yet.
     const remaining = (await readTasks(api, answering)).filter(({ id }) => id !== task.id);
     const others = remaining.filter(({ id }) => id !== newName);

@@ -91,6 +91,7 @@ async function removeTemplate(cluster: RuleCluster, row: TemplateRow): Promise<v
   if (changed.members.length === 0) return;
 
   showInstead(cluster, templateKey(row.id), null);
+
   showNote({
     title: `The template ${row.id} was deleted from ${placeText(cluster, targets, changed.members)}.`,
     text: 'Tasks based on it keep running, but can no longer be edited.',

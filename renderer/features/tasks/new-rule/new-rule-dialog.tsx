@@ -140,6 +140,7 @@ function UnsavedDraft({ templates }: Pick<NewRuleDialogProps, 'templates'>): Rea
   if (draft === null || draft.isSaved) return null;
 
   const { id } = enteredNewTask(draft, templates).content;
+
   return (
     <Group title="Your draft">
       <StartRow icon={PencilLine} name={id} note="not saved" onClick={() => openNewTask()} />
@@ -164,6 +165,7 @@ function DataRows({
       onClick={() => openRuleFor({ db, rp, measurement })}
     />
   ));
+
   const shown = isSearching || rows.length <= firstRows + 1 ? rows.length : firstRows;
 
   return (
@@ -191,8 +193,8 @@ function ShippedGroup({ starts, isRead, isSearching }: ShippedGroupProps): React
   const used = inState('in use');
   const lacking = inState('lacks data');
 
-  const rowsOf = (own: readonly ShippedStart[]): readonly ReactElement[] =>
-    own.map(({ id, summary }) => (
+  const rowsOf = (group: readonly ShippedStart[]): readonly ReactElement[] =>
+    group.map(({ id, summary }) => (
       <StartRow key={id} name={summary} note={id} onClick={() => startNewTask({ from: 'shipped', shipped: id })} />
     ));
 
@@ -200,6 +202,7 @@ function ShippedGroup({ starts, isRead, isSearching }: ShippedGroupProps): React
 
   const hasData = isRead && offered.length > 0;
   const note = hasData ? `${isLab ? 'This lab' : name} already has the data for these.` : 'For Telegraf’s data.';
+
   return (
     <Group title="Ready-made" note={note}>
       {rowsOf(offered)}

@@ -26,18 +26,22 @@ export interface TemplateStart {
 }
 
 /** Those without a rule come first. */
-export function dataStarts(known: readonly KnownMeasurement[], tasks: readonly ListedTask[]): readonly DataStart[] {
+export function dataStarts(
+  measurements: readonly KnownMeasurement[],
+  tasks: readonly ListedTask[],
+): readonly DataStart[] {
   const readers = grouped(
     tasks.flatMap((task) => factsOf(task).measurements),
     (name) => name,
   );
-  const namesakes = grouped(known, ({ name }) => name);
+  const byName = grouped(measurements, ({ name }) => name);
 
-  const starts = known.map((measurement) => {
+  const starts = measurements.map((measurement) => {
     const { db, rp, name } = measurement;
-    const isUnique = namesakes.get(name)?.length === 1;
+    const isUnique = byName.get(name)?.length === 1;
     return { measurement, name: isUnique ? name : `${db}.${rp}.${name}`, rules: readers.get(name)?.length ?? 0 };
   });
+
   // The order must not follow the number of points, or rows would move under the pointer.
   return starts.sort((a, b) => Math.sign(a.rules) - Math.sign(b.rules) || a.name.localeCompare(b.name));
 }
@@ -46,7 +50,7 @@ const shippedRules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScrip
 
 /** `known` is null if the data could not be read. No rule is then said to lack any. */
 export function shippedStarts(
-  known: readonly KnownMeasurement[] | null,
+  measurements: readonly KnownMeasurement[] | null,
   tasks: readonly ListedTask[],
 ): readonly ShippedStart[] {
   const ids = new Set(tasks.map(({ id }) => id));
@@ -57,7 +61,7 @@ export function shippedStarts(
     const start = { id, measurement, summary: summary.replace(/\.$/, '') };
     if (ids.has(id) || summaries.has(summary)) return { ...start, state: 'in use' };
 
-    const lacksData = known?.every(({ name }) => name !== measurement) === true;
+    const lacksData = measurements?.every(({ name }) => name !== measurement) === true;
     return { ...start, state: lacksData ? 'lacks data' : 'offered' };
   });
 }

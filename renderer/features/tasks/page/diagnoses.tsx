@@ -9,9 +9,9 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { ScriptNodes } from '../editor/script-nodes.ts';
 import { isProblem, isWorthNotice, problems, type Diagnosis } from '../health/diagnosis.ts';
+import type { HealthRow } from '../health/health-rows.ts';
 import { SendToInbox } from '../health/send-to-inbox.tsx';
 import { lookOf } from '../health/task-state.ts';
-import type { HealthRow } from '../health/use-health.ts';
 
 const shownLines = 4;
 

@@ -20,7 +20,7 @@ import { ShippedForm } from '../form/shipped-form.tsx';
 import { TemplateForm } from '../form/template-form.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
 import { ScriptVarForm } from '../form/var-form.tsx';
-import type { HealthRow } from '../health/use-health.ts';
+import type { HealthRow } from '../health/health-rows.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
 import { useLineMarks } from '../view/use-line-marks.ts';
 import { useViewPane, type ViewPaneState, type ViewSubject } from '../view/use-view-pane.ts';

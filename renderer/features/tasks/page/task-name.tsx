@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/fields.tsx';
-import { loadSource, type HealthRow } from '../health/use-health.ts';
+import { loadSource, type HealthRow } from '../health/health-rows.ts';
 import { renameRule } from '../life/rename-rule.ts';
 import { useRuleCluster } from '../life/rule-cluster.ts';
 import { nameProblem } from './task-content.ts';

@@ -13,7 +13,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { formatScript } from '../editor/tickscript.ts';
 import { useDestination } from '../form/use-destination.ts';
-import type { HealthRow } from '../health/use-health.ts';
+import type { HealthRow } from '../health/health-rows.ts';
 import { useMemberCounters } from '../use-pipeline.ts';
 import { Diagnoses } from './diagnoses.tsx';
 import { LoadNotice } from './load-notice.tsx';

@@ -5,7 +5,7 @@ import { useMemberApi } from '../../../shared/api/member-api.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
-import { receiverOf } from '../form/receivers.ts';
+import { handlerReceiver } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
 import { judgeRuleEdit, type RuleEdit } from '../life/edit-rule.ts';
@@ -166,7 +166,7 @@ async function saveService(
   }
 
   // The answer must be in force before the rule's first alert.
-  const added = receiverOf(handler, `the handler ${handler.id} of ${handler.topic}`, [task]);
+  const added = handlerReceiver(handler, [task]);
   if (canGoReal && isNewOutside)
     await ask<boolean>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
   return ok(undefined);

@@ -8,7 +8,7 @@ import { changeTaskForm, discardTaskForm, useTaskForm, type NewTask } from '../.
 import { ruleOf, scriptOf } from '../../../shared/rules/rule-script.ts';
 import type { Rule } from '../../../shared/rules/rule.ts';
 import { withTyped } from '../form/literal-vars.ts';
-import type { HealthRow } from '../health/use-health.ts';
+import type { HealthRow } from '../health/health-rows.ts';
 import type { TemplateRow } from '../task-rows.ts';
 import { enteredNewTask, enteredSavedTask, enteredTemplate, type EnteredTask } from './task-content.ts';
 

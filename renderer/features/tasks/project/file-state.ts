@@ -48,24 +48,25 @@ export function shownFiles(project: ProjectState, around: Surroundings): readonl
     name.startsWith(prefix) ? [name.slice(prefix.length)] : [],
   );
   const unsaved = drafted.filter((path) => !project.files.some((file) => file.path === path)).map(unsavedFile);
+
   return [...project.files, ...unsaved].map((file) => {
-    const found = around.drafts.get(prefix + file.path);
-    const draft = found === undefined || found.text === found.base || found.text === file.text ? undefined : found;
-    return { ...file, draft, isOnDisk: !unsaved.includes(file), state: stateOf(file, draft, project, around) };
+    const stored = around.drafts.get(prefix + file.path);
+    const isEdited = stored !== undefined && stored.text !== stored.base && stored.text !== file.text;
+    const draft = isEdited ? stored : undefined;
+    return { ...file, draft, isOnDisk: !unsaved.includes(file), state: fileState(file, draft, project, around) };
   });
 }
 
+function kindByPath(path: string): FollowedFile['kind'] {
+  if (/\.test\.ya?ml$/.test(path)) return 'test';
+  if (path.startsWith('templates/')) return 'template';
+  return path.startsWith('handlers/') ? 'handler' : 'task';
+}
+
 function unsavedFile(path: string): FollowedFile {
-  const kind = /\.test\.ya?ml$/.test(path)
-    ? 'test'
-    : path.startsWith('templates/')
-      ? 'template'
-      : path.startsWith('handlers/')
-        ? 'handler'
-        : 'task';
   return {
     path,
-    kind,
+    kind: kindByPath(path),
     text: '',
     definition: null,
     error: null,
@@ -79,7 +80,7 @@ function unsavedFile(path: string): FollowedFile {
 const fine = (text: string, icon = Check): FileState => ({ kind: 'fine', text, icon, ink: 'text-ink-2' });
 const partial = (text: string): FileState => ({ kind: 'partial', text, icon: TriangleAlert, ink: 'text-suspect' });
 
-function stateOf(
+function fileState(
   file: FollowedFile,
   draft: Draft | undefined,
   { isBusy, isFollowed }: ProjectState,
@@ -91,17 +92,12 @@ function stateOf(
   if (file.error !== null || (file.refusal !== null && file.definedOn.length === 0))
     return { kind: 'error', text: 'has an error', icon: CircleX, ink: 'text-dead' };
   if (file.kind === 'settings' || file.kind === 'silence') return fine(file.kind, Minus);
-  if (file.kind === 'test') {
-    const result = resultOf(file.path, tests);
-    return result === undefined
-      ? fine('not run', Minus)
-      : result.passed
-        ? fine('passes')
-        : { ...fine('fails', X), ink: 'text-dead' };
-  }
+  if (file.kind === 'test') return testState(resultOf(file.path, tests));
+
   if (file.definedOn.length < members && (isBusy || !isFollowed))
     return isBusy ? fine('sending', LoaderCircle) : fine('not sent', Minus);
   if (file.definedOn.length < members) return partial(`on ${file.definedOn.length} of ${counted(members, 'member')}`);
+
   // Somebody may have changed the task on a member since the file was sent.
   const task = taskOfFile(file);
   const row = rows.find(({ id }) => id === task?.id);
@@ -109,4 +105,9 @@ function stateOf(
     return partial('differs on a member');
   if (row?.model.status === 'disabled') return partial('disabled');
   return fine(members === 1 ? 'on the member' : `same on ${members} members`);
+}
+
+function testState(result: TestResult | undefined): FileState {
+  if (result === undefined) return fine('not run', Minus);
+  return result.passed ? fine('passes') : { ...fine('fails', X), ink: 'text-dead' };
 }

@@ -1,3 +1,4 @@
+/** The list of a project's files, each with its state, and the folder's menu. */
 import {
   Ellipsis,
   FileCode2,
@@ -30,28 +31,33 @@ export interface TreeRow {
   readonly file: ShownFile | null;
 }
 
-const groupOf = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : 'scripts');
+const folderName = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : 'scripts');
 
 /** Files by folder, each followed by its tests. The lab's other tasks come last. */
 export function treeRows(files: readonly ShownFile[], otherTasks: readonly string[]): readonly TreeRow[] {
   const order = ['scripts', 'tasks', 'templates', 'handlers', 'tests'];
   const rankOf = ({ path }: ShownFile): number => {
-    const rank = order.indexOf(groupOf(path).split('/')[0] ?? '');
+    const rank = order.indexOf(folderName(path).split('/')[0] ?? '');
     return rank < 0 ? order.length : rank;
   };
-  const [paths, users] = [new Set(files.map(({ path }) => path)), grouped(files, ({ uses }) => uses[0] ?? '')];
-  const isOwned = (test: ShownFile): boolean => test.kind === 'test' && paths.has(test.uses[0] ?? '');
+
+  const paths = new Set(files.map(({ path }) => path));
+  const users = grouped(files, ({ uses }) => uses[0] ?? '');
+  const followsItsScript = (test: ShownFile): boolean => test.kind === 'test' && paths.has(test.uses[0] ?? '');
+
   const top = files
-    .filter((file) => !isOwned(file))
+    .filter((file) => !followsItsScript(file))
     .toSorted(
-      (a, b) => rankOf(a) - rankOf(b) || groupOf(a.path).localeCompare(groupOf(b.path)) || a.path.localeCompare(b.path),
+      (a, b) =>
+        rankOf(a) - rankOf(b) || folderName(a.path).localeCompare(folderName(b.path)) || a.path.localeCompare(b.path),
     );
+
   return [
     ...top.flatMap((file) =>
-      [file, ...(users.get(file.path) ?? [])].map((one) => ({
-        key: one.path,
-        group: groupOf(file.path),
-        file: one,
+      [file, ...(users.get(file.path) ?? [])].map((shown) => ({
+        key: shown.path,
+        group: folderName(file.path),
+        file: shown,
       })),
     ),
     ...otherTasks.map((key) => ({ key, group: 'only on the members', file: null })),
@@ -69,6 +75,7 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
   const { isNarrow, isStacked } = useFrame();
   const actions = useProjectActions(project);
   const at = rows.findIndex(({ key }) => key === chosen);
+
   const move = (event: KeyboardEvent): void => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key] ?? -1;
     const next = rows[to];
@@ -76,6 +83,7 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
     event.preventDefault();
     onChoose(next.key);
   };
+
   const menu = [
     [
       { name: 'Open another folder', icon: FolderOpen, run: () => chooseFolder('open') },
@@ -91,12 +99,12 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
       },
     ],
   ];
+
+  const besideEditor = isNarrow ? 'w-[210px] border-r' : 'w-[300px] border-r';
+
   return (
     <div
-      className={classes(
-        'flex min-h-0 shrink-0 flex-col border-line-1',
-        isStacked ? 'h-1/3 border-b' : isNarrow ? 'w-[210px] border-r' : 'w-[300px] border-r',
-      )}
+      className={classes('flex min-h-0 shrink-0 flex-col border-line-1', isStacked ? 'h-1/3 border-b' : besideEditor)}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-2 pl-5">
         <Icon of={FolderOpen} size={15} className="text-ink-2" />
@@ -164,6 +172,8 @@ interface FileRowProps {
 
 function FileRow({ id, row: { key, file }, position, isChosen, hasWords, onChoose }: FileRowProps): ReactElement {
   const isTest = file?.kind === 'test';
+  const fileIcon = file === null || key.endsWith('.tick') ? FileCode2 : FileText;
+
   return (
     <div
       id={id}
@@ -179,11 +189,7 @@ function FileRow({ id, row: { key, file }, position, isChosen, hasWords, onChoos
       )}
     >
       <Spoken layout="through" name={`${key}, ${file?.state.text ?? 'has no file'}`}>
-        <Icon
-          of={isTest ? ListChecks : file === null || key.endsWith('.tick') ? FileCode2 : FileText}
-          size={14}
-          className="text-ink-3"
-        />
+        <Icon of={isTest ? ListChecks : fileIcon} size={14} className="text-ink-3" />
         <span className="min-w-0 flex-1 truncate">{fileName(key)}</span>
         {file !== null && (
           <span className={classes('flex shrink-0 items-center gap-1 text-2xs', file.state.ink)}>

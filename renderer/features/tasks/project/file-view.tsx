@@ -42,7 +42,8 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const { path, kind } = file;
   const { text, edit } = useDraft(fileDraftName(project, path), file.text, true);
   const { save, dialog } = useSaveFile(project, file);
-  const [id, isScript] = [idOfFile(path), path.endsWith('.tick')];
+  const id = idOfFile(path);
+  const isScript = path.endsWith('.tick');
   const task = taskOfFile(file) ?? row?.model;
   const script = useDeferredValue(isScript ? text : (task?.script ?? ''));
   const vars = useStable(task?.vars ?? {});
@@ -53,6 +54,7 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
 
   const isInspectorOpen = useInspectorOpen();
   const { isLow, isNarrow } = useFrame();
+
   // A low window has no room for the view below the script. It takes turns with the tests beside it.
   const hasView = isTask && !(isLow && !isNarrow && isInspectorOpen);
   const pane = useViewPane({ draft: versionOf({ id, script: hasView ? script : '', dbrps, vars }), row });
@@ -65,7 +67,9 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
     if (key === 's') void save();
     else edit(formatScript(text));
   };
+
   const editor = { label: `Text of ${path}`, value: text, onChange: edit, className: 'min-w-0 flex-1 bg-sunken' };
+
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 overflow-hidden" onKeyDown={onKeyDown}>
       <section aria-label={path} className="@container flex min-h-0 min-w-0 flex-1 flex-col">
@@ -150,17 +154,10 @@ function FileHead({ file: { path, kind, draft, state }, text, onEdit, onSave }: 
 /** What is wrong with the saved file, and what the members run instead. */
 function FileTrouble({ project, file }: Pick<FileViewProps, 'project' | 'file'>): ReactElement | null {
   const actions = useProjectActions(project);
-  const { error, refusal, keepsEarlier, state, kind } = file;
+  const { error, refusal, state } = file;
   const problem = error ?? refusal;
   if (problem === null && state.kind !== 'partial') return null;
-  const outcome =
-    kind === 'test'
-      ? 'This test can’t run.'
-      : keepsEarlier
-        ? 'The members keep the last good version.'
-        : file.definedOn.length === 0
-          ? 'The saved file does not run.'
-          : 'Not every member has the saved file.';
+
   return (
     <div
       role="alert"
@@ -170,10 +167,18 @@ function FileTrouble({ project, file }: Pick<FileViewProps, 'project' | 'file'>)
       )}
     >
       <p className="min-w-0 flex-1 break-words">
-        <b className="font-semibold">{problem === null ? `The file is saved, but: ${state.text}.` : outcome}</b>{' '}
+        <b className="font-semibold">
+          {problem === null ? `The file is saved, but: ${state.text}.` : consequence(file)}
+        </b>{' '}
         {problem}
       </p>
       {error === null && <Button onClick={actions.sendAgain}>Try again</Button>}
     </div>
   );
+}
+
+function consequence({ kind, keepsEarlier, definedOn }: ShownFile): string {
+  if (kind === 'test') return 'This test can’t run.';
+  if (keepsEarlier) return 'The members keep the last good version.';
+  return definedOn.length === 0 ? 'The saved file does not run.' : 'Not every member has the saved file.';
 }

@@ -1,3 +1,4 @@
+/** The dialog that adds a task, a template or a handler to a project's folder. */
 import { useState, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
@@ -34,25 +35,23 @@ export function NewFileDialog({
   const [kind, setKind] = useState<keyof typeof kinds>('task');
   const [name, setName] = useState('');
   const { folder, ending, text } = kinds[kind];
-  const isPlain = project.files.some((file) => file.kind === 'task' && !file.path.includes('/'));
-  const path = `${kind === 'task' && isPlain ? '' : folder}${name}${ending}`;
-  const isTaken = project.files.some((file) => file.path.toLowerCase() === path.toLowerCase());
-  const problem = !/^(\w[\w.-]*)?$/.test(name)
-    ? 'Use only letters, digits, hyphens, dots and underscores.'
-    : isTaken
-      ? `${path} exists already.`
-      : null;
+  const hasTasksAtTop = project.files.some((file) => file.kind === 'task' && !file.path.includes('/'));
+  const path = `${kind === 'task' && hasTasksAtTop ? '' : folder}${name}${ending}`;
+  const problem = fileNameProblem(name, path, project);
   const isOff = name === '' || problem !== null;
+
   const create = (): void => {
     changeDraft(fileDraftName(project, path), '', (begun) => begun || text(name), true);
     session.setState({ task: path });
     onClose();
   };
+
   const foot = (
     <Button look="primary" className="ml-auto" isOff={isOff} onClick={create}>
       Create
     </Button>
   );
+
   return (
     <Dialog label="New file" isOpen onClose={onClose} width={440} foot={foot}>
       <div className="grid gap-3 px-[22px] pb-4">
@@ -78,4 +77,11 @@ export function NewFileDialog({
       </div>
     </Dialog>
   );
+}
+
+function fileNameProblem(name: string, path: string, { files }: ProjectState): string | null {
+  if (!/^(\w[\w.-]*)?$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';
+
+  const isTaken = files.some((file) => file.path.toLowerCase() === path.toLowerCase());
+  return isTaken ? `${path} exists already.` : null;
 }

@@ -18,10 +18,11 @@ import { EmptyPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
 import { taskRows } from '../task-rows.ts';
 import { shownFiles, type ShownFile } from './file-state.ts';
-import { FileTree, treeRows } from './file-tree.tsx';
+import { FileTree, treeRows, type TreeRow } from './file-tree.tsx';
 import { FileView } from './file-view.tsx';
 import { NewFileDialog } from './new-file-dialog.tsx';
-import { RunTests, useCurrentResults } from './run-tests.tsx';
+import { RunTests } from './run-tests.tsx';
+import { useCurrentResults } from './test-results.ts';
 import { useProjectActions } from './use-project-actions.ts';
 
 export default function ProjectScreen({ project }: { readonly project: ProjectState }): ReactElement {
@@ -37,19 +38,17 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
   const [isCreating, setCreating] = useState(false);
   const { isNarrow, isSlim, isStacked } = useFrame();
   const isInspectorOpen = useInspectorOpen();
-  const others = tasks.filter(({ id }) => !files.some(({ kind, path }) => kind === 'task' && idOfFile(path) === id));
-  const rows = treeRows(
-    files,
-    others.map(({ id }) => id),
-  ).filter(({ key }) => key.toLowerCase().includes(filter.trim().toLowerCase()));
-  // Other screens ask for a task or a template by its ID.
-  const keyOf = ({ kind, path }: ShownFile): string =>
-    kind === 'template' ? templateKey(idOfFile(path)) : kind === 'task' ? idOfFile(path) : path;
-  const chosen =
-    rows.find(({ key }) => key === wanted) ??
-    rows.find(({ file }) => file !== null && keyOf(file) === wanted) ??
-    rows.find(({ file }) => file !== null);
-  const task = tasks.find(({ id }) => id === (chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key));
+
+  const hasFile = (id: string): boolean => files.some(({ kind, path }) => kind === 'task' && idOfFile(path) === id);
+  const withoutFile = tasks.map(({ id }) => id).filter((id) => !hasFile(id));
+  const rows = treeRows(files, withoutFile).filter(({ key }) =>
+    key.toLowerCase().includes(filter.trim().toLowerCase()),
+  );
+
+  const chosen = findRow(rows, wanted);
+  const taskId = chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key;
+  const task = tasks.find(({ id }) => id === taskId);
+
   return (
     <>
       <ScreenHeader
@@ -89,17 +88,11 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
           chosen={chosen?.key}
           onChoose={(key) => session.setState({ task: key })}
         />
-        {chosen === undefined ? (
+        {chosen === undefined && (
           <NoFiles project={project} onClearFilter={filter === '' ? null : () => setFilter('')} />
-        ) : chosen.file === null ? (
-          <div className="min-w-0 flex-1">
-            <EmptyPanel
-              icon={FolderX}
-              title={`${chosen.key} has no file in this folder`}
-              action={<Button onClick={() => session.setState({ isFolderHidden: true })}>Open the task</Button>}
-            />
-          </div>
-        ) : (
+        )}
+        {chosen?.file === null && <TaskWithoutFile id={chosen.key} />}
+        {chosen?.file && (
           <FileView
             key={`${project.dir} ${chosen.key}`}
             project={project}
@@ -114,6 +107,33 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
   );
 }
 
+/** The row with this path or ID, or else the first file. Other screens ask for a task or a template by its ID. */
+function findRow(rows: readonly TreeRow[], wanted: string | null): TreeRow | undefined {
+  return (
+    rows.find(({ key }) => key === wanted) ??
+    rows.find(({ file }) => file !== null && sessionKey(file) === wanted) ??
+    rows.find(({ file }) => file !== null)
+  );
+}
+
+function sessionKey({ kind, path }: ShownFile): string {
+  if (kind === 'template') return templateKey(idOfFile(path));
+  return kind === 'task' ? idOfFile(path) : path;
+}
+
+function TaskWithoutFile({ id }: { readonly id: string }): ReactElement {
+  return (
+    <div className="min-w-0 flex-1">
+      <EmptyPanel
+        icon={FolderX}
+        title={`${id} has no file in this folder`}
+        action={<Button onClick={() => session.setState({ isFolderHidden: true })}>Open the task</Button>}
+      />
+    </div>
+  );
+}
+
+/** Counts the files that are unsaved, wrong or in conflict. A click opens the first of them. */
 function FileFacts({ files }: { readonly files: readonly ShownFile[] }): ReactElement {
   const facts = (['unsaved', 'error', 'conflict'] as const).map((kind) =>
     files.filter(({ state }) => state.kind === kind),
@@ -139,36 +159,30 @@ function FileFacts({ files }: { readonly files: readonly ShownFile[] }): ReactEl
 
 function FolderNotice({ project }: { readonly project: ProjectState }): ReactElement | null {
   const actions = useProjectActions(project);
-  const { problem, isTrusted } = project;
+  const { problem, isTrusted, isGone } = project;
   if (problem === null && isTrusted) return null;
+
+  const line = 'flex shrink-0 items-center gap-2.5 border-b border-line-1 py-1.5 pr-3.5 pl-5';
+  if (problem === null)
+    return (
+      <div role="status" className={classes(line, 'bg-suspect-soft')}>
+        <Icon of={ShieldAlert} size={15} className="text-suspect" />
+        <p className="min-w-0 flex-1 break-words">
+          <b className="font-semibold">This folder is not trusted yet.</b> All alerts go to the inbox, and no handler
+          runs a program.
+        </p>
+        <Button onClick={actions.trust}>Trust this folder</Button>
+      </div>
+    );
+
   return (
-    <div
-      role="status"
-      className={classes(
-        'flex shrink-0 items-center gap-2.5 border-b border-line-1 py-1.5 pr-3.5 pl-5',
-        problem === null ? 'bg-suspect-soft' : 'bg-dead-soft',
-      )}
-    >
-      <Icon
-        of={problem === null ? ShieldAlert : FolderX}
-        size={15}
-        className={problem === null ? 'text-suspect' : 'text-dead'}
-      />
+    <div role="status" className={classes(line, 'bg-dead-soft')}>
+      <Icon of={FolderX} size={15} className="text-dead" />
       <p className="min-w-0 flex-1 break-words">
-        <b className="font-semibold">
-          {problem === null
-            ? 'This folder is not trusted yet.'
-            : project.isGone === true
-              ? 'The folder is gone.'
-              : 'The folder can’t be read.'}
-        </b>{' '}
-        {problem === null
-          ? 'All alerts go to the inbox, and no handler runs a program.'
-          : `The members keep what they have, and your drafts stay: ${problem}.`}
+        <b className="font-semibold">{isGone === true ? 'The folder is gone.' : 'The folder can’t be read.'}</b> The
+        members keep what they have, and your drafts stay: {problem}.
       </p>
-      <Button onClick={problem === null ? actions.trust : () => chooseFolder('open')}>
-        {problem === null ? 'Trust this folder' : 'Locate it'}
-      </Button>
+      <Button onClick={() => chooseFolder('open')}>Locate it</Button>
     </div>
   );
 }
@@ -187,6 +201,7 @@ function NoFiles({
       Create tasks, templates and handlers folders
     </Button>
   );
+
   return (
     <div className="min-w-0 flex-1">
       {onClearFilter === null ? (

@@ -1,3 +1,4 @@
+/** Tells whether a test's last result still holds. This module has no side effects. */
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 
 export const testNameOf = (path: string): string => path.replaceAll('\\', '/').replace(/\.test\.ya?ml$/i, '');
@@ -14,15 +15,16 @@ export function testBases(
   const bases = files
     .filter(({ kind }) => kind === 'test')
     .map((test) => {
-      const own = files.filter(({ kind, path }) =>
+      const tested = files.filter(({ kind, path }) =>
         test.testsProject === true ? kind !== 'test' : stemOf(path) === stemOf(test.uses[0] ?? ''),
       );
-      const templates = own.map(({ definition }) => definition?.body['template-id']);
-      const used = files.filter(
+      const templates = tested.map(({ definition }) => definition?.body['template-id']);
+      const usedTemplates = files.filter(
         ({ kind, path }) => kind === 'template' && templates.includes(stemOf(path).split('/').at(-1)),
       );
-      const texts = [test, ...own, ...used].map(({ path, text }) => drafts[path] ?? text);
+      const texts = [test, ...tested, ...usedTemplates].map(({ path, text }) => drafts[path] ?? text);
       return [testNameOf(test.path), JSON.stringify([test.stamp, texts])] as const;
     });
+
   return new Map(bases);
 }

@@ -20,8 +20,9 @@ import { textDiff, TextDiffView } from '../../../ui/text-diff.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useDataChoice } from '../view/data-choice.ts';
 import { resultOf, type ShownFile } from './file-state.ts';
-import { runTests, TestOutcome, useTestResults } from './run-tests.tsx';
 import { testBases } from './test-basis.ts';
+import { TestOutcome } from './test-outcome.tsx';
+import { runTests, useTestResults } from './test-results.ts';
 
 interface TestsPaneProps {
   readonly project: ProjectState;
@@ -31,30 +32,35 @@ interface TestsPaneProps {
 
 const pauseMs = 600;
 
-const isTestedBy = (file: ShownFile, test: ShownFile): boolean => test.testsProject === true && file.kind !== 'test';
+/** The file itself if it is a test, and else the tests of its script and of the whole project. */
+function testsFor(file: ShownFile, files: readonly ShownFile[]): readonly ShownFile[] {
+  // A template is also tested by the tests of its tasks.
+  const templateId = file.kind === 'template' ? idOfFile(file.path) : null;
+  const users = files.filter(({ definition }) => templateId !== null && definition?.body['template-id'] === templateId);
+  const testedPaths = new Set<string | undefined>([file, ...users].map(({ path }) => path));
+
+  return files.filter((test) => {
+    const testsAll = test.testsProject === true && file.kind !== 'test';
+    return test.kind === 'test' && (test === file || testsAll || testedPaths.has(test.uses[0]));
+  });
+}
 
 export function TestsPane({ project, files, file }: TestsPaneProps): ReactElement {
   const { isNarrow } = useFrame();
-  // A template is also tested by the tests of its tasks.
-  const users = files.filter(
-    ({ definition }) => file.kind === 'template' && definition?.body['template-id'] === idOfFile(file.path),
-  );
-  const tests = files.filter(
-    (one) =>
-      one.kind === 'test' &&
-      (one === file || isTestedBy(file, one) || [file, ...users].some(({ path }) => path === one.uses[0])),
-  );
-  const { isRunning, error } = useRun(project, files, tests);
-  const all = useTestResults();
+  const tests = testsFor(file, files);
+  const { isRunning, error } = useAutomaticRun(project, files, tests);
+  const newestResults = useTestResults();
   const results = tests.flatMap((test) => {
-    const result = resultOf(test.path, all);
+    const result = resultOf(test.path, newestResults);
     return result === undefined ? [] : [{ test, result }];
   });
+
   const update = (test: ShownFile, result: TestResult): void => {
     const withResults = test.testsProject === true ? withSentMessages : withExpectedAlerts;
     changeDraft(fileDraftName(project, test.path), test.text, (text) => withResults(text, result), true);
     session.setState({ task: test.path });
   };
+
   return (
     <aside
       aria-label="Tests"
@@ -94,13 +100,13 @@ export function TestsPane({ project, files, file }: TestsPaneProps): ReactElemen
               <TestOutcome of={{ ...result, name: idOfFile(test.path) }} />
               {!result.passed && result.error === null && (
                 <div className="mt-2 ml-[22px] flex flex-wrap gap-1.5">
-                  <ShowInTry test={test} files={files} />
+                  <ShowDataButton test={test} files={files} />
                   <Button onClick={() => update(test, result)}>Update the test</Button>
                 </div>
               )}
             </div>
           ))}
-        {file.draft !== undefined && <Unsaved project={project} file={file} text={file.draft.text} />}
+        {file.draft !== undefined && <UnsavedChanges project={project} file={file} text={file.draft.text} />}
       </div>
       <OfferCommand
         line={commandLine('kapacitor-lab', 'test', project.name)}
@@ -111,20 +117,26 @@ export function TestsPane({ project, files, file }: TestsPaneProps): ReactElemen
 }
 
 /** Opens the tested task, and runs it on the test's data. Only tasks have a view. */
-function ShowInTry({ test, files }: Pick<TestsPaneProps, 'files'> & { readonly test: ShownFile }): ReactElement | null {
+function ShowDataButton({
+  test,
+  files,
+}: Pick<TestsPaneProps, 'files'> & { readonly test: ShownFile }): ReactElement | null {
   const { isNarrow, isLow } = useFrame();
   const tested = files.find(({ kind, path }) => kind === 'task' && path === test.uses[0]);
   if (tested === undefined) return null;
+
   const show = (): void => {
     useDataChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
     session.setState({ task: tested.path });
     // In a narrow or low window, this pane covers the view.
     if (isNarrow || isLow) setInspector(false, isNarrow);
   };
+
   return <Button onClick={show}>Show its data</Button>;
 }
 
-function useRun(
+/** Runs these tests a moment after any of their files has changed. */
+function useAutomaticRun(
   project: ProjectState,
   files: readonly ShownFile[],
   tests: readonly ShownFile[],
@@ -139,16 +151,20 @@ function useRun(
     bases: [...testBases(project, unsaved)],
   });
   const [done, setDone] = useState<{ readonly of: unknown; readonly error: string | null }>({ of: null, error: null });
+
   useEffect(() => {
     const { only, drafts, bases } = wanted;
     if (only.length === 0) return undefined;
+
     const run = async (): Promise<void> => {
       const answer = await runTests(bridge, { only, drafts }, new Map(bases));
       if (answer !== null) setDone({ of: wanted, error: answer.ok ? null : answer.error.message });
     };
+
     const timer = setTimeout(() => void run(), pauseMs);
     return () => clearTimeout(timer);
   }, [bridge, wanted]);
+
   return { isRunning: wanted.only.length > 0 && done.of !== wanted, error: done.error };
 }
 
@@ -168,14 +184,11 @@ function Verdict({ results, count, error, isDraft }: VerdictProps): ReactElement
     );
   if (results.length === 0 && error === null)
     return <p className="px-4 py-3.5 text-xs text-ink-2">Running {counted(count, 'test')}</p>;
+
   const failed = results.filter(({ passed }) => !passed).length;
   const isFine = failed === 0 && error === null;
-  const verdict =
-    failed === 0
-      ? results.length === 1
-        ? 'The test passes'
-        : `All ${results.length} tests pass`
-      : `${failed} of ${counted(results.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`;
+  const verdict = passedText(results.length, failed) + (isDraft ? ' with this draft' : '');
+
   return (
     <p role="status" className="flex gap-2 px-4 py-3.5 font-semibold">
       <Icon
@@ -183,18 +196,24 @@ function Verdict({ results, count, error, isDraft }: VerdictProps): ReactElement
         size={15}
         className={classes('mt-0.5', isFine ? 'text-alive' : 'text-dead')}
       />
-      {error === null ? `${verdict}${isDraft ? ' with this draft' : ''}` : `The tests could not run: ${error}`}
+      {error === null ? verdict : `The tests could not run: ${error}`}
     </p>
   );
 }
 
-function Unsaved({
+function passedText(count: number, failed: number): string {
+  if (failed > 0) return `${failed} of ${counted(count, 'test')} ${failed === 1 ? 'fails' : 'fail'}`;
+  return count === 1 ? 'The test passes' : `All ${count} tests pass`;
+}
+
+function UnsavedChanges({
   project,
   file,
   text,
 }: Pick<TestsPaneProps, 'project' | 'file'> & { readonly text: string }): ReactElement {
   const members = useHost((host) => host.members.length);
   const { added, removed } = textDiff(file.text, text);
+
   return (
     <>
       <section className="py-3">

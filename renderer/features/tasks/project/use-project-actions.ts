@@ -1,3 +1,4 @@
+/** What the user can do with a project's folder. Each action reports its own failure in a toast. */
 import type { Answer } from '../../../../electron/contract/bridge.ts';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import { showNote } from '../../../ui/toasts.tsx';
@@ -19,6 +20,7 @@ export function useProjectActions({ dir }: ProjectState): ProjectActions {
     readAgain();
     if (!answer.ok) showNote({ title, original: answer.error.message, tone: 'bad' });
   };
+
   return {
     trust: () => reported('The folder is still not trusted.', bridge.request('project.open', { dir, isTrusted: true })),
     close: () => reported('Could not close the folder.', bridge.request('project.close', null)),

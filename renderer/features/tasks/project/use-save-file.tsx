@@ -18,8 +18,10 @@ export function useSaveFile(
   const { bridge } = useLab();
   const name = fileDraftName(project, path);
   const [conflict, setConflict] = useState<{ readonly onDisk: string | null } | null>(null);
+
   const write = async (base: string | null): Promise<void> => {
     if (draft === undefined) return;
+
     const answer = await bridge.request('project.write', { path, text: draft.text, base });
     if (!answer.ok)
       return showNote({
@@ -27,20 +29,24 @@ export function useSaveFile(
         original: answer.error.message,
         tone: 'bad',
       });
+
     const isSaved = answer.value.onDisk === draft.text;
     setConflict(isSaved ? null : answer.value);
     if (isSaved) draftSaved(name, draft.text);
     readAgain();
   };
+
   const discard = (): void => {
     const text = draft?.text ?? '';
     changeDraft(name, saved, () => saved, true);
     setConflict(null);
+
     showNote({
       title: `Your draft of ${path} was discarded.`,
       actions: [{ label: 'Undo', run: () => changeDraft(name, saved, () => text, true) }],
     });
   };
+
   const foot = (
     <span className="ml-auto flex flex-wrap justify-end gap-2">
       <Button look="ghost" onClick={() => setConflict(null)}>
@@ -52,6 +58,7 @@ export function useSaveFile(
       </Button>
     </span>
   );
+
   return {
     save: () => write(!isOnDisk && draft?.base === '' ? null : (draft?.base ?? null)),
     dialog: conflict && (

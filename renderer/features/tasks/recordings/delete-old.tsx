@@ -17,22 +17,25 @@ import { titleOf, type Recorded } from './recorded.ts';
 const muchSpace = 1024 ** 3;
 const weekMs = 7 * 86_400_000;
 
-const sizeOf = (recordings: readonly Recorded[]): number => recordings.reduce((sum, { size }) => sum + size, 0);
+const totalSize = (recordings: readonly Recorded[]): number => recordings.reduce((sum, { size }) => sum + size, 0);
 
 export function DeleteOld({ recordings }: { readonly recordings: readonly Recorded[] }): ReactElement | null {
   const now = useNow(1000);
   const canChange = useCanChange();
   const { isNarrow } = useFrame();
   const members = useHost((host) => host.members);
-  const [shown, setShown] = useState<readonly Recorded[] | null>(null);
-  const size = sizeOf(recordings);
+  const [offered, setOffered] = useState<readonly Recorded[] | null>(null);
+  const size = totalSize(recordings);
+
   const old = recordings.filter(
     ({ member, at, status }) =>
       status !== 'running' &&
       now - at > weekMs &&
       members.some(({ name, process }) => name === member && process === 'running'),
   );
-  if (!canChange || size < muchSpace || (old.length === 0 && shown === null)) return null;
+
+  if (!canChange || size < muchSpace || (old.length === 0 && offered === null)) return null;
+
   return (
     <div className="border-t border-line-1 px-3 py-2 text-xs text-ink-2">
       <span className="pl-2">Recordings take up {bytes(size)}.</span>
@@ -40,11 +43,11 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
         look="ghost"
         {...(isNarrow ? {} : { icon: Trash2 })}
         className={classes('mt-1 px-2!', isNarrow && 'text-xs')}
-        onClick={() => setShown(old)}
+        onClick={() => setOffered(old)}
       >
         Delete old recordings
       </Button>
-      {shown !== null && <DeleteDialog recordings={shown} onClose={() => setShown(null)} />}
+      {offered !== null && <DeleteDialog recordings={offered} onClose={() => setOffered(null)} />}
     </div>
   );
 }
@@ -58,6 +61,7 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
   const now = useNow(1000);
   const remove = useRemoveAll();
   const what = counted(recordings.length, 'recording');
+
   return (
     <Dialog
       label={`Delete ${what}?`}
@@ -83,14 +87,15 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
         <p className="mb-3 text-ink-2">
-          Everything below is over a week old. Deleting it frees {bytes(sizeOf(recordings))} and can&apos;t be undone.
+          Everything below is over a week old. Deleting it frees {bytes(totalSize(recordings))} and can&apos;t be
+          undone.
         </p>
         <ul className="grid gap-1.5 rounded-sm bg-sunken p-3 text-xs shadow-line">
-          {recordings.map((one) => (
-            <li key={`${one.member} ${one.id}`} className="flex gap-3">
-              <b className="min-w-0 flex-1 truncate font-[550]">{titleOf(one.id)}</b>
-              <span className="text-ink-2">{dayAndTime(one.at, now)}</span>
-              <span className="num w-14 text-right text-ink-2">{bytes(one.size)}</span>
+          {recordings.map((recorded) => (
+            <li key={`${recorded.member} ${recorded.id}`} className="flex gap-3">
+              <b className="min-w-0 flex-1 truncate font-[550]">{titleOf(recorded.id)}</b>
+              <span className="text-ink-2">{dayAndTime(recorded.at, now)}</span>
+              <span className="num w-14 text-right text-ink-2">{bytes(recorded.size)}</span>
             </li>
           ))}
         </ul>
@@ -102,6 +107,7 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
 function useRemoveAll(): (recordings: readonly Recorded[]) => Promise<void> {
   const api = useMemberApi();
   const { feed } = useLab();
+
   return async (recordings) => {
     const members = feed.store.getState().host?.members ?? [];
     const removed = await Promise.all(
@@ -111,6 +117,7 @@ function useRemoveAll(): (recordings: readonly Recorded[]) => Promise<void> {
         return api.change(member, { ...deleteRecording(id), command });
       }),
     );
+
     const failed = removed.filter((answer) => !answer.ok);
     const [first] = failed;
     if (first === undefined) showNote({ title: `${counted(removed.length, 'recording')} deleted.`, icon: Trash2 });

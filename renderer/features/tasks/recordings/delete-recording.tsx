@@ -1,3 +1,4 @@
+/** The button that deletes one recording. */
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
@@ -20,23 +21,29 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   const target = useHost((host) => host.members.find(({ name }) => name === member));
   const [isAsking, setAsking] = useState(false);
   const title = titleOf(id);
+
   const restore = async (writes: unknown): Promise<void> => {
     const request = createRecording('points', { id, writes });
     const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(target, request));
     const restored = await api.change(member, { ...request, command });
     if (!restored.ok) showNote({ title: `Could not restore ${title}.`, original: restored.error.message, tone: 'bad' });
   };
+
   const remove = async (): Promise<void> => {
     if (type !== 'stream' || status !== 'finished') return setAsking(true);
+
     const data = await api.read(member, getRecordedData(id, restorable));
     if (!data.ok || data.value.points > restorable) return setAsking(true);
+
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
     const removed = await api.change(member, { ...deleteRecording(id), command });
     if (!removed.ok)
       return showNote({ title: `Could not delete ${title}.`, original: removed.error.message, tone: 'bad' });
+
     const undo = { label: 'Undo', run: () => void restore(data.value.writes) };
     showNote({ title: `${title} was deleted.`, icon: Trash2, actions: data.value.points === 0 ? [] : [undo] });
   };
+
   return (
     <>
       <Button

@@ -14,6 +14,7 @@ const influxQl = StreamLanguage.define({
     if (stream.match(/^"(?:[^"\\]|\\.)*"?/)) return 'propertyName';
     if (stream.match(/^\d[\w.]*/)) return 'number';
     if (stream.match(keyword)) return 'keyword';
+
     if (!stream.match(/^\w+/)) stream.next();
     return null;
   },

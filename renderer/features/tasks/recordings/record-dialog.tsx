@@ -1,3 +1,4 @@
+/** The form that starts a recording of a task's stream, or of a query. */
 import { useState, type ReactElement } from 'react';
 import { createRecording } from '../../../../member/api/routes/recordings.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
@@ -61,6 +62,7 @@ const blank: Filled = { member: '', name: '', task: '', length: '1m', query: '',
 function missingIn(kind: RecordKind, { member, name, task, query }: Filled): string | null {
   if (member === '') return 'To record, start a member.';
   if (kind === 'stream' && task === '') return 'To record, choose a member with a stream task.';
+
   const empty = [
     ...(name.trim() === '' ? ['a name'] : []),
     ...(kind === 'query' && query.trim() === '' ? ['a query'] : []),
@@ -73,9 +75,9 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
   const members = useAnswering();
   const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
   const target = useHost((host) => host.members.find(({ name }) => name === member));
-  const value = useCatalog(member === '' ? null : member);
-  const tasks = (value?.tasks ?? []).filter(({ type }) => type === 'stream');
-  const streams = tasks.map((one) => ({ value: one.id, name: factsOf(one).name }));
+  const catalog = useCatalog(member === '' ? null : member);
+  const tasks = (catalog?.tasks ?? []).filter(({ type }) => type === 'stream');
+  const streams = tasks.map((stream) => ({ value: stream.id, name: factsOf(stream).name }));
   const task = (tasks.find(({ id }) => id === filled.task) ?? tasks[0])?.id ?? '';
   const [error, setError] = useState<string | null>(null);
   const { name, length, query, type } = filled;
@@ -85,6 +87,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
       ? ['stream', '-task', task, '-duration', length]
       : ['query', '-type', type, '-query', query.replaceAll(/\s+/g, ' ').trim()];
   const command = kapacitorCommand(target, 'record', ...words, ...(id === '' ? [] : ['-recording-id', id]));
+
   return {
     members,
     member,
@@ -98,6 +101,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
       const json = kind === 'stream' ? { id, task, stop } : { id, query, type };
       const answer = await api.change(member, { ...createRecording(kind, json), command });
       if (!answer.ok) return setError(answer.error.message);
+
       onRecord(member, id);
       onClose();
     },
@@ -109,6 +113,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
   const [filled, setFilled] = useState(blank);
   const { members, member, streams, task, command, missing, error, record } = useRecordForm(props, filled);
   const set = (part: Partial<Filled>): void => setFilled({ ...filled, ...part });
+
   return (
     <Dialog
       label="Record data"

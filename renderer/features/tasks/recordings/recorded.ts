@@ -27,17 +27,19 @@ export function useRecorded(): AllRecorded {
   const members = useMemberNames();
   const answering = useAnswering();
   const lives = useEachLive(members, listRecordings);
+
   return useMemo(() => {
-    const all = [...lives];
-    const isRead = all.some(([, { value }]) => value !== null);
-    const recordings = all.flatMap(([member, { value }]) =>
-      (value?.recordings ?? []).map((one) => ({ ...one, member, at: Date.parse(one.date) })),
+    const byMember = [...lives];
+    const isRead = byMember.some(([, { value }]) => value !== null);
+    const recordings = byMember.flatMap(([member, { value }]) =>
+      (value?.recordings ?? []).map((recording) => ({ ...recording, member, at: Date.parse(recording.date) })),
     );
+
     // "No recordings" is true only once every running member has said so.
     const isKnown = recordings.length > 0 || (isRead && !answering.some((member) => isUnread(lives.get(member))));
     return {
       recordings: isKnown ? recordings.toSorted((a, b) => b.at - a.at) : null,
-      error: all.find(([, live]) => live.error !== null)?.[1].error?.message ?? null,
+      error: byMember.find(([, live]) => live.error !== null)?.[1].error?.message ?? null,
     };
   }, [lives, answering]);
 }
@@ -55,11 +57,15 @@ export interface RecordedFacts {
 export function useRecordedFacts({ member, id, status }: Recorded): RecordedFacts | null {
   const everyMs = status === 'running' ? 1_000 : 3_600_000;
   const request = getRecordedData(id, 0);
+
   // With the status in its path, the recording is read again as soon as it has ended.
   const { value } = useLive(member, { ...request, path: `${request.path}&${status}` }, { everyMs });
+
   return useMemo(() => {
     if (value === null) return null;
+
     const { points, from, to, dbrps } = value;
+
     return {
       points,
       from: from === null ? 0 : Date.parse(from),
@@ -88,5 +94,6 @@ export function kindText({ type }: Recorded, facts: RecordedFacts | null): strin
   const kind = type === 'stream' ? 'stream' : 'query';
   if (facts === null) return kind;
   const ms = Math.max(1_000, facts.to - facts.from);
-  return `${kind}, ${ms < 2 * dayMs ? duration(ms) : `${Math.round(ms / dayMs)} days`}`;
+  const length = ms < 2 * dayMs ? duration(ms) : `${Math.round(ms / dayMs)} days`;
+  return `${kind}, ${length}`;
 }

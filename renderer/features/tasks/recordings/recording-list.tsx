@@ -1,3 +1,4 @@
+/** The list of recordings, newest first and grouped by day. */
 import { Activity, Database } from 'lucide-react';
 import type { KeyboardEvent, ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
@@ -14,7 +15,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { Spoken } from '../../../ui/spoken.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { DeleteOld } from './delete-old.tsx';
-import { kindText, titleOf, useRecordedFacts, type Recorded } from './recorded.ts';
+import { kindText, titleOf, useRecordedFacts, type Recorded, type RecordedFacts } from './recorded.ts';
 
 interface RecordingListProps {
   readonly recordings: readonly Recorded[];
@@ -27,14 +28,17 @@ export function RecordingList({ recordings, chosen, onChoose }: RecordingListPro
   // Passing 0 as the current time makes `dayName` return the full date for every recording.
   const days = recordings.map(({ at }) => dayName(at, 0));
   const isGrouped = new Set(days).size > 1;
+
   const move = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const next = step === undefined ? undefined : recordings[recordings.indexOf(chosen) + step];
     if (next === undefined) return;
+
     event.preventDefault();
     onChoose(next);
     document.getElementById(rowId(next))?.scrollIntoView({ block: 'nearest' });
   };
+
   return (
     <div className={classes('flex shrink-0 flex-col border-r border-line-1', isNarrow ? 'w-[190px]' : 'w-[236px]')}>
       <div
@@ -45,10 +49,10 @@ export function RecordingList({ recordings, chosen, onChoose }: RecordingListPro
         onKeyDown={move}
         className="min-h-0 flex-1 overflow-y-auto"
       >
-        {recordings.map((one, index) => (
-          <div key={rowId(one)} role="presentation">
-            {isGrouped && days[index] !== days[index - 1] && <Day at={one.at} />}
-            <Row recorded={one} isChosen={one === chosen} onChoose={() => onChoose(one)} />
+        {recordings.map((recorded, index) => (
+          <div key={rowId(recorded)} role="presentation">
+            {isGrouped && days[index] !== days[index - 1] && <Day at={recorded.at} />}
+            <Row recorded={recorded} isChosen={recorded === chosen} onChoose={() => onChoose(recorded)} />
           </div>
         ))}
       </div>
@@ -75,13 +79,21 @@ interface RowProps {
   readonly onChoose: () => void;
 }
 
+const spokenStates: Readonly<Record<string, string>> = { running: ', recording', failed: ', failed' };
+
+function sizeText({ status, size }: Recorded, facts: RecordedFacts | null): string {
+  if (status === 'failed') return 'failed';
+  return facts === null ? ' ' : `${counted(facts.points, 'point')}, ${bytes(size)}`;
+}
+
 function Row({ recorded, isChosen, onChoose }: RowProps): ReactElement {
-  const { member, id, type, status, size } = recorded;
+  const { member, id, type, status } = recorded;
   const facts = useRecordedFacts(recorded);
   const process = useHost((host) => host.members.find(({ name }) => name === member)?.process);
   const isGone = process !== 'running';
   const kind = kindText(recorded, facts);
-  const state = status === 'running' ? ', recording' : status === 'failed' ? ', failed' : '';
+  const state = spokenStates[status] ?? '';
+
   return (
     <div
       id={rowId(recorded)}
@@ -105,13 +117,7 @@ function Row({ recorded, isChosen, onChoose }: RowProps): ReactElement {
             </span>
           </span>
           <span className="num text-xs text-ink-2">
-            {isGone
-              ? `stored on ${member}, which is ${process ?? 'gone'}`
-              : status === 'failed'
-                ? 'failed'
-                : facts === null
-                  ? ' '
-                  : `${counted(facts.points, 'point')}, ${bytes(size)}`}
+            {isGone ? `stored on ${member}, which is ${process ?? 'gone'}` : sizeText(recorded, facts)}
           </span>
         </span>
       </Spoken>
@@ -122,6 +128,7 @@ function Row({ recorded, isChosen, onChoose }: RowProps): ReactElement {
 export function StopButton({ recorded: { member, id } }: { readonly recorded: Recorded }): ReactElement {
   const api = useMemberApi();
   const url = useHost((host) => host.members.find(({ name }) => name === member)?.api ?? '');
+
   return (
     <Button
       aria-label={`Stop recording ${titleOf(id)}`}

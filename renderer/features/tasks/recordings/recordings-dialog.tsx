@@ -38,7 +38,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const used = useDataChoice(({ recording }) => recording);
   const [chosen, setChosen] = useState<string | null>(used && keyOf(used));
   const [kind, setKind] = useState<RecordKind | null>(null);
-  const shown = recordings?.find((one) => keyOf(one) === chosen) ?? recordings?.[0];
+  const shown = recordings?.find((recorded) => keyOf(recorded) === chosen) ?? recordings?.[0];
   const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
 
   const use = (): void => {
@@ -71,7 +71,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
       <div className="flex h-[320px] min-h-0 border-t border-line-1">
         {recordings !== null && shown !== undefined && (
           <>
-            <RecordingList recordings={recordings} chosen={shown} onChoose={(one) => setChosen(keyOf(one))} />
+            <RecordingList recordings={recordings} chosen={shown} onChoose={(recorded) => setChosen(keyOf(recorded))} />
             <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} />
           </>
         )}
@@ -214,7 +214,7 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
     if (member === undefined) return fail('No member is running.');
 
     const id = 'last_5_minutes';
-    const request = createRecording('points', { id, writes: joined(recent.value.writes) });
+    const request = createRecording('points', { id, writes: mergeWrites(recent.value.writes) });
     const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(member, request));
     const made = await api.change(member.name, { ...request, command });
     if (made.ok) onRecord(member.name, id);
@@ -232,13 +232,14 @@ interface Write {
  * Merges consecutive writes to the same database and retention policy. The lab writes every second, so there are many
  * small writes.
  */
-function joined(writes: readonly Write[]): readonly Write[] {
-  const all: Write[] = [];
+function mergeWrites(writes: readonly Write[]): readonly Write[] {
+  const merged: Write[] = [];
   for (const write of writes) {
-    const last = all.at(-1);
+    const last = merged.at(-1);
     if (last?.db === write.db && last.rp === write.rp)
-      all[all.length - 1] = { ...last, lines: last.lines + write.lines };
-    else all.push(write);
+      merged[merged.length - 1] = { ...last, lines: last.lines + write.lines };
+    else merged.push(write);
   }
-  return all;
+
+  return merged;
 }

@@ -9,7 +9,7 @@ import { useRecord } from '../../../shared/rule-view/use-record.ts';
 import { useRuleView, versionOf, type ViewState } from '../../../shared/rule-view/use-view.ts';
 import { isAboutScript } from '../../../shared/rule-view/view-trouble.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
-import type { HealthRow } from '../health/use-health.ts';
+import type { HealthRow } from '../health/health-rows.ts';
 import { alertSubject } from '../life/left-behind.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { useChoiceFor, type DataChoice } from './data-choice.ts';

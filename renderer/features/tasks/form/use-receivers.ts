@@ -1,0 +1,77 @@
+/** Reads from the members everything that a cluster sends to. */
+import { useCallback, useEffect, useState } from 'react';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { listTopics } from '../../../../member/api/routes/topics.ts';
+import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { readCatalog } from '../../../shared/api/catalog.ts';
+import { useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
+import { plainFailure } from '../../../shared/api/plain-failure.ts';
+import { readHandlers } from '../../../shared/api/topics.ts';
+import { useHost } from '../../../shared/app/lab-context.tsx';
+import { listEntries } from '../../../shared/services/entries.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import { wallNow } from '../../../ui/clock.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import { receiversOf, type Receiver } from './receivers.ts';
+
+type Receivers = Result<readonly Receiver[], string>;
+
+/** `read` is null until every member has answered, and an error if one of them has failed. */
+export function useReceivers(names: readonly string[]) {
+  const api = useMemberApi();
+  const members = useStable(names);
+
+  // A topic that has handlers but no events yet may be missing from a member's own list.
+  const topics = useStable(useHost((host) => host.topics).map(({ topic }) => topic));
+  const [read, setRead] = useState<Receivers | null>(null);
+
+  const again = useCallback((): void => {
+    const reading = members.map((member) => readReceivers(api, member, topics));
+    void Promise.all(reading).then((answers) => setRead(mergeAnswers(answers)));
+  }, [api, members, topics]);
+
+  useEffect(again, [again]);
+  return { read, again };
+}
+
+/** Each receiver appears once, with the tasks that reach it on any member. */
+function mergeAnswers(answers: readonly Receivers[]): Receivers {
+  const distinct = new Map<string, Receiver>();
+
+  for (const answer of answers) {
+    if (!answer.ok) return answer;
+
+    for (const receiver of answer.value) {
+      const key = JSON.stringify({ ...receiver, tasks: [] });
+      const tasks = new Set([...(distinct.get(key)?.tasks ?? []), ...receiver.tasks]);
+      distinct.set(key, { ...receiver, tasks: [...tasks] });
+    }
+  }
+
+  return ok([...distinct.values()]);
+}
+
+async function readReceivers(api: MemberApi, member: string, clusterTopics: readonly string[]): Promise<Receivers> {
+  const failed = ({ message }: { readonly message: string }) => err(`${member}: ${plainFailure(message)}`);
+  const [catalog, entries, topics] = await Promise.all([
+    readCatalog({ get: (request) => api.read(member, request), now: wallNow(), onProgress: () => {} }, null),
+    api.read(member, listEntries),
+    api.read(member, listTopics),
+  ]);
+  if (!catalog.ok) return failed(catalog.error);
+  if (!entries.ok) return failed(entries.error);
+  if (!topics.ok) return failed(topics.error);
+
+  const { tasks } = catalog.value;
+  const handlers: HandlerSpec[] = [];
+  const listedTopics = topics.value.topics.map(({ id }) => id);
+  const taskTopics = tasks.flatMap((task) => factsOf(task).topics);
+
+  for (const topic of new Set([...clusterTopics, ...listedTopics, ...taskTopics])) {
+    const read = await readHandlers(api, member, topic);
+    if (!read.ok) return failed(read.error);
+    handlers.push(...read.value);
+  }
+
+  return ok(receiversOf({ tasks, handlers, entries: entries.value }));
+}

@@ -1,0 +1,125 @@
+/** Joins what the members say about each task into its row. This module has no side effects. */
+import type { Firing } from '../../../../member/api/firing-account.ts';
+import type { LoadedDefinition } from '../../../../member/api/loaded.ts';
+import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { belongsAt } from '../../../../member/base/placement.ts';
+import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import type { Catalog } from '../../../shared/api/catalog.ts';
+import type { TaskFigures } from '../../../shared/api/task-figures.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
+import { factsOf, type TaskFacts } from '../../../shared/tasks/task-facts.ts';
+import type { TaskRow } from '../task-rows.ts';
+import { diagnose, type Diagnosis, type Evidence } from './diagnosis.ts';
+import type { Findings } from './use-findings.ts';
+
+/** A task with its problems, its counters and its open alerts. */
+export interface HealthRow extends TaskRow {
+  readonly key: string;
+  readonly facts: TaskFacts;
+  /** Worst first. */
+  readonly diagnoses: readonly [Diagnosis, ...Diagnosis[]];
+  /** What defines it, such as `Chronograf`. */
+  readonly source: string;
+  readonly stoppedOn: readonly string[];
+  /** These are the highest of all members, or null if they are unknown. */
+  readonly pointsPerSecond: number | null;
+  readonly errors: number | null;
+  readonly worstNode: string | null;
+  /** Null if the members don't say which task has raised an alert. */
+  readonly firing: readonly Firing[] | null;
+  /** Where the members say that it sends. Only a login that can't see the script asks them. */
+  readonly reportedReceivers: readonly ReportedReceiver[] | null;
+}
+
+/** Each map is by the member's name. */
+interface Readings {
+  readonly catalogs: ReadonlyMap<string, Catalog>;
+  readonly figures: ReadonlyMap<string, ReadonlyMap<string, TaskFigures>>;
+  readonly loaded: ReadonlyMap<string, readonly LoadedDefinition[]>;
+  readonly findings: ReadonlyMap<string, Findings>;
+  /** The open alerts. Null if the members don't say which task has raised one. */
+  readonly firing: readonly Firing[] | null;
+  /** The `host:port` of each member's API. */
+  readonly addresses: Readonly<Record<string, string>>;
+  readonly answering: readonly string[];
+  readonly areOriginals: boolean;
+  readonly sharesHandlers: boolean;
+}
+
+export const loadSource = '[load] folder';
+
+export function healthRows(rows: readonly TaskRow[], readings: Readings, now: number): readonly HealthRow[] {
+  const { catalogs, findings, addresses, answering, areOriginals, sharesHandlers } = readings;
+  const [catalog] = catalogs.values();
+  const members = [...catalogs.keys()];
+  const away = answering.length === 0 ? [] : members.filter((name) => !answering.includes(name));
+
+  const firing = readings.firing && grouped(readings.firing, ({ task }) => task);
+  const loadedTasks = [...readings.loaded.values()].flat().filter(({ kind }) => kind === 'task');
+  const loaded = grouped(loadedTasks, ({ id }) => id);
+  const stopped = grouped(stoppedTasks(catalogs), ({ id }) => id);
+
+  return rows.map((row) => {
+    const { id, model } = row;
+    const facts = factsOf(model);
+    const reports = [...findings.values()].flatMap(({ tasks }) => tasks.get(id) ?? []);
+
+    const diagnoses = diagnose({
+      row,
+      facts,
+      members: members.filter((name) => belongsAt(model.members ?? [], addresses[name] ?? name)),
+      away,
+      findings: findingsAbout(id, findings),
+      isInputUnseen: reports.some(({ isInputUnseen }) => isInputUnseen),
+      areOriginals,
+      sharesHandlers,
+      isEditedSinceLoad: loaded.get(id)?.some(({ edited }) => edited) === true,
+      now,
+    });
+
+    return {
+      ...row,
+      ...highestCounters(model, readings.figures),
+      key: id,
+      facts,
+      diagnoses,
+      source: loaded.has(id) ? loadSource : sourceName(model, catalog),
+      stoppedOn: stopped.get(id)?.map(({ member }) => member) ?? [],
+      firing: firing && (firing.get(id) ?? []),
+      reportedReceivers: reports.find(({ receivers }) => receivers)?.receivers ?? null,
+    };
+  });
+}
+
+function stoppedTasks(catalogs: Readings['catalogs']) {
+  return [...catalogs].flatMap(([member, { tasks }]) =>
+    tasks.filter(({ error }) => error !== '').map(({ id }) => ({ member, id })),
+  );
+}
+
+function findingsAbout(task: string, findings: Readings['findings']): Evidence['findings'] {
+  const byMember = [...findings].map(([member, { tasks }]) => [member, tasks.get(task)?.health ?? []] as const);
+  return new Map(byMember.filter(([, health]) => health.length > 0));
+}
+
+function highestCounters({ id, type }: ListedTask, figures: Readings['figures']) {
+  const counters = [...figures.values()].flatMap((tasks) => tasks.get(id) ?? []);
+  const rates = counters.flatMap(({ recent }) => (recent === null ? [] : (1_000 * recent.input) / recent.ms));
+  const [worst] = counters.toSorted((a, b) => b.errors - a.errors);
+
+  return {
+    pointsPerSecond: rates.length === 0 || type === 'batch' ? null : Math.max(...rates),
+    errors: worst?.errors ?? null,
+    worstNode: worst?.worstNode ?? null,
+  };
+}
+
+function sourceName({ id, script, 'template-id': template }: ListedTask, catalog: Catalog | undefined): string {
+  if (isFromChronograf(id)) return 'Chronograf';
+  if (template) return `Template: ${template}`;
+
+  // An original doesn't list a task's template, but the task has a copy of its script.
+  const alike = template === undefined ? catalog?.templates.find((other) => other.script === script) : undefined;
+  return alike === undefined ? 'Script' : `Like template ${alike.id}`;
+}

@@ -1,0 +1,168 @@
+/** Reads the settings of the rule's form from a parsed script. This module has no side effects. */
+import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
+import type { CallNode, Node, StatementNode } from '../../../member/tick/syntax/node.ts';
+import { formatProgram } from '../../../member/tick/syntax/printer.ts';
+import {
+  calculations,
+  comparisons,
+  followingLimits,
+  isFromSums,
+  nodeOf,
+  type Calculation,
+  type Limit,
+  type Rule,
+  type RuleLevel,
+} from './rule.ts';
+
+/**
+ * Reads as many of a rule's settings from the script as it can. `ruleOf` then checks that the script contains nothing
+ * else.
+ */
+export function readRule(statements: readonly StatementNode[], base: Rule): Rule {
+  const calls = statements.flatMap(callsIn);
+  const argsOf = (name: string): readonly Node[] | undefined => calls.findLast((call) => call.name === name)?.args;
+
+  const text = (name: string, otherwise: string): string => {
+    const [arg] = argsOf(name) ?? [];
+    return arg?.kind === 'string' ? arg.value : otherwise;
+  };
+
+  const duration = (name: string, otherwise: string, at = 0): string => {
+    const arg = argsOf(name)?.[at];
+    return arg?.kind === 'duration' ? arg.literal : otherwise;
+  };
+
+  const kind = readKind(calls);
+  const pointField = kind === 'threshold' ? requiredField(calls) : undefined;
+  const take = pointField === undefined ? readCalculation(calls) : 'point';
+  const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
+
+  return {
+    ...base,
+    kind,
+    title: readTitle(statements),
+    db: text('database', ''),
+    rp: text('retentionPolicy', ''),
+    measurement: text('measurement', ''),
+    only: readFilter(calls),
+    each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
+    take: take ?? base.take,
+    field: take === undefined ? base.field : text(nodeOf(take), pointField ?? ''),
+    whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
+    isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
+    over: duration('period', base.over),
+    every: duration('every', base.every),
+    isAligned:
+      kind === 'threshold' && take !== 'ratio' && take !== 'point' ? argsOf('align') !== undefined : base.isAligned,
+    ago: duration('shift', base.ago),
+    silence: duration('deadman', base.silence, 1),
+    expectData: kind === 'deadman' ? base.expectData : readExpectData(statements),
+    ...(kind === 'threshold' ? { limits: readLimits(statements, calls, base) } : {}),
+    ...(kind === 'relative' ? readChange(statements, calls) : {}),
+    onlyChanges: argsOf('stateChangesOnly') !== undefined,
+    message: text('message', ''),
+    topic: text('topic', ''),
+  };
+}
+
+function readKind(calls: readonly CallNode[]): Rule['kind'] {
+  if (calls.some(({ name }) => name === 'deadman')) return 'deadman';
+  return calls.some(({ name }) => name === 'shift') ? 'relative' : 'threshold';
+}
+
+/** The field in `|where(lambda: isPresent("field"))`, with which a rule for each point begins. */
+function requiredField(calls: readonly CallNode[]): string | undefined {
+  const [lambda] = calls.findLast(({ name }) => name === 'where')?.args ?? [];
+  const test = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+  const [field] = test?.kind === 'call' && test.name === 'isPresent' ? test.args : [];
+  return field?.kind === 'reference' ? field.name : undefined;
+}
+
+function readCalculation(calls: readonly CallNode[]): Calculation | undefined {
+  const named = (wanted: string): readonly CallNode[] => calls.filter(({ name }) => name === wanted);
+  if (named('sum').length > 1) return 'ratio';
+  if (named('fillPeriod').length > 0) return 'rate';
+  const rank = named('percentile')[0]?.args[1];
+  return calculations.find((name) => (rank === undefined ? named(name).length > 0 : name === `p${readNumber(rank)}`));
+}
+
+function callsIn(node: StatementNode): readonly CallNode[] {
+  if (node.kind === 'declaration') return callsIn(node.value);
+  if (node.kind === 'chain') return [...callsIn(node.left), ...callsIn(node.right)];
+  return node.kind === 'call' ? [node] : [];
+}
+
+function readTitle([first]: readonly StatementNode[]): string {
+  let node = first;
+  while (node?.kind === 'chain') node = node.left;
+  return node?.comment?.lines.join('\n') ?? '';
+}
+
+/** Reads the tag filter from the `from` node. It is the script's first `.where()` property. */
+function readFilter(calls: readonly CallNode[]): Rule['only'] {
+  const call = calls.find(({ name, callKind }) => name === 'where' && callKind === 'property');
+  const [lambda] = call?.args ?? [];
+  const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+  if (condition?.kind !== 'binary') return null;
+
+  const { left, operator, right } = condition;
+  if (left.kind !== 'reference' || right.kind !== 'string') return null;
+  return { tag: left.name, value: right.value, ...(operator === '!=' && { isNot: true }) };
+}
+
+function readExpectData(statements: readonly StatementNode[]): string {
+  for (const statement of statements)
+    if (
+      statement.kind === 'declaration' &&
+      statement.name.name === expectDataVar &&
+      statement.value.kind === 'duration'
+    )
+      return statement.value.literal;
+  return '';
+}
+
+function declaredNumber(statements: readonly StatementNode[], name: string): number | null {
+  for (const statement of statements)
+    if (statement.kind === 'declaration' && statement.name.name === name) return readNumber(statement.value);
+  return null;
+}
+
+function readNumber(node: Node): number | null {
+  if (node.kind === 'unary' && node.operator === '-') {
+    const value = readNumber(node.operand);
+    return value === null ? null : -value;
+  }
+  return node.kind === 'float' || node.kind === 'int' ? Number(node.value) : null;
+}
+
+function readLimits(statements: readonly StatementNode[], calls: readonly CallNode[], base: Rule): Rule['limits'] {
+  const limit = (level: RuleLevel): Limit => {
+    const [lambda] = calls.find(({ name }) => name === level)?.args ?? [];
+    const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+    const is = comparisons.find((comparison) => condition?.kind === 'binary' && condition.operator === comparison);
+    return { is: is ?? base.limits[level].is, value: declaredNumber(statements, level) };
+  };
+  return followingLimits({ warn: limit('warn'), crit: limit('crit') });
+}
+
+/**
+ * Reads the settings of a relative rule (one that compares a value with an earlier one) from its script. The expression
+ * that computes the change has six forms (up, down or either; absolute or percent), which are told apart by searching
+ * its text.
+ */
+function readChange(
+  statements: readonly StatementNode[],
+  calls: readonly CallNode[],
+): Pick<Rule, 'changes' | 'direction' | 'isPercent'> {
+  const [lambda] = calls.findLast(({ name, args }) => name === 'eval' && args.length === 1)?.args ?? [];
+  const written = lambda === undefined ? '' : formatProgram({ statements: [lambda] });
+  const isPercent = written.includes('100.0 *');
+  const isEither = written.includes('abs(float("now.value")');
+  const oneWay = written.includes('float("before.value") - float("now.value")') ? 'down' : 'up';
+
+  return {
+    changes: { warn: declaredNumber(statements, 'warn'), crit: declaredNumber(statements, 'crit') },
+    direction: isEither ? 'either' : oneWay,
+    isPercent,
+  };
+}
