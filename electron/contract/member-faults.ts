@@ -48,6 +48,11 @@ export function clockError(aheadMs: number): string {
   return `${lengthText(Math.abs(aheadMs))} ${directionOf(aheadMs)}`;
 }
 
+/** Such as `+5 min` for a clock that is ahead. */
+export function signedClockError(aheadMs: number): string {
+  return `${aheadMs > 0 ? '+' : '−'}${lengthText(Math.abs(aheadMs))}`;
+}
+
 export function memberSentence(name: string, change: MemberChange): string {
   if ('isDataCut' in change) return `${name} gets ${change.isDataCut ? 'no data' : 'data again'}.`;
   return `The clock of ${name} is ${change.clockAheadMs === 0 ? 'right again' : clockError(change.clockAheadMs)}.`;

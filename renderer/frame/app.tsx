@@ -32,13 +32,13 @@ import { LoginLimits } from './login-limits.tsx';
 import { Palette } from './palette/palette.tsx';
 import { Presenter } from './presenter/presenter.tsx';
 import { RemoveDialog } from './remove-dialog.tsx';
-import { Sidebar } from './sidebar.tsx';
-import { StatusBar } from './status-bar.tsx';
+import { Sidebar } from './sidebar/sidebar.tsx';
+import { StatusBar } from './status-bar/status-bar.tsx';
 import { StopDialog } from './stop-dialog.tsx';
-import { TitleBar } from './title-bar.tsx';
+import { TitleBar } from './title-bar/title-bar.tsx';
+import { useDemonstratedTopic } from './use-demonstrated-topic.ts';
 import { useKeys } from './use-keys.ts';
 import { useRest } from './use-rest.ts';
-import { useStirTopic } from './use-stir-topic.ts';
 
 export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
   // The theme and the text size must apply before any component measures itself, or the page would jump.
@@ -52,9 +52,11 @@ export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
   );
 }
 
+/** Measures the window, and tells all components whether it is narrow or low. */
 function Window(): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
+
   const frame = useMemo<Frame>(
     () => ({
       isNarrow: size !== null && size.width < narrowBelow,
@@ -64,6 +66,7 @@ function Window(): ReactElement {
     }),
     [size],
   );
+
   return (
     <FrameContext value={frame}>
       <div ref={root} className="h-full w-full">
@@ -83,6 +86,7 @@ function FrontTab(): ReactElement {
   const tab = useTabsState((state) => state.tabs.find(({ name }) => name === cluster));
   const since = useTabs().openedAt;
   if (tab === undefined) return <Connecting since={since} />;
+
   return (
     <LabProvider key={tab.name} handle={tab.handle}>
       <Content />
@@ -95,24 +99,27 @@ function Content(): ReactElement {
   const since = useWorld((world) => world.connectionSince);
   const isPast = useIsPast();
   if (status === null) return <Connecting since={since} />;
+
   return (
     <LoginLimits>
-      <Frames isLabOpen={status === 'running' || isPast} />
+      <Layout isLabRunning={status === 'running' || isPast} />
     </LoginLimits>
   );
 }
 
 const frameRows = 'var(--kl-h-title) minmax(0, 1fr) var(--kl-h-status)';
 
-function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): ReactElement {
+/** Arranges the window's parts, or shows the presentation in their place. */
+function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElement {
   const isListShown = useSession((state) => state.isListShown);
   const isLabOpen = isLabRunning && !isListShown;
   const isPast = useIsPast();
   const isPresenting = useSession((state) => state.isPresenting) && isLabOpen && !isPast;
   const { isNarrow } = useFrame();
+
   useKeys(isLabOpen);
   useDesktopMenu();
-  useStirTopic();
+  useDemonstratedTopic();
   useRest();
   if (isPresenting) {
     return (
@@ -128,9 +135,12 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
       </>
     );
   }
-  const side = !isLabOpen ? '0' : isNarrow ? '52px' : 'var(--kl-w-sidebar)';
+
+  const sidebarWidth = isNarrow ? '52px' : 'var(--kl-w-sidebar)';
+  const columns = `${isLabOpen ? sidebarWidth : '0'} minmax(0, 1fr)`;
+
   return (
-    <div className="relative grid h-full bg-backdrop" style={{ gridTemplate: `${frameRows} / ${side} minmax(0, 1fr)` }}>
+    <div className="relative grid h-full bg-backdrop" style={{ gridTemplate: `${frameRows} / ${columns}` }}>
       <TitleBar isLabOpen={isLabOpen} />
       {isLabOpen ? (
         <>
@@ -166,6 +176,7 @@ function OutsideLab(): ReactElement {
 function Connecting({ since }: { readonly since: number }): ReactElement {
   const now = useNow(1000);
   const waited = now - since;
+
   return (
     <main aria-label="Connecting" className="grid h-full place-items-center bg-canvas">
       <div className="w-80">

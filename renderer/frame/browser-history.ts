@@ -26,26 +26,35 @@ export function followBrowserHistory(
 ): () => void {
   let isReturning = false;
   page.history.replaceState(placeOf(session.getState()), '');
+
   const stop = session.subscribe((now, before) => {
     const isSameScreen =
       now.screen === before.screen && now.cluster === before.cluster && now.isListShown === before.isListShown;
-    if (isReturning || (isSameScreen && now.isPresenting === before.isPresenting)) return;
-    // Leaving presenter mode does not add a history entry. Neither does opening the first cluster, because the app does
-    // that automatically.
-    if ((isSameScreen && !now.isPresenting) || before.cluster === '') page.history.replaceState(placeOf(now), '');
+    const hasMoved = !isSameScreen || now.isPresenting !== before.isPresenting;
+    if (isReturning || !hasMoved) return;
+
+    // These two add no history entry. The app opens its first cluster by itself.
+    const hasLeftPresenter = isSameScreen && !now.isPresenting;
+    const isFirstCluster = before.cluster === '';
+
+    if (hasLeftPresenter || isFirstCluster) page.history.replaceState(placeOf(now), '');
     else page.history.pushState(placeOf(now), '');
   });
+
   const onReturn = (event: PopStateEvent): void => {
     // Only this file sets the state of history entries. An entry without state either predates the app or was created
     // by a change to the URL's #anchor.
     const place = event.state as Place | null;
     if (place === null) return;
+
     isReturning = true;
     if (place.cluster !== session.getState().cluster) tabs.open(place.cluster);
     session.setState({ ...place, isDockMaximised: false, isDrawerOpen: false });
     isReturning = false;
   };
+
   page.addEventListener('popstate', onReturn);
+
   return () => {
     stop();
     page.removeEventListener('popstate', onReturn);

@@ -1,7 +1,12 @@
-import { useState, type ReactElement } from 'react';
+/**
+ * Asks the user to confirm changes. For a production cluster, the user must type the cluster’s name. A rule’s save
+ * shows its diff and its effect. Any other change is shown as commands, because nothing says more exactly what will
+ * happen.
+ */
+import { useState, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ruleNameOf } from '../../member/base/rule-name.ts';
-import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
+import { answerChanges, askedChanges, type SavedEdit } from '../shared/api/confirm-change.ts';
 import { useLab } from '../shared/app/lab-context.tsx';
 import { counted, listed } from '../state/selectors/words.ts';
 import { Chip } from '../ui/chip.tsx';
@@ -12,11 +17,6 @@ import { control } from '../ui/fields.tsx';
 import { Fold } from '../ui/fold.tsx';
 import { EditReview } from './edit-review.tsx';
 
-/**
- * Asks the user to confirm changes. For a production cluster, the user must type the cluster's name. For any other
- * cluster, one click is enough. A rule's save shows its diff and its effect. Any other change is shown as commands,
- * because nothing says more exactly what will happen.
- */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
@@ -25,32 +25,28 @@ export function ConfirmDialog(): ReactElement | null {
   const memberCount = useStore(host, (state) => state.host?.members.length);
   if (asked === null) return null;
 
-  const { cluster, isProduction, changes, mates } = asked;
-  const isRight = !isProduction || typed === cluster;
+  const { cluster, isProduction, changes, mates: alsoChanged } = asked;
+  const canConfirm = !isProduction || typed === cluster;
+
   const answer = (isConfirmed: boolean): void => {
     setTyped('');
     answerChanges(isConfirmed);
   };
 
   const members = [...new Set(changes.map(({ member }) => member))];
+
   // The review reads from the tab that is shown.
   const saving = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
   const edit = saving[0]?.saves;
-  const savers = [...new Set(saving.map(({ member }) => member))];
-  const where =
-    savers.length > 1 && savers.length === memberCount ? `on all ${savers.length} members` : `on ${listed(savers)}`;
-  const title = isProduction ? 'Confirm a change in production' : 'Confirm this change';
+  const savingMembers = [...new Set(saving.map(({ member }) => member))];
+  const isSavedEverywhere = savingMembers.length > 1 && savingMembers.length === memberCount;
+  const where = isSavedEverywhere ? `on all ${memberCount} members` : `on ${listed(savingMembers)}`;
 
-  const commands = [...new Set(changes.map(({ command }) => command))].map((command) => (
-    <p key={command} className="flex shrink-0 items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
-      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">{command}</span>
-      <CopyButton label="Copy command" text={command} />
-    </p>
-  ));
+  const commands = <Commands lines={changes.map(({ command }) => command)} />;
 
   return (
     <Dialog
-      label={edit === undefined ? title : `Change ${ruleNameOf(edit.content.id, edit.content.script)} in ${cluster}?`}
+      label={dialogTitle(cluster, isProduction, edit)}
       badge={isProduction && <Chip tone="line">production</Chip>}
       role="alertdialog"
       isOpen
@@ -59,8 +55,8 @@ export function ConfirmDialog(): ReactElement | null {
       className={classes(edit !== undefined && 'top-[4%]! max-h-[92%]!')}
       lead={isProduction && <NameField cluster={cluster} value={typed} onChange={setTyped} />}
       confirm={{
-        children: mates.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
-        isOff: !isRight,
+        children: alsoChanged.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
+        isOff: !canConfirm,
         onClick: () => answer(true),
       }}
     >
@@ -72,15 +68,15 @@ export function ConfirmDialog(): ReactElement | null {
       >
         {edit === undefined ? (
           <p className="-mt-2 text-ink-2">
-            This {mates.length > 0 ? 'is sent to' : 'changes'} <b className="text-ink-1">{listed(members)}</b> in{' '}
+            This {alsoChanged.length > 0 ? 'is sent to' : 'changes'} <b className="text-ink-1">{listed(members)}</b> in{' '}
             {cluster}.
           </p>
         ) : (
-          <EditReview edit={edit} members={savers} where={where} onLeave={() => answer(false)} />
+          <EditReview edit={edit} members={savingMembers} where={where} onLeave={() => answer(false)} />
         )}
-        {mates.length > 0 && (
+        {alsoChanged.length > 0 && (
           <p className="text-ink-2">
-            Whatever the cluster shares also changes on <b className="text-ink-1">{listed(mates)}</b>. It shares
+            Whatever the cluster shares also changes on <b className="text-ink-1">{listed(alsoChanged)}</b>. It shares
             handlers, alerts and silences, and tasks and templates if <code>share-tasks</code> is on.
           </p>
         )}
@@ -92,6 +88,20 @@ export function ConfirmDialog(): ReactElement | null {
       </div>
     </Dialog>
   );
+}
+
+function dialogTitle(cluster: string, isProduction: boolean, edit: SavedEdit | undefined): string {
+  if (edit !== undefined) return `Change ${ruleNameOf(edit.content.id, edit.content.script)} in ${cluster}?`;
+  return isProduction ? 'Confirm a change in production' : 'Confirm this change';
+}
+
+function Commands({ lines }: { readonly lines: readonly string[] }): ReactNode {
+  return [...new Set(lines)].map((command) => (
+    <p key={command} className="flex shrink-0 items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
+      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">{command}</span>
+      <CopyButton label="Copy command" text={command} />
+    </p>
+  ));
 }
 
 function NameField({

@@ -4,51 +4,69 @@ import { useTabs } from '../shared/app/cluster-tabs.ts';
 import { useLab } from '../shared/app/lab-context.tsx';
 import { session } from '../shared/app/session.ts';
 import { chooseFolder, openFolder } from '../shared/project/use-project.ts';
-import { paletteEntries, paletteSources, type PaletteEntry, type PaletteGroup } from './palette/palette-entries.ts';
+import { paletteEntries } from './palette/palette-entries.ts';
+import { paletteSources, type PaletteEntry, type PaletteGroup, type PaletteSources } from './palette/palette-entry.ts';
 
-const lookEveryMs = 1_000;
+const refreshMs = 1_000;
 
 type MenuEntry = Pick<PaletteEntry, 'id' | 'title' | 'keys' | 'run'>;
 
-const palette: MenuEntry = {
+const openPalette: MenuEntry = {
   id: 'palette',
   title: 'Command palette',
   keys: 'Ctrl K',
   run: () => session.setState({ isPaletteOpen: true }),
 };
-const folder: MenuEntry = { id: 'folder.open', title: 'Open folder', run: () => chooseFolder('open') };
+const openFolderEntry: MenuEntry = { id: 'folder.open', title: 'Open folder', run: () => chooseFolder('open') };
 
 /** The menu has no entries of the other groups. They change often, and each change would close an open menu. */
-const groups: readonly PaletteGroup[] = ['Lab', 'Labs', 'Screens', 'Scenarios', 'Settings', 'Help'];
-const isOfHost = ({ id }: MenuEntry): boolean => /^(hot|cool)\./.test(id);
+const menuGroups: readonly PaletteGroup[] = ['Lab', 'Labs', 'Screens', 'Scenarios', 'Settings', 'Help'];
+const isAboutSampleHost = ({ id }: MenuEntry): boolean => /^(hot|cool)\./.test(id);
 
 export function useDesktopMenu(): void {
   const lab = useLab();
   const tabs = useTabs();
+
   useEffect(() => {
     const { desktop } = window;
     if (desktop === undefined) return;
-    const entries = (): readonly MenuEntry[] => {
-      const all = paletteEntries(paletteSources(lab, tabs), groups);
-      const steady = all.filter((entry) => groups.includes(entry.group) && !isOfHost(entry));
-      // Only a lab that can be stopped is running, and can follow a folder.
-      return [palette, ...(all.some(({ id }) => id === 'stop') ? [folder] : []), ...steady];
+
+    const currentEntries = () => menuEntries(paletteSources(lab, tabs));
+
+    const run = (id: string): void => {
+      const entry = currentEntries().find((candidate) => candidate.id === id);
+      entry?.run();
     };
-    const run = (id: string): void =>
-      entries()
-        .find((entry) => entry.id === id)
-        ?.run();
-    let shown = '';
-    const show = (): void => {
-      const theme = `theme.${session.getState().theme}`;
-      const actions = entries().map(({ id, title, keys = null }) => ({ id, title, keys, isChosen: id === theme }));
-      const text = JSON.stringify(actions);
-      if (text !== shown) desktop.showActions(actions, run);
-      shown = text;
+
+    let shownJson = '';
+
+    const refresh = (): void => {
+      const themeId = `theme.${session.getState().theme}`;
+
+      const actions = currentEntries().map(({ id, title, keys = null }) => ({
+        id,
+        title,
+        keys,
+        isChosen: id === themeId,
+      }));
+
+      const json = JSON.stringify(actions);
+      if (json !== shownJson) desktop.showActions(actions, run);
+      shownJson = json;
     };
-    show();
+
+    refresh();
     desktop.onRecentFolder(openFolder);
-    const timer = setInterval(show, lookEveryMs);
+    const timer = setInterval(refresh, refreshMs);
     return () => clearInterval(timer);
   }, [lab, tabs]);
+}
+
+function menuEntries(sources: PaletteSources): readonly MenuEntry[] {
+  const entries = paletteEntries(sources, menuGroups);
+  const steadyEntries = entries.filter((entry) => menuGroups.includes(entry.group) && !isAboutSampleHost(entry));
+
+  // Only a lab that can be stopped is running, and can follow a folder.
+  const isLabRunning = entries.some(({ id }) => id === 'stop');
+  return isLabRunning ? [openPalette, openFolderEntry, ...steadyEntries] : [openPalette, ...steadyEntries];
 }

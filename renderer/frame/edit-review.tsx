@@ -37,6 +37,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
 
   const draft = versionOf(content);
   const saved = first?.before === undefined ? null : versionOf({ ...first.before, id: content.id });
+
   const backtest = (): void => {
     onLeave();
     openBacktest({ subject: content.id, hours: 7 * 24, unsaved: draft, given: saved && { draft, deployed: saved } });
@@ -48,6 +49,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
     if (first === undefined) return `It is saved ${where}. Their versions have not been read yet.`;
     if (versions.length > 1) return `The members have different versions. This one replaces them ${where}.`;
     if (first.before === undefined) return `It is new ${where}.`;
+
     return lines === 0
       ? `No line changes. It is saved again ${where}.`
       : `${capital(inWords(lines))} ${lines === 1 ? 'line changes' : 'lines change'}, ${where}.`;

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
-import { Kbd } from '../ui/chip.tsx';
-import { Dialog } from '../ui/dialog.tsx';
 import { keyTable, keyText } from '../shared/app/keys.ts';
 import { session, useSession } from '../shared/app/session.ts';
+import { Kbd } from '../ui/chip.tsx';
+import { Dialog } from '../ui/dialog.tsx';
 
 export function KeyTable(): ReactElement {
   const isOpen = useSession((state) => state.isKeyTableOpen);

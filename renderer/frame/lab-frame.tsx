@@ -1,19 +1,20 @@
+/** The main area of an open lab or connection: the current screen, above the dock. */
 import { History } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type PointerEvent, type ReactElement } from 'react';
 import { SaveExercise } from '../features/scenarios/save-exercise.tsx';
-import { Assignment } from '../shared/course/assignment.tsx';
-import { LostBanner } from '../shared/screen/lost-banner.tsx';
+import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
 import { useSession, type Screen } from '../shared/app/session.ts';
+import { Assignment } from '../shared/course/assignment.tsx';
+import { ReturnToLive } from '../shared/playback/past-actions.tsx';
+import { LostBanner } from '../shared/screen/lost-banner.tsx';
+import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
+import { SlowStart } from '../shared/screen/slow-start.tsx';
+import { classes } from '../ui/class-names.ts';
 import { Overlays } from '../ui/overlays.tsx';
 import { EmptyPanel, LoadingPanel } from '../ui/panels.tsx';
 import { clearNotes } from '../ui/toasts.tsx';
-import { Dock } from './dock.tsx';
-import { bodyOf, screensFor, viewTabsOf, withUsableViews } from './places.tsx';
-import { classes } from '../ui/class-names.ts';
-import { ReturnToLive } from '../shared/playback/past-actions.tsx';
-import { ScreenHeader, ViewsContext } from '../shared/screen/screen-header.tsx';
-import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
-import { SlowStart } from '../shared/screen/slow-start.tsx';
+import { Dock } from './dock/dock.tsx';
+import { bodyOf, screensFor, viewTabsOf, withUsableViews, type ScreenPlace } from './places.tsx';
 
 /**
  * The screens that can show the past. The rest get their data from the members, which report only their current state.
@@ -24,29 +25,20 @@ const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 const pastFrame =
   'relative after:pointer-events-none after:absolute after:inset-0 after:z-30 after:border-2 after:border-focus';
 
-/**
- * Shows the lab's current screen above the dock. While the dock is maximised, the screen is hidden but keeps its state.
- */
+/** While the dock is maximised, the screen is hidden but keeps its state. */
 export function LabFrame(): ReactElement {
-  const shown = useSession((state) => state.screen);
+  const screenId = useSession((state) => state.screen);
   const isHidden = useSession((state) => state.isDockMaximised && state.panes[state.screen].isDockOpen);
+  const isSavingExercise = useSession((state) => state.isSavingExercise);
   const isPast = useIsPast();
-  const isLab = useIsLab();
-  const isShown = !isPast || withPast.includes(shown);
-  // While the past is shown, leave out the lab-only screens, because they can show only live data.
-  const places = screensFor(isLab && !(isPast && isShown));
-  // If the previously open screen is not available for this cluster, fall back to the first screen.
-  const place = places.find(({ id }) => id === shown) ?? places[0];
-  const areOriginals = useLacks('alerts');
-  const screen = useMemo(() => place && withUsableViews(place, isPast, areOriginals), [place, isPast, areOriginals]);
-  const views = useSession((state) => state.views);
+  const screen = useScreen(screenId);
+  const name = screen?.name ?? '';
+
   useEffect(() => {
     // Clear the toasts, because their Undo buttons only work in the live view.
     if (isPast) clearNotes();
   }, [isPast]);
-  const wasRunning = useHost((host) => host.lab.status === 'running');
-  const isSavingExercise = useSession((state) => state.isSavingExercise);
-  const name = screen?.name ?? '';
+
   return (
     <main
       data-region="main"
@@ -57,19 +49,41 @@ export function LabFrame(): ReactElement {
       <SlowStart />
       {isSavingExercise && <SaveExercise />}
       <div className="flex min-h-0 flex-1 flex-col">
-        {shown !== 'topology' && <LostBanner />}
+        {screenId !== 'topology' && <LostBanner />}
         <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
-          {isPast && !(isShown && wasRunning) && <NothingShown name={name} wasRunning={wasRunning} />}
-          {screen !== undefined && isShown && (wasRunning || !isPast) && (
-            <ViewsContext value={viewTabsOf(screen)}>
-              <Suspense fallback={<Opening name={screen.name} />}>{bodyOf(screen, views)}</Suspense>
-            </ViewsContext>
-          )}
+          {screen !== undefined && <ScreenBody screen={screen} hasPast={withPast.includes(screenId)} />}
         </div>
         <Dock />
       </div>
       <Overlays />
     </main>
+  );
+}
+
+/** The screen with this ID, with the views that it has now. If this cluster lacks the screen, it is the first one. */
+function useScreen(id: Screen): ScreenPlace | undefined {
+  const isPast = useIsPast();
+  const isLab = useIsLab();
+  const areOriginals = useLacks('alerts');
+
+  // What only a lab has needs live data, so a screen that shows the past leaves it out.
+  const showsPast = isPast && withPast.includes(id);
+  const places = screensFor(isLab && !showsPast);
+  const place = places.find((candidate) => candidate.id === id) ?? places[0];
+
+  return useMemo(() => place && withUsableViews(place, isPast, areOriginals), [place, isPast, areOriginals]);
+}
+
+function ScreenBody({ screen, hasPast }: { readonly screen: ScreenPlace; readonly hasPast: boolean }): ReactElement {
+  const views = useSession((state) => state.views);
+  const wasRunning = useHost((host) => host.lab.status === 'running');
+  const isPast = useIsPast();
+  if (isPast && !(hasPast && wasRunning)) return <NothingShown name={screen.name} wasRunning={wasRunning} />;
+
+  return (
+    <ViewsContext value={viewTabsOf(screen)}>
+      <Suspense fallback={<Opening name={screen.name} />}>{bodyOf(screen, views)}</Suspense>
+    </ViewsContext>
   );
 }
 
@@ -88,6 +102,7 @@ function chooseTabAtOnce({ target, button }: PointerEvent): void {
   if (button === 0 && target instanceof Element) target.closest<HTMLElement>('[role=tab]')?.click();
 }
 
+/** Says why a screen has nothing to show for a moment in the past. */
 function NothingShown({ name, wasRunning }: { readonly name: string; readonly wasRunning: boolean }): ReactElement {
   const { replay } = useLab().feed;
   return (

@@ -7,16 +7,24 @@ import { RefusalsContext, type Refusals } from '../ui/refusals.ts';
 
 export function LoginLimits({ children }: { readonly children: ReactNode }): ReactElement {
   const hasLogin = useHost(({ connection }) => connection !== null && connection.settings.login !== 'none');
-  const [[member = null], areOriginals] = [useAnswering(), useLacks('alerts')];
-  const login = useLive(hasLogin && !areOriginals ? member : null, getLogin, { everyMs: 60_000 }).value;
+  const areOriginals = useLacks('alerts');
+  const [firstMember = null] = useAnswering();
+
+  const askedMember = hasLogin && !areOriginals ? firstMember : null;
+  const login = useLive(askedMember, getLogin, { everyMs: 60_000 }).value;
+
   const refusals = useMemo((): Refusals => {
     if (login === null) return {};
-    const lacks = (permission: string): string => `The login ${login.name} lacks the permission ${permission}.`;
+
+    const { name, may } = login;
+    const lacks = (permission: string): string => `The login ${name} lacks the permission ${permission}.`;
+
     return {
-      ...(login.may.change ? {} : { change: lacks('KapacitorAPI') }),
-      ...(login.may.silence ? {} : { silence: lacks('KapacitorSilence') }),
-      ...(login.may.configure ? {} : { configure: lacks('KapacitorConfigAPI') }),
+      ...(!may.change && { change: lacks('KapacitorAPI') }),
+      ...(!may.silence && { silence: lacks('KapacitorSilence') }),
+      ...(!may.configure && { configure: lacks('KapacitorConfigAPI') }),
     };
   }, [login]);
+
   return <RefusalsContext value={refusals}>{children}</RefusalsContext>;
 }

@@ -1,3 +1,4 @@
+/** The page’s entry point. It connects to the host, restores the settings and renders the app. */
 import { paceDrawing } from '../ui/rest.ts';
 import '../ui/styles.css';
 import { StrictMode, type ReactElement } from 'react';
@@ -19,26 +20,36 @@ import { newTaskDrafts } from '../shared/rules/new-task.ts';
 /** Renders the app itself, or only the speaker's notes if this page was opened to show them. */
 function content(): ReactElement {
   const links = openBridge();
-  const notes = new URLSearchParams(window.location.search).get(notesKey);
-  if (notes !== null) return openNotes(links, notes);
+  const notesCluster = new URLSearchParams(window.location.search).get(notesKey);
+  if (notesCluster !== null) return openNotes(links, notesCluster);
+
   const tabs = new ClusterTabs(links, wallNow, shownBefore(window.history));
   followUnsaved((count) => window.desktop?.setUnsaved(count));
   paceDrawing((isHeld) => {
     for (const { handle } of tabs.store.getState().tabs) handle.feed.setHidden(isHeld);
   });
-  let hasSettings = false;
+
+  let isRestored = false;
+
   tabs.window.watch((isConnected) => {
-    if (!isConnected || hasSettings) return;
-    hasSettings = true;
-    void persistDrafts(tabs.window, textDrafts);
-    void persistDrafts(tabs.window, newTaskDrafts);
-    // Load the settings first, so that the browser history starts with the screen that was open last time.
-    void persistSettings(tabs).then(() => {
-      followBrowserHistory(window, tabs);
-      followPlaces(window.desktop, tabs);
-    });
+    if (!isConnected || isRestored) return;
+
+    isRestored = true;
+    void restoreWindow(tabs);
   });
+
   return <App tabs={tabs} />;
+}
+
+/** Restores the drafts and settings of the last session, and keeps saving them. */
+async function restoreWindow(tabs: ClusterTabs): Promise<void> {
+  void persistDrafts(tabs.window, textDrafts);
+  void persistDrafts(tabs.window, newTaskDrafts);
+
+  // Load the settings first, so that the browser history starts with the screen that was open last time.
+  await persistSettings(tabs);
+  followBrowserHistory(window, tabs);
+  followPlaces(window.desktop, tabs);
 }
 
 createRoot(present(document.getElementById('root'), 'the page has no root')).render(

@@ -14,6 +14,7 @@ import { showNote } from '../ui/toasts.tsx';
 export function followPlaces(desktop: Pick<Desktop, 'onOpen'> | undefined, tabs: ClusterTabs): void {
   const begin = (): void => desktop?.onOpen((place) => openPlace(tabs, place));
   if (tabs.store.getState().list !== null) return begin();
+
   const stop = tabs.store.subscribe(({ list }) => {
     if (list === null) return;
     stop();
@@ -32,10 +33,12 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
     });
     return;
   }
+
   tabs.open(name);
   const { replay } = tabs.look(name).handle.feed;
   if (at !== null) showMoment(replay, cluster, at);
   else if (!replay.isFilm) replay.leave();
+
   if (screen !== null && isScreen(screen)) goTo(screen);
   if (screen === 'firing') goTo('alerts', 'firing');
   if (alert !== null) openAlert(alert);

@@ -54,12 +54,14 @@ const DataScreen = lazy(() => import('../features/data/data-screen.tsx'));
 const LinesView = lazy(() => import('../features/data/lines-view.tsx'));
 const TroubleshootingScreen = lazy(() => import('../features/troubleshooting/troubleshooting-screen.tsx'));
 const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
+const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
 
 /** A lab that follows a folder shows its files first. */
 function Scripts(): ReactElement {
   const isNew = useNewTask()?.isShown === true;
   const project = useProject();
   const isFolderHidden = useSession((state) => state.isFolderHidden);
+
   return (
     <>
       {project && !isNew && !isFolderHidden ? <ProjectScreen project={project} /> : <TasksScreen />}
@@ -67,8 +69,6 @@ function Scripts(): ReactElement {
     </>
   );
 }
-
-const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
 
 /** A cluster is either a lab that runs on this computer or a connection to a remote cluster. */
 type ClusterKind = 'labs' | 'connections';
@@ -156,19 +156,19 @@ const screens: readonly ScreenPlace[] = [
   },
 ];
 
-const isIn =
+const isOfferedFor =
   (kind: ClusterKind) =>
   ({ only = kind }: { readonly only?: ClusterKind }): boolean =>
     only === kind;
 
 /** Each screen list is built only once, because React compares arrays by identity. */
-const placesOf = (kind: ClusterKind): readonly ScreenPlace[] =>
+const listScreens = (kind: ClusterKind): readonly ScreenPlace[] =>
   screens
-    .filter(isIn(kind))
-    .map((screen) => (isViews(screen.body) ? { ...screen, body: screen.body.filter(isIn(kind)) } : screen));
+    .filter(isOfferedFor(kind))
+    .map((screen) => (isViews(screen.body) ? { ...screen, body: screen.body.filter(isOfferedFor(kind)) } : screen));
 
-const labScreens = placesOf('labs');
-const connectionScreens = placesOf('connections');
+const labScreens = listScreens('labs');
+const connectionScreens = listScreens('connections');
 
 /** The screens available for this kind of cluster. */
 export function screensFor(isLab: boolean): readonly ScreenPlace[] {
@@ -190,13 +190,20 @@ export function viewTabsOf(screen: ScreenPlace): readonly ScreenView[] {
 
 /** The screen without the views that make no sense at the moment. */
 export function withUsableViews(screen: ScreenPlace, isPast: boolean, areOriginals: boolean): ScreenPlace {
-  const isUsable = ({ isLive, needsOurs }: ScreenView): boolean => !(isPast ? isLive : areOriginals && needsOurs);
+  const isUsable = ({ isLive = false, needsOurs = false }: ScreenView): boolean => {
+    if (isPast) return !isLive;
+    return !(areOriginals && needsOurs);
+  };
+
   return viewsOf(screen).every(isUsable) ? screen : { ...screen, body: viewsOf(screen).filter(isUsable) };
 }
 
 /** The content to show for a screen: its body or, if it has several views, the view that was last open. */
 export function bodyOf({ id, body }: ScreenPlace, views: Session['views']): ReactElement | undefined {
-  return isViews(body) ? (body.find((view) => view.id === views[id]) ?? body[0])?.body : body;
+  if (!isViews(body)) return body;
+
+  const lastOpened = body.find((view) => view.id === views[id]);
+  return (lastOpened ?? body[0])?.body;
 }
 
 function isViews(body: ScreenPlace['body']): body is readonly ScreenView[] {
@@ -232,5 +239,5 @@ const dockTabs: readonly DockPlace[] = [
 ];
 
 export function dockTabsFor(isLab: boolean): readonly DockPlace[] {
-  return dockTabs.filter(isIn(isLab ? 'labs' : 'connections'));
+  return dockTabs.filter(isOfferedFor(isLab ? 'labs' : 'connections'));
 }

@@ -1,18 +1,21 @@
 import type { ReactElement } from 'react';
-import { Dialog } from '../ui/dialog.tsx';
 import { session, useSession } from '../shared/app/session.ts';
 import { useActions } from '../shared/app/use-actions.tsx';
+import { Dialog } from '../ui/dialog.tsx';
 
 /** Removing a member can't be undone, so the app always asks first. */
 export function RemoveDialog(): ReactElement | null {
   const name = useSession((state) => state.removing);
   const actions = useActions();
   if (name === null) return null;
+
   const close = (): void => session.setState({ removing: null });
+
   const remove = async (): Promise<void> => {
     await actions.confirmRemoval(name);
     close();
   };
+
   return (
     <Dialog
       label={`Remove ${name} from the cluster?`}

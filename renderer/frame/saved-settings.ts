@@ -33,7 +33,7 @@ const zones: readonly ClockZone[] = ['local', 'utc'];
 const timeStyles: readonly TimeStyle[] = ['absolute', 'relative'];
 const sizes: readonly TextSize[] = [90, 100, 115, 130];
 
-const keptTabs = z.object({ tabs: z.object({ open: z.array(z.string()), front: z.string() }), savedAt: z.number() });
+const savedTabs = z.object({ tabs: z.object({ open: z.array(z.string()), front: z.string() }), savedAt: z.number() });
 
 export function readSaved(stored: Readonly<Record<string, unknown>>): Partial<Session> {
   const oneOf = <T>(list: readonly T[], key: string, fallback: T): T =>
@@ -67,28 +67,30 @@ function readViews(stored: unknown): Session['views'] {
 
 function readPanes(stored: unknown): Session['panes'] {
   const fields = isObject(stored) ? stored : {};
-  const one = (screen: Screen): Panes => {
+
+  const readScreen = (screen: Screen): Panes => {
     const saved = fields[screen];
     if (!isObject(saved)) return freshSession.panes[screen];
-    const { isInspectorOpen, isDockOpen } = saved;
-    return {
-      isInspectorOpen:
-        typeof isInspectorOpen === 'boolean' ? isInspectorOpen : freshSession.panes[screen].isInspectorOpen,
-      isDockOpen: typeof isDockOpen === 'boolean' ? isDockOpen : freshSession.panes[screen].isDockOpen,
-    };
+
+    const read = (key: keyof Panes): boolean =>
+      typeof saved[key] === 'boolean' ? saved[key] : freshSession.panes[screen][key];
+    return { isInspectorOpen: read('isInspectorOpen'), isDockOpen: read('isDockOpen') };
   };
-  return Object.fromEntries(screens.map((screen) => [screen, one(screen)])) as Session['panes'];
+
+  return Object.fromEntries(screens.map((screen) => [screen, readScreen(screen)])) as Session['panes'];
 }
 
 function readHeights(stored: unknown): Session['dockHeights'] {
   const fields = isObject(stored) ? stored : {};
-  const one = (tab: DockTab): number => {
+
+  const readHeight = (tab: DockTab): number => {
     const height = fields[tab];
     return typeof height === 'number' && height >= dockLimits.smallest
       ? Math.min(height, dockLimits.largest)
       : freshSession.dockHeights[tab];
   };
-  return Object.fromEntries(tabs.map((tab) => [tab, one(tab)])) as Session['dockHeights'];
+
+  return Object.fromEntries(tabs.map((tab) => [tab, readHeight(tab)])) as Session['dockHeights'];
 }
 
 /**
@@ -98,7 +100,9 @@ function readHeights(stored: unknown): Session['dockHeights'] {
 export function restoreSaved(stored: Readonly<Record<string, unknown>>, windowHeight: number): void {
   session.setState(readSaved(stored));
   const { panes, textSize } = session.getState();
-  if (stored['panes'] !== undefined || (windowHeight * 100) / textSize >= lowBelow) return;
+  const isLow = (windowHeight * 100) / textSize < lowBelow;
+  if (stored['panes'] !== undefined || !isLow) return;
+
   session.setState({
     panes: {
       ...panes,
@@ -113,31 +117,43 @@ export function restoreSaved(stored: Readonly<Record<string, unknown>>, windowHe
  * function that stops saving.
  */
 export async function persistSettings(clusters: ClusterTabs): Promise<() => void> {
-  const bridge = clusters.window;
-  const answer = await bridge.request('settings.read', null);
-  if (answer.ok) restoreSaved(answer.value, window.innerHeight);
-  else if (answer.error.code === 'refused')
+  const answer = await clusters.window.request('settings.read', null);
+
+  if (answer.ok) {
+    restoreSaved(answer.value, window.innerHeight);
+    const { data } = savedTabs.safeParse(answer.value);
+    if (data !== undefined) clusters.restore(data.tabs, data.savedAt);
+  } else if (answer.error.code === 'refused') {
     showNote({ title: 'Your settings can’t be loaded or saved.', original: answer.error.message, tone: 'bad' });
-  const before = keptTabs.safeParse(answer.ok ? answer.value : null);
-  if (before.success) clusters.restore(before.data.tabs, before.data.savedAt);
+  }
+
+  return saveChanges(clusters);
+}
+
+function saveChanges(clusters: ClusterTabs): () => void {
   const saved = () => ({ ...savedPart(session.getState()), tabs: clusters.saved });
   let timer: ReturnType<typeof setTimeout> | null = null;
-  let written = JSON.stringify(saved());
+  let lastJson = JSON.stringify(saved());
+
   const write = (): void => {
     if (timer === null) return;
     clearTimeout(timer);
     timer = null;
-    void bridge.request('settings.write', { ...saved(), savedAt: wallNow() });
+    void clusters.window.request('settings.write', { ...saved(), savedAt: wallNow() });
   };
+
   const writeSoon = (): void => {
     const text = JSON.stringify(saved());
-    if (text === written) return;
-    written = text;
+    if (text === lastJson) return;
+
+    lastJson = text;
     if (timer !== null) clearTimeout(timer);
     timer = setTimeout(write, writeDelayMs);
   };
+
   const stops = [session.subscribe(writeSoon), clusters.store.subscribe(writeSoon)];
   window.addEventListener('pagehide', write);
+
   return () => {
     for (const stop of stops) stop();
     window.removeEventListener('pagehide', write);

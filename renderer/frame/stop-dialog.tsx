@@ -6,15 +6,18 @@ import { Dialog } from '../ui/dialog.tsx';
 
 const close = (): void => session.setState({ isStopAsked: false });
 
+/** Asks before a lab is stopped. */
 export function StopDialog(): ReactElement | null {
   const isAsked = useSession((state) => state.isStopAsked);
   const name = useHost((host) => host.lab.plan.name);
   const actions = useActions();
   if (!isAsked) return null;
+
   const stop = (): void => {
     close();
     void actions.stopLab();
   };
+
   return (
     <Dialog
       label={`Stop ${name}?`}

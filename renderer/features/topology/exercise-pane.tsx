@@ -1,12 +1,12 @@
 /** An exercise beside the map. Its result and its Check button stay in view under either tab. */
 import { Lightbulb } from 'lucide-react';
-import { useEffect, useRef, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { CheckResult, useAssignment } from '../../shared/course/assignment.tsx';
 import { Button, LinkButton } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { Marked } from '../../ui/marked.tsx';
-import { TabsWithDetails, useDetailsTab } from './inspector.tsx';
+import { TabsWithDetails, useDetailsTab } from './inspector/tabs-with-details.tsx';
 
 export function ExercisePane({ exercise }: { readonly exercise: NonNullable<HostState['exercise']> }): ReactElement {
   const { title, assignment, check } = exercise;
@@ -24,14 +24,6 @@ export function ExercisePane({ exercise }: { readonly exercise: NonNullable<Host
       Leave
     </Button>
   );
-  // A new hint or the explanation may lie below a long assignment.
-  const shownNote = useRef<HTMLDivElement>(null);
-  const noteText = isPassed ? check?.text : hint?.text;
-  useEffect(() => {
-    if (noteText !== undefined) shownNote.current?.scrollIntoView({ block: 'nearest' });
-  }, [noteText]);
-
-  const note = 'mt-2 scroll-mb-2 rounded-md px-3 py-2 text-xs leading-[18px] text-ink-2';
 
   return (
     <section
@@ -50,32 +42,13 @@ export function ExercisePane({ exercise }: { readonly exercise: NonNullable<Host
           <p className="mt-0.5 text-ink-2">
             <Marked text={assignment} />
           </p>
-          {hint !== null && (
-            <div ref={shownNote} role="note" className={`${note} bg-hover`}>
-              <div className="-mt-0.5 flex items-center gap-3">
-                <b className="mr-auto flex items-center gap-1.5 font-[550] text-ink-1">
-                  <Icon of={Lightbulb} size={13} /> {hint.title}
-                </b>
-                {previousHint !== null && (
-                  <LinkButton aria-label="Previous hint" onClick={previousHint}>
-                    Previous
-                  </LinkButton>
-                )}
-                {nextHint !== null && <LinkButton onClick={nextHint}>Next hint</LinkButton>}
-              </div>
-              <Marked text={hint.text} />
-            </div>
-          )}
+          {hint !== null && <Hint hint={hint} previousHint={previousHint} nextHint={nextHint} />}
           {hint === null && !isPassed && nextHint !== null && (
             <Button icon={Lightbulb} className="mt-2.5" onClick={nextHint}>
               Hint
             </Button>
           )}
-          {isPassed && check !== null && (
-            <div ref={shownNote} role="note" className={`${note} bg-alive-soft`}>
-              <Marked text={check.text} />
-            </div>
-          )}
+          {isPassed && check !== null && <NoteBox text={check.text} background="bg-alive-soft" />}
         </div>
       </TabsWithDetails>
       <div className="flex min-h-13 shrink-0 items-center gap-2 border-t border-line-1 px-4 py-1.5 text-xs">
@@ -86,5 +59,55 @@ export function ExercisePane({ exercise }: { readonly exercise: NonNullable<Host
         {nextButton}
       </div>
     </section>
+  );
+}
+
+type AssignmentState = ReturnType<typeof useAssignment>;
+
+interface HintProps extends Pick<AssignmentState, 'previousHint' | 'nextHint'> {
+  readonly hint: NonNullable<AssignmentState['hint']>;
+}
+
+function Hint({ hint, previousHint, nextHint }: HintProps): ReactElement {
+  return (
+    <NoteBox text={hint.text} background="bg-hover">
+      <div className="-mt-0.5 flex items-center gap-3">
+        <b className="mr-auto flex items-center gap-1.5 font-[550] text-ink-1">
+          <Icon of={Lightbulb} size={13} /> {hint.title}
+        </b>
+        {previousHint !== null && (
+          <LinkButton aria-label="Previous hint" onClick={previousHint}>
+            Previous
+          </LinkButton>
+        )}
+        {nextHint !== null && <LinkButton onClick={nextHint}>Next hint</LinkButton>}
+      </div>
+    </NoteBox>
+  );
+}
+
+interface NoteBoxProps {
+  readonly text: string;
+  readonly background: string;
+  /** A heading above the text. */
+  readonly children?: ReactNode;
+}
+
+/** A hint or the explanation. A new text scrolls into view, because it may lie below a long assignment. */
+function NoteBox({ text, background, children }: NoteBoxProps): ReactElement {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (text !== '') box.current?.scrollIntoView({ block: 'nearest' });
+  }, [text]);
+
+  return (
+    <div
+      ref={box}
+      role="note"
+      className={`mt-2 scroll-mb-2 rounded-md px-3 py-2 text-xs leading-[18px] text-ink-2 ${background}`}
+    >
+      {children}
+      <Marked text={text} />
+    </div>
   );
 }

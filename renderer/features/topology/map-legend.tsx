@@ -1,15 +1,17 @@
+/** The controls in the map’s lower corners: the legend, and the zoom buttons. */
 import { Info, Minus, Plus, Scan } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useWorld } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
 import { answers } from '../../state/selectors/sides.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
-import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { session, useSession } from '../../shared/app/session.ts';
+import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 
 const shapes: readonly StatusShape[] = ['alive', 'suspect', 'dead', 'left', 'frozen', 'stopped'];
 
 interface MapLegendProps {
+  /** Whether the cluster is so large that one line stands for all healthy links. */
   readonly isMany: boolean;
   readonly hasLinks: boolean;
 }
@@ -17,6 +19,7 @@ interface MapLegendProps {
 export function MapLegend(props: MapLegendProps): ReactElement {
   const [isShown, setShown] = useState(false);
   const isGossipShown = useSession((state) => state.isGossipShown);
+
   return (
     <div className="pointer-events-none absolute right-28 bottom-2.5 left-3 flex items-end gap-1.5">
       <Button
@@ -88,6 +91,7 @@ function LinkLines(): ReactElement {
       </span>
     );
   }
+
   return (
     <>
       <span className="ml-2">

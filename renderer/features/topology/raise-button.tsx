@@ -15,39 +15,67 @@ import { sampleIncident, tasksOf } from './topic-trigger.ts';
 const usualHost = 'web-03';
 
 export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
-  const wanted = useSession((state) => state.topic);
-  const host = useHost((state) => state);
-  const [actions, api, members] = [useActions(), useMemberApi(), useAnswering()];
-  const [isLab, isPast] = [useIsLab(), useIsPast()];
+  const sampleHosts = useHost((host) => host.data.hosts);
+  const isLab = useIsLab();
+  const isPast = useIsPast();
+  const actions = useActions();
   const incidents = useTaskIncidents();
-  const topic = shownTopic(host, wanted)?.topic;
-  if (!isLab || isPast || (host.data.hosts.length === 0 && !incidents.isFollowing)) return null;
-  const hosts = host.data.hosts.filter(({ incident }) => incident !== null);
-  const count = hosts.length + incidents.open.length;
-  const raise = async (): Promise<unknown> => {
-    const [member] = members;
-    // An exercise is about a busy host, even if no task would notice it.
-    if (topic === undefined || member === undefined || host.exercise !== undefined)
-      return actions.incident(usualHost, 'hot');
-    const tasks = await readTasks(api, members);
-    const own = tasksOf(topic, tasks);
-    const incident = tasks.length === 0 ? 'hot' : sampleIncident(own);
-    // A copied rule is meant for production's hosts, even if it reads what the sample hosts report too.
-    if ((incident === undefined || incidents.isFollowing) && (await incidents.raise(own, tasks))) return null;
-    return incident === undefined || incidents.isFollowing
-      ? actions.testAlert(topic, member)
-      : actions.incident(usualHost, incident);
+  const raise = useRaise(incidents);
+
+  const hasData = sampleHosts.length > 0 || incidents.isFollowing;
+  if (!isLab || isPast || !hasData) return null;
+
+  const hostsWithIncident = sampleHosts.filter(({ incident }) => incident !== null);
+  const openCount = hostsWithIncident.length + incidents.open.length;
+
+  const endAll = async (): Promise<void> => {
+    const endingHosts = hostsWithIncident.map(({ host }) => actions.incident(host, null));
+    const endingSeries = incidents.open.map(incidents.end);
+    await Promise.all([...endingHosts, ...endingSeries]);
   };
-  const end = (): Promise<unknown> =>
-    Promise.all([...hosts.map((one) => actions.incident(one.host, null)), ...incidents.open.map(incidents.end)]);
+
   return (
     <Button
       look={isLarge ? 'plain' : 'primary'}
       large={isLarge}
-      icon={count === 0 ? BellRing : BellOff}
-      onClick={async () => void (await (count === 0 ? raise() : end()))}
+      icon={openCount === 0 ? BellRing : BellOff}
+      onClick={openCount === 0 ? raise : endAll}
     >
-      {count === 0 ? 'Raise an alert' : count === 1 ? 'End the alert' : 'End the alerts'}
+      {buttonLabel(openCount)}
     </Button>
   );
+}
+
+function buttonLabel(openCount: number): string {
+  if (openCount === 0) return 'Raise an alert';
+  return openCount === 1 ? 'End the alert' : 'End the alerts';
+}
+
+/**
+ * Returns the function that raises the alert. It takes the first way that works: an incident on a sample host, data
+ * that is made up for the topic's tasks, or a test alert.
+ */
+function useRaise(incidents: ReturnType<typeof useTaskIncidents>): () => Promise<void> {
+  const wanted = useSession((state) => state.topic);
+  const topic = useHost((host) => shownTopic(host, wanted)?.topic);
+  const isExercise = useHost((host) => host.exercise !== undefined);
+  const members = useAnswering();
+  const actions = useActions();
+  const api = useMemberApi();
+
+  return async () => {
+    const [member] = members;
+    // An exercise is about a busy host, even if no task would notice it.
+    if (topic === undefined || member === undefined || isExercise) return actions.incident(usualHost, 'hot');
+
+    const tasks = await readTasks(api, members);
+    const topicTasks = tasksOf(topic, tasks);
+    const incident = tasks.length === 0 ? 'hot' : sampleIncident(topicTasks);
+
+    // A copied rule is meant for production's hosts, even if it reads what the sample hosts report too.
+    if (incident !== undefined && !incidents.isFollowing) return actions.incident(usualHost, incident);
+
+    const wasRaised = await incidents.raise(topicTasks, tasks);
+    if (!wasRaised) await actions.testAlert(topic, member);
+  };
 }

@@ -35,7 +35,7 @@ function useHasOverview(): boolean {
 export function TopicChoice(): ReactElement | null {
   const name = useTopic();
   const isOverview = useIsOverview();
-  useSteadyTopic();
+  usePinDefaultTopic();
   if (name === null) return null;
 
   return (
@@ -51,7 +51,7 @@ export function TopicChoice(): ReactElement | null {
         >
           <Spoken name="Topic shown">
             <Icon of={Split} size={13} />
-            <Named text={isOverview ? allTopics : labelOf(name)} />
+            <Named text={isOverview ? allTopics : topicLabel(name)} />
             <Icon of={ChevronDown} size={13} />
           </Spoken>
         </button>
@@ -64,7 +64,9 @@ export function TopicChoice(): ReactElement | null {
 export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: string | null }): ReactElement | null {
   const name = useTopic();
   if (name === null) return null;
+
   const spoken = sender === null ? `Topic ${name}` : `Topic ${name}, delivered by ${sender}`;
+
   return (
     <div className="absolute -translate-x-1/2 -translate-y-1/2" style={{ left: at.x, top: at.y }}>
       <TopicMenu
@@ -76,7 +78,7 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
           >
             <Spoken name={spoken}>
               <Icon of={Split} size={14} className="text-ink-2" />
-              <Named text={labelOf(name)} />
+              <Named text={topicLabel(name)} />
             </Spoken>
           </button>
         }
@@ -85,6 +87,7 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
   );
 }
 
+/** The topic that the map shows: the user’s choice, or else a default. */
 export function useTopic(): string | null {
   const wanted = useSession((state) => state.topic);
   return useWorld(({ host }) => (host === null ? null : (shownTopic(host, wanted)?.topic ?? null)));
@@ -94,43 +97,55 @@ export function useTopic(): string | null {
  * If the user has not chosen a topic, the map shows a default one. Once that topic has handlers, this hook stores it as
  * the user's choice, so that a topic that appears later can't replace it on the map.
  */
-function useSteadyTopic(): void {
+function usePinDefaultTopic(): void {
   const wanted = useSession((state) => state.topic);
-  const [script = null] = use(ShownReceivers)?.scripts ?? [];
-  const steady = useWorld(({ host }) => {
-    if (wanted === null && host?.topics.length === 0) return script;
-    const first = host === null || wanted !== null ? null : shownTopic(host, null);
+  const [scriptTopic = null] = use(ShownReceivers)?.scripts ?? [];
+
+  const defaultTopic = useWorld(({ host }) => {
+    if (host === null || wanted !== null) return null;
+    if (host.topics.length === 0) return scriptTopic;
+
+    const first = shownTopic(host, null);
     return first !== null && first.handlers > 0 ? first.topic : null;
   });
+
   useEffect(() => {
-    if (steady !== null) session.setState({ topic: steady });
-  }, [steady]);
+    if (defaultTopic !== null) session.setState({ topic: defaultTopic });
+  }, [defaultTopic]);
 }
 
 /** A script's own topic is called after its rule, unless that rule has several in `byTask`. */
-function labelOf(topic: string, byTask?: ReadonlyMap<string, readonly string[]>): string {
+function topicLabel(topic: string, byTask?: ReadonlyMap<string, readonly string[]>): string {
   const task = taskOfTopic(topic);
   if (task === undefined) return topic;
+
   const hasSeveral = byTask?.get(task)?.some((other) => other !== topic) === true;
-  return `rule ${task}${hasSeveral ? `, ${topic.slice(topic.lastIndexOf(':') + 1)}` : ''}`;
+  if (!hasSeveral) return `rule ${task}`;
+
+  const node = topic.slice(topic.lastIndexOf(':') + 1);
+  return `rule ${task}, ${node}`;
 }
 
 function TopicMenu({ name, trigger }: { readonly name: string | null; readonly trigger: ReactElement }): ReactElement {
   const shared = useWorld((world) => world.host?.topics ?? []);
-  const topics = [...shared.map(({ topic }) => topic), ...(use(ShownReceivers)?.scripts ?? [])];
-  const named = useRuleNames(topics.some(mentionsRule));
+  const scriptTopics = use(ShownReceivers)?.scripts ?? [];
+  const topics = [...shared.map(({ topic }) => topic), ...scriptTopics];
+  const withRuleNames = useRuleNames(topics.some(mentionsRule));
   const [isOpen, setOpen] = useState(false);
+
   // There may be thousands, and the map renders often.
-  const listed = isOpen ? topics : [];
-  const byTask = grouped(listed, (topic) => taskOfTopic(topic) ?? '');
-  const items = listed
+  const menuTopics = isOpen ? topics : [];
+  const byTask = grouped(menuTopics, (topic) => taskOfTopic(topic) ?? '');
+
+  const items = menuTopics
     .map((topic) => ({
       id: topic,
-      name: named(labelOf(topic, byTask)),
+      name: withRuleNames(topicLabel(topic, byTask)),
       isChecked: topic === name,
       run: () => session.setState({ topic, isTopicOnMap: true }),
     }))
     .sort((a, b) => a.name.localeCompare(b.name));
+
   const overview = { name: allTopics, isChecked: name === null, run: () => session.setState({ isTopicOnMap: false }) };
   const groups = useHasOverview() ? [[overview], items] : [items];
 

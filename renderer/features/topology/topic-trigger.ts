@@ -9,18 +9,22 @@ import { factsOf } from '../../shared/tasks/task-facts.ts';
 
 /** The tasks that feed a topic. The handlers in a script have a topic that is named after their task. */
 export function tasksOf(topic: string, tasks: readonly ListedTask[]): readonly ListedTask[] {
-  const own = tasks.filter((task) => factsOf(task).topics.includes(topic) || taskOfTopic(topic) === task.id);
-  const enabled = own.filter(({ status }) => status === 'enabled');
+  const feeding = tasks.filter((task) => factsOf(task).topics.includes(topic) || taskOfTopic(topic) === task.id);
+  const enabled = feeding.filter(({ status }) => status === 'enabled');
   // If all are disabled, the attempt shows that, where a test alert would hide it.
-  return enabled.length > 0 ? enabled : own;
+  return enabled.length > 0 ? enabled : feeding;
 }
 
 /** The incident of a sample host that makes one of these tasks fire. */
 export function sampleIncident(tasks: readonly ListedTask[]): Incident | undefined {
-  const incidents = tasks.flatMap((task): readonly Incident[] => {
-    const shipped = incidentRule.options.find((rule) => isMadeFrom(rule, shippedScript(rule), task));
-    if (shipped !== undefined) return [shipped];
-    return task.dbrps.some(({ db }) => db === samplePlace.db) && task.script.includes('usage_idle') ? ['hot'] : [];
-  });
+  const incidents = tasks.flatMap((task) => incidentForTask(task) ?? []);
   return incidents.includes('hot') ? 'hot' : incidents[0];
+}
+
+function incidentForTask(task: ListedTask): Incident | undefined {
+  const shipped = incidentRule.options.find((rule) => isMadeFrom(rule, shippedScript(rule), task));
+  if (shipped !== undefined) return shipped;
+
+  const readsSampleData = task.dbrps.some(({ db }) => db === samplePlace.db);
+  return readsSampleData && task.script.includes('usage_idle') ? 'hot' : undefined;
 }

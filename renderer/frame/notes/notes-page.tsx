@@ -7,10 +7,10 @@ import { useLayoutEffect, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { followAppearance } from '../../shared/app/appearance.ts';
 import { LabProvider, useWorld, type LabHandle } from '../../shared/app/lab-context.tsx';
-import { LostBanner } from '../../shared/screen/lost-banner.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
+import { LostBanner } from '../../shared/screen/lost-banner.tsx';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
@@ -37,6 +37,7 @@ function Content(): ReactElement {
   const run = useWorld((world) => world.host?.scenario);
   if (run === undefined) return <LoadingPanel what="Connecting to the lab" />;
   if (run !== null) return <StepNotes run={run} />;
+
   return (
     <div className="m-auto flex max-w-[420px] flex-col items-center gap-4 p-8 text-center">
       <h1 className="text-lg font-semibold">No scenario is running</h1>
@@ -51,6 +52,7 @@ function StepNotes({ run }: { readonly run: ScenarioRun }): ReactElement {
   const now = useNow(1000);
   const step = run.steps[run.current];
   const next = run.steps[run.current + 1];
+
   return (
     <div role="application" aria-label="Scenario player" className="flex min-h-0 flex-1 flex-col">
       <header className="flex items-center gap-3 border-b border-line-1 px-6 py-3">
@@ -58,7 +60,7 @@ function StepNotes({ run }: { readonly run: ScenarioRun }): ReactElement {
         <span className="num text-ink-3">
           step {run.current + 1} of {run.steps.length}
         </span>
-        <span className="num ml-auto text-lg font-semibold">{clock(now).replace(/\..*/, '')}</span>
+        <span className="num ml-auto text-lg font-semibold">{clock(now)}</span>
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto px-6 py-5">
         <h1 className="text-lg font-semibold tracking-[-.016em]">{step?.title}</h1>

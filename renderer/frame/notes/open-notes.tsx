@@ -15,6 +15,7 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   void links.request(windowLink, 'settings.read', null).then((answer) => {
     if (answer.ok) restoreSaved(answer.value, window.innerHeight);
   });
+
   // Set `isPresenting`, so that the buttons of a presentation clicker also work in the notes window.
   session.setState({ cluster, isPresenting: true });
   document.title = 'Speaker notes';

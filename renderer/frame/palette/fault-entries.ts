@@ -15,10 +15,10 @@ import {
   type SwitchId,
 } from '../../state/selectors/fault-switches.ts';
 import { pairsOf } from '../../state/selectors/fault-targets.ts';
-import { splitsOf } from '../../state/selectors/splits.ts';
+import { splitsOf, type Split } from '../../state/selectors/splits.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { rankWord } from '../../state/selectors/words.ts';
-import type { PaletteEntry, Sources } from './palette-entries.ts';
+import type { PaletteEntry, PaletteSources } from './palette-entry.ts';
 
 /** The words before the target's name. */
 const titles: Readonly<Record<SwitchId, readonly [cause: string, heal: string]>> = {
@@ -36,8 +36,9 @@ const titles: Readonly<Record<SwitchId, readonly [cause: string, heal: string]>>
   'inbox-slow': ['Receiver slow for', 'Heal the receiver for'],
 };
 
-function entriesOf(
-  { actions }: Sources,
+/** One entry for each switch that can be flipped now. `target` names what the switches act on. */
+function switchEntries(
+  { actions }: PaletteSources,
   target: string,
   switches: readonly FaultSwitch[],
   detail = '',
@@ -47,6 +48,7 @@ function entriesOf(
     .map((fault) => {
       const changes = flipOf(fault);
       const [cause, heal] = titles[fault.id];
+
       return {
         id: `${fault.id}.${target}`,
         group: 'Faults',
@@ -60,52 +62,75 @@ function entriesOf(
     });
 }
 
-export function memberFaultEntries(sources: Sources, name: string): readonly PaletteEntry[] {
+export function memberFaultEntries(sources: PaletteSources, name: string): readonly PaletteEntry[] {
   const { host, topic, actions } = sources;
-  const member = host.members.find((each) => each.name === name);
+  const member = host.members.find((candidate) => candidate.name === name);
   if (member === undefined) return [];
+
   const state = faultState(host, topic);
   const rank = state.owners.indexOf(name);
   const role = rank < 0 ? 'publishes only' : `${rankWord(rank)} owner of ${shownTopic(host, topic)?.topic ?? ''}`;
-  const faults = entriesOf(sources, name, memberSwitches(state, name, session.getState().faultValues), role);
-  const through = host.members.find((other) => other.name !== name && other.process === 'running');
+  const faults = switchEntries(sources, name, memberSwitches(state, name, session.getState().faultValues), role);
+  const remainingMember = host.members.find((other) => other.name !== name && other.process === 'running');
+
   const removal: PaletteEntry = {
     id: `remove.${name}`,
     group: 'Faults',
     icon: LogOut,
     title: `Remove ${name} from cluster`,
-    command: removeCommand(member, through),
+    command: removeCommand(member, remainingMember),
     run: () => actions.removeMember(name),
   };
+
   return host.members.length < 2 ? faults : [...faults, removal];
 }
 
-function splitEntries(sources: Sources): readonly PaletteEntry[] {
+function splitEntries(sources: PaletteSources): readonly PaletteEntry[] {
   const state = faultState(sources.host, sources.topic);
   const { faultValues } = session.getState();
   const current = splitSwitch(state, '', faultValues);
-  if (current.isOn) return entriesOf(sources, 'the cluster', [current]);
-  // Each member alone comes first, and then the presets, which need no member.
-  return [...state.members, ''].flatMap((member) =>
-    splitsOf(state.members, state.owners, member)
-      .filter(({ id }) => member === '' || id === 'member')
-      .flatMap(({ id, name }) =>
-        entriesOf(sources, name.toLowerCase(), [splitSwitch(state, member, { ...faultValues, split: id })]),
-      ),
-  );
+  if (current.isOn) return switchEntries(sources, 'the cluster', [current]);
+
+  const entriesFor = (member: string, { id, name }: Split) => {
+    const fault = splitSwitch(state, member, { ...faultValues, split: id });
+    return switchEntries(sources, name.toLowerCase(), [fault]);
+  };
+
+  const membersAlone = state.members.flatMap((member) => {
+    const alone = splitsOf(state.members, state.owners, member).find(({ id }) => id === 'member');
+    return alone === undefined ? [] : entriesFor(member, alone);
+  });
+
+  // The other ways to split a cluster need no member.
+  const presets = splitsOf(state.members, state.owners, '').flatMap((split) => entriesFor('', split));
+
+  return [...membersAlone, ...presets];
 }
 
-export function faultEntries(sources: Sources): readonly PaletteEntry[] {
+export function faultEntries(sources: PaletteSources): readonly PaletteEntry[] {
   const state = faultState(sources.host, sources.topic);
   const { faultValues } = session.getState();
+
   return [
     ...state.members.flatMap((name) => memberFaultEntries(sources, name)),
     ...splitEntries(sources),
     ...[null, ...state.members].flatMap((sender) =>
-      entriesOf(sources, sender ?? 'all members', receiverSwitches(state, sender, faultValues)),
+      switchEntries(sources, sender ?? 'all members', receiverSwitches(state, sender, faultValues)),
     ),
     ...pairsOf(state.members).flatMap((pair) =>
-      entriesOf(sources, pair.join(' and '), linkSwitches(state, pair, faultValues)),
+      switchEntries(sources, pair.join(' and '), linkSwitches(state, pair, faultValues)),
     ),
   ];
+}
+
+/** The faults of the member that is selected on the map, once more for the top of the list. */
+export function selectionEntries(sources: PaletteSources): readonly PaletteEntry[] {
+  const { selection } = sources;
+  if (selection.kind !== 'member') return [];
+
+  return memberFaultEntries(sources, selection.name).map((entry) => ({
+    ...entry,
+    id: `selected.${entry.id}`,
+    group: 'Selection',
+  }));
 }

@@ -3,20 +3,23 @@ import { Command } from 'cmdk';
 import { Search } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { hasMod, keyText } from '../../shared/app/keys.ts';
+import { useLab } from '../../shared/app/lab-context.tsx';
+import { session, useSession } from '../../shared/app/session.ts';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { FocusReturn } from '../../ui/focus-return.tsx';
 import { Icon } from '../../ui/icon.tsx';
-import { useTabs } from '../../shared/app/cluster-tabs.ts';
-import { hasMod, keyText } from '../../shared/app/keys.ts';
-import { useLab } from '../../shared/app/lab-context.tsx';
-import { session, useSession } from '../../shared/app/session.ts';
-import { groupOrder, matchEntries, paletteEntries, paletteSources, type PaletteEntry } from './palette-entries.ts';
+import { paletteEntries } from './palette-entries.ts';
+import { groupOrder, paletteSources, type PaletteEntry, type PaletteGroup } from './palette-entry.ts';
+import { matchEntries } from './search.ts';
 import { useTaskEntries } from './use-task-entries.ts';
 
 /** A cluster may have thousands of tasks and topics, and hundreds of faults. Drawing them all would slow down typing. */
 const rowLimit = 50;
+const largeGroups: readonly PaletteGroup[] = ['Tasks', 'Topics', 'Faults'];
 
 export function Palette(): ReactElement {
   const isOpen = useSession((state) => state.isPaletteOpen);
@@ -44,31 +47,32 @@ export function Palette(): ReactElement {
 function PaletteBody(): ReactElement {
   const lab = useLab();
   const [query, setQuery] = useState('');
-  const [chosen, setChosen] = useState('');
+  const [chosenId, setChosenId] = useState('');
   const tabs = useTabs();
+
   // Compute these entries once, when the palette opens, so that rows can't shift just as the user clicks one.
-  const [fixed] = useState(() => paletteEntries(paletteSources(lab, tabs)));
-  const all = [...fixed, ...useTaskEntries()];
-  const found = matchEntries(all, query);
-  const entry = found.find((each) => each.id === chosen) ?? found[0];
-  const run = (each: PaletteEntry): void => {
-    session.setState({ isPaletteOpen: false });
-    each.run();
-  };
-  const onKey = (event: KeyboardEvent): void => {
-    if (!hasMod(event) || event.key.toLowerCase() !== 'c' || entry?.command === undefined) return;
-    if ((window.getSelection()?.toString() ?? '') !== '') return;
+  const [fixedEntries] = useState(() => paletteEntries(paletteSources(lab, tabs)));
+  const entries = [...fixedEntries, ...useTaskEntries()];
+  const matches = matchEntries(entries, query);
+  const chosen = matches.find(({ id }) => id === chosenId) ?? matches[0];
+
+  const copyOnCtrlC = (event: KeyboardEvent): void => {
+    const isCopy = hasMod(event) && event.key.toLowerCase() === 'c';
+    const hasSelectedText = (window.getSelection()?.toString() ?? '') !== '';
+    if (!isCopy || hasSelectedText || chosen?.command === undefined) return;
+
     event.preventDefault();
-    void copyText(entry.command);
+    void copyText(chosen.command);
   };
+
   return (
     <Command
       label="Command palette"
       shouldFilter={false}
       loop
-      value={entry?.id ?? ''}
-      onValueChange={setChosen}
-      onKeyDown={onKey}
+      value={chosen?.id ?? ''}
+      onValueChange={setChosenId}
+      onKeyDown={copyOnCtrlC}
     >
       <div className="flex h-[52px] items-center gap-3 border-b border-line-2 px-[18px]">
         <Icon of={Search} size={17} className="text-ink-3" />
@@ -80,47 +84,22 @@ function PaletteBody(): ReactElement {
           className="min-w-0 flex-1 bg-transparent text-[16px] outline-none placeholder:text-ink-3"
         />
         <span className="num text-xs text-ink-3">
-          {found.length} of {all.length}
+          {matches.length} of {entries.length}
         </span>
       </div>
       <Command.List className="max-h-[min(400px,52vh)] overflow-y-auto pt-1.5 pb-2">
         <Command.Empty className="px-[18px] py-6 text-center text-ink-2">
           No matches. Try searching for a member, task, topic or action.
         </Command.Empty>
-        {groupOrder.map((group) => {
-          const rows = found
-            .filter((each) => each.group === group)
-            .slice(0, ['Tasks', 'Topics', 'Faults'].includes(group) ? rowLimit : undefined);
-          return (
-            rows.length > 0 && (
-              <Command.Group
-                key={group}
-                heading={group}
-                className={classes(
-                  '[&_[cmdk-group-heading]]:px-[18px] [&_[cmdk-group-heading]]:pt-2',
-                  '[&_[cmdk-group-heading]]:pb-1 [&_[cmdk-group-heading]]:text-2xs',
-                  '[&_[cmdk-group-heading]]:font-[550] [&_[cmdk-group-heading]]:text-ink-3',
-                )}
-              >
-                {rows.map((each) => (
-                  <PaletteRow
-                    key={each.id}
-                    entry={each}
-                    query={query}
-                    isChosen={each.id === entry?.id}
-                    onRun={() => run(each)}
-                  />
-                ))}
-              </Command.Group>
-            )
-          );
-        })}
+        {groupOrder.map((group) => (
+          <EntryGroup key={group} group={group} matches={matches} query={query} chosen={chosen} />
+        ))}
       </Command.List>
       <div className="flex h-10 items-center gap-2 border-t border-line-2 px-[18px] text-xs text-ink-3">
         <span className="flex items-center gap-[5px]">
           <Kbd>Up</Kbd> <Kbd>Down</Kbd> to select <Kbd>Enter</Kbd> to run <Kbd>Esc</Kbd> to close
         </span>
-        {entry?.command !== undefined && (
+        {chosen?.command !== undefined && (
           <span className="ml-auto flex shrink-0 items-center gap-[5px]">
             <Kbd>{keyText('Ctrl')}</Kbd> <Kbd>C</Kbd> to copy as a command
           </span>
@@ -130,26 +109,57 @@ function PaletteBody(): ReactElement {
   );
 }
 
-function PaletteRow({
-  entry,
-  query,
-  isChosen,
-  onRun,
-}: {
+interface EntryGroupProps {
+  readonly group: PaletteGroup;
+  /** The matching entries of all groups. */
+  readonly matches: readonly PaletteEntry[];
+  readonly query: string;
+  readonly chosen: PaletteEntry | undefined;
+}
+
+function EntryGroup({ group, matches, query, chosen }: EntryGroupProps): ReactElement | null {
+  const entries = matches.filter((entry) => entry.group === group);
+  if (entries.length === 0) return null;
+
+  const rows = largeGroups.includes(group) ? entries.slice(0, rowLimit) : entries;
+
+  return (
+    <Command.Group
+      heading={group}
+      className={classes(
+        '[&_[cmdk-group-heading]]:px-[18px] [&_[cmdk-group-heading]]:pt-2',
+        '[&_[cmdk-group-heading]]:pb-1 [&_[cmdk-group-heading]]:text-2xs',
+        '[&_[cmdk-group-heading]]:font-[550] [&_[cmdk-group-heading]]:text-ink-3',
+      )}
+    >
+      {rows.map((entry) => (
+        <PaletteRow key={entry.id} entry={entry} query={query} isChosen={entry.id === chosen?.id} />
+      ))}
+    </Command.Group>
+  );
+}
+
+interface PaletteRowProps {
   readonly entry: PaletteEntry;
   readonly query: string;
   readonly isChosen: boolean;
-  readonly onRun: () => void;
-}): ReactElement {
+}
+
+function PaletteRow({ entry, query, isChosen }: PaletteRowProps): ReactElement {
+  const run = (): void => {
+    session.setState({ isPaletteOpen: false });
+    entry.run();
+  };
+
   return (
     <Command.Item
       value={entry.id}
-      onSelect={onRun}
+      onSelect={run}
       className={classes('mx-1.5 flex h-[38px] items-center gap-[11px] rounded-[6px] px-3', isChosen && 'bg-press')}
     >
       <Icon of={entry.icon} size={16} className={entry.isFault === true ? 'text-fault' : 'text-ink-2'} />
       <span className="whitespace-nowrap">
-        <Marked text={entry.title} query={query} />
+        <Highlighted text={entry.title} query={query} />
       </span>
       {entry.detail !== undefined && (
         <span
@@ -171,10 +181,11 @@ function PaletteRow({
 }
 
 /** Makes the matching letters bold. */
-function Marked({ text, query }: { readonly text: string; readonly query: string }): ReactElement {
+function Highlighted({ text, query }: { readonly text: string; readonly query: string }): ReactElement {
   const word = query.trim().split(/\s+/)[0]?.toLowerCase() ?? '';
   const at = word === '' ? -1 : text.toLowerCase().indexOf(word);
   if (at < 0) return <>{text}</>;
+
   return (
     <>
       {text.slice(0, at)}

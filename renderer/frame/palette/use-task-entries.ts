@@ -15,12 +15,7 @@ import { openNewRule } from '../../shared/rules/new-task.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
-import type { PaletteEntry } from './palette-entries.ts';
-
-/**
- * The polling interval is deliberately long, so that tasks are effectively fetched once. Otherwise a refresh could move
- * the palette's rows just as the user is about to click one.
- */
+import type { PaletteEntry } from './palette-entry.ts';
 
 const newTask: PaletteEntry = {
   id: 'tasks.new',
@@ -40,39 +35,60 @@ const openFolder: PaletteEntry = {
 
 export function useTaskEntries(): readonly PaletteEntry[] {
   const host = presentHost(useLab().feed.store.getState());
-  const [answering, canChange, isPast, actions] = [useAnswering(), useCanChange(), useIsPast(), useTaskActions()];
-  const hasTasks = !useSession((state) => state.isListShown) && !isPast && host.lab.status === 'running';
-  const lives = useCatalogs(hasTasks ? answering : []);
-  const rows = useMemo(() => taskRows(new Map([...lives].map(([name, { tasks }]) => [name, tasks]))), [lives]);
-  const commandFor = ({ id, holders }: TaskRow): Command => {
+  const answering = useAnswering();
+  const canChange = useCanChange();
+  const isPast = useIsPast();
+  const isListShown = useSession((state) => state.isListShown);
+  const actions = useTaskActions();
+
+  const hasTasks = !isListShown && !isPast && host.lab.status === 'running';
+  const catalogs = useCatalogs(hasTasks ? answering : []);
+
+  const rows = useMemo(() => {
+    const tasksByMember = new Map([...catalogs].map(([name, { tasks }]) => [name, tasks]));
+    return taskRows(tasksByMember);
+  }, [catalogs]);
+
+  const commandFor = ({ id, holders }: TaskRow): TaskCommand => {
     const member = host.members.find(({ name }) => name === holders[0]);
     return (...words) => kapacitorCommand(member, ...words, id);
   };
-  const shown = rows.map((row): PaletteEntry => ({
-    id: `task.show.${row.id}`,
-    group: 'Tasks',
-    icon: FileCode2,
-    title: factsOf(row.model).name,
-    detail: `${row.model.type} task, ${row.model.status}${factsOf(row.model).name === row.id ? '' : `, ${row.id}`}`,
-    command: commandFor(row)('show'),
-    run: () => openTask(row.id),
-  }));
-  if (!hasTasks || !canChange) return shown;
+
+  const showEntries = rows.map((row) => showEntry(row, commandFor(row)));
+  if (!hasTasks || !canChange) return showEntries;
+
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
-  const known = lives.size < answering.length ? [] : rows;
+  const completeRows = catalogs.size < answering.length ? [] : rows;
+
   return [
     newTask,
     ...(host.connection === null ? [openFolder] : []),
-    ...shown,
-    ...known.flatMap((row) => actionEntries(row, actions, commandFor(row))),
+    ...showEntries,
+    ...completeRows.flatMap((row) => actionEntries(row, actions, commandFor(row))),
   ];
 }
 
 /** Builds a `kapacitor` command that ends with the task's ID. */
-type Command = (...words: readonly string[]) => string;
+type TaskCommand = (...words: readonly string[]) => string;
 
-function actionEntries(row: TaskRow, actions: TaskActions, command: Command): readonly PaletteEntry[] {
+function showEntry({ id, model }: TaskRow, command: TaskCommand): PaletteEntry {
+  const { name } = factsOf(model);
+  const state = `${model.type} task, ${model.status}`;
+
+  return {
+    id: `task.show.${id}`,
+    group: 'Tasks',
+    icon: FileCode2,
+    title: name,
+    detail: name === id ? state : `${state}, ${id}`,
+    command: command('show'),
+    run: () => openTask(id),
+  };
+}
+
+function actionEntries(row: TaskRow, actions: TaskActions, command: TaskCommand): readonly PaletteEntry[] {
   const { id, holders, enabledOn } = row;
+
   const entry = (verb: string, icon: LucideIcon, line: string, run: TaskActions['enable']): PaletteEntry => ({
     id: `task.${verb}.${id}`,
     group: 'Tasks',
@@ -82,14 +98,15 @@ function actionEntries(row: TaskRow, actions: TaskActions, command: Command): re
     command: line,
     run: () => void run(row),
   });
-  return [
-    ...(enabledOn.length < holders.length ? [entry('Enable', Play, command('enable'), actions.enable)] : []),
-    ...(enabledOn.length > 0
-      ? [
-          entry('Disable', Pause, command('disable'), actions.disable),
-          entry('Reload', RotateCw, command('reload'), actions.reload),
-        ]
-      : []),
-    entry('Delete', Trash2, command('delete', 'tasks'), actions.remove),
-  ];
+
+  const entries: PaletteEntry[] = [];
+  if (enabledOn.length < holders.length) entries.push(entry('Enable', Play, command('enable'), actions.enable));
+
+  if (enabledOn.length > 0) {
+    entries.push(entry('Disable', Pause, command('disable'), actions.disable));
+    entries.push(entry('Reload', RotateCw, command('reload'), actions.reload));
+  }
+
+  entries.push(entry('Delete', Trash2, command('delete', 'tasks'), actions.remove));
+  return entries;
 }

@@ -9,6 +9,7 @@ import {
   Presentation,
   Settings,
   SunMoon,
+  type LucideIcon,
 } from 'lucide-react';
 import { appLink } from '../../../electron/contract/app-link.ts';
 import { openManual, session, toggleDock, togglePresenter, type Session } from '../../shared/app/session.ts';
@@ -16,7 +17,7 @@ import { toggleInspector } from '../../shared/app/use-inspector.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import type { PaletteEntry, Sources } from './palette-entries.ts';
+import type { PaletteEntry, PaletteSources } from './palette-entry.ts';
 
 export function windowEntries(): readonly PaletteEntry[] {
   const entry = (part: Omit<PaletteEntry, 'group'>): PaletteEntry => ({ group: 'Screens', ...part });
@@ -34,11 +35,14 @@ export function windowEntries(): readonly PaletteEntry[] {
 }
 
 /** Entries for copying a link. Empty in a browser, because only the desktop app can open these links. */
-export function linkEntries({ host, replay }: Sources): readonly PaletteEntry[] {
+export function linkEntries({ host, replay }: PaletteSources): readonly PaletteEntry[] {
   if (window.desktop === undefined) return [];
+
   const isLab = host.connection === null;
+
   const copy = async (): Promise<void> => {
     const { screen, alertKey, selection } = session.getState();
+
     const link = appLink({
       cluster: host.lab.plan.name,
       at: isLab ? Math.round(replay.moment.getState().at ?? wallNow()) : null,
@@ -46,8 +50,10 @@ export function linkEntries({ host, replay }: Sources): readonly PaletteEntry[] 
       alert: screen === 'alerts' ? alertKey : null,
       member: selection.kind === 'member' ? selection.name : null,
     });
+
     if (await copyText(link)) showNote({ title: 'Link copied.', text: link, icon: Link2 });
   };
+
   return [
     {
       id: 'link',
@@ -60,45 +66,27 @@ export function linkEntries({ host, replay }: Sources): readonly PaletteEntry[] 
 }
 
 export function settingEntries(): readonly PaletteEntry[] {
-  const set = (part: Partial<Session>) => () => session.setState(part);
+  const setting = (id: string, icon: LucideIcon, title: string, change: Partial<Session>): PaletteEntry => ({
+    id,
+    group: 'Settings',
+    icon,
+    title,
+    run: () => session.setState(change),
+  });
+
   return [
-    { id: 'theme.dark', group: 'Settings', icon: SunMoon, title: 'Theme: dark', run: set({ theme: 'dark' }) },
-    { id: 'theme.light', group: 'Settings', icon: SunMoon, title: 'Theme: light', run: set({ theme: 'light' }) },
-    {
-      id: 'theme.system',
-      group: 'Settings',
-      icon: SunMoon,
-      title: 'Theme: system',
-      run: set({ theme: 'system' }),
-    },
-    { id: 'text.100', group: 'Settings', icon: Settings, title: 'Text size: normal', run: set({ textSize: 100 }) },
-    { id: 'text.115', group: 'Settings', icon: Settings, title: 'Text size: large', run: set({ textSize: 115 }) },
-    { id: 'text.130', group: 'Settings', icon: Settings, title: 'Text size: huge', run: set({ textSize: 130 }) },
-    { id: 'text.90', group: 'Settings', icon: Settings, title: 'Text size: small', run: set({ textSize: 90 }) },
-    { id: 'clock.local', group: 'Settings', icon: Clock, title: 'Clock: local', run: set({ clockZone: 'local' }) },
-    { id: 'clock.utc', group: 'Settings', icon: Clock, title: 'Clock: UTC', run: set({ clockZone: 'utc' }) },
-    {
-      id: 'times.absolute',
-      group: 'Settings',
-      icon: Clock,
-      title: 'Times in lists: absolute',
-      run: set({ timeStyle: 'absolute' }),
-    },
-    {
-      id: 'times.relative',
-      group: 'Settings',
-      icon: Clock,
-      title: 'Times in lists: relative',
-      run: set({ timeStyle: 'relative' }),
-    },
-    {
-      id: 'keys',
-      group: 'Settings',
-      icon: Keyboard,
-      title: 'Keyboard shortcuts',
-      keys: '?',
-      run: set({ isKeyTableOpen: true }),
-    },
+    setting('theme.dark', SunMoon, 'Theme: dark', { theme: 'dark' }),
+    setting('theme.light', SunMoon, 'Theme: light', { theme: 'light' }),
+    setting('theme.system', SunMoon, 'Theme: system', { theme: 'system' }),
+    setting('text.100', Settings, 'Text size: normal', { textSize: 100 }),
+    setting('text.115', Settings, 'Text size: large', { textSize: 115 }),
+    setting('text.130', Settings, 'Text size: huge', { textSize: 130 }),
+    setting('text.90', Settings, 'Text size: small', { textSize: 90 }),
+    setting('clock.local', Clock, 'Clock: local', { clockZone: 'local' }),
+    setting('clock.utc', Clock, 'Clock: UTC', { clockZone: 'utc' }),
+    setting('times.absolute', Clock, 'Times in lists: absolute', { timeStyle: 'absolute' }),
+    setting('times.relative', Clock, 'Times in lists: relative', { timeStyle: 'relative' }),
+    { ...setting('keys', Keyboard, 'Keyboard shortcuts', { isKeyTableOpen: true }), keys: '?' },
   ];
 }
 

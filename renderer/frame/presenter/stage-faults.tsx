@@ -16,6 +16,7 @@ export function StageFaults({ className }: { readonly className: string }): Reac
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box) ?? panelSize;
   const zoom = Math.max(1, Math.min(width / panelSize.width, height / panelSize.height));
+
   return (
     <div className={`flex shrink-0 py-2! ${className}`}>
       <section
@@ -31,11 +32,12 @@ export function StageFaults({ className }: { readonly className: string }): Reac
   );
 }
 
-/** The switches go when this button does. A lesson has one for each step, so that the audience sees the step's text. */
+/** Shows or hides the switches. They also go when this button unmounts, which a scenario makes it do at each step. */
 export function FaultsButton(): ReactElement | null {
   const isShown = useSession((state) => state.areFaultsOnStage);
   useEffect(() => hide, []);
   if (!useCanBreak()) return null;
+
   return (
     <Button
       large

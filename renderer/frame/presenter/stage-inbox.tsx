@@ -1,8 +1,9 @@
 /** The inbox on a slide, with its last three arrivals, oldest first. It is the point of every lesson, so its text is large. */
 import { Inbox } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { inboxOutline } from '../../features/topology/inbox-card.tsx';
+import { inboxOutline } from '../../features/topology/map/inbox-card.tsx';
 import { useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
+import { openFaults } from '../../shared/app/session.ts';
 import type { MapPlaces } from '../../state/layout/map-places.ts';
 import type { TopicScene } from '../../state/selectors/deliveries.ts';
 import { arrivedText, backlogLines, inboxFaultLabel, lastArrivals } from '../../state/selectors/inbox.ts';
@@ -11,7 +12,6 @@ import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { openFaults } from '../../shared/app/session.ts';
 
 interface StageInboxProps {
   readonly places: MapPlaces;
@@ -22,11 +22,13 @@ interface StageInboxProps {
 export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInboxProps): ReactElement {
   const host = useHost((state) => state);
   const waiting = backlogLines(host, useNow(250));
+
   // What is waiting takes the place of the oldest arrival.
   const arrivals = lastArrivals(host, waiting.length === 0 ? 3 : 2);
   const fault = inboxFaultLabel(host);
-  const head = isSmall ? 17 : 20;
+  const iconPx = isSmall ? 17 : 20;
   const canBreak = useCanBreak();
+
   return (
     <button
       type="button"
@@ -40,7 +42,7 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
       style={{ left: inbox.x, top: inbox.y - card.height / 2, ...card }}
     >
       <span className={classes('flex items-center gap-2 font-semibold', fault === null ? 'text-ink-2' : 'text-fault')}>
-        {fault === null && <Icon of={Inbox} size={head} />}
+        {fault === null && <Icon of={Inbox} size={iconPx} />}
         Inbox {fault}
       </span>
       {host.lab.deliveries === 0 && waiting.length === 0 && <span className="text-ink-2">nothing yet</span>}
@@ -50,7 +52,7 @@ export function StageInbox({ places: { inbox, card }, scene, isSmall }: StageInb
           data-arrived
           className="grid grid-cols-[auto_1fr] items-center gap-x-2"
         >
-          <SeverityGlyph of={arrived.level} size={head} />
+          <SeverityGlyph of={arrived.level} size={iconPx} />
           <span className="truncate font-semibold">
             {arrived.level} {shortEvent(arrived.event)}
           </span>

@@ -2,67 +2,61 @@
  * The map in presenter mode. It draws the members at a large size, and shows the inbox and which owners are waiting or
  * have taken over. It scales with the screen. The presenter can inject faults here just as on the regular map.
  */
-import { useMemo, useRef, useState, type ReactElement } from 'react';
-import { DragHint, DragMarks } from '../../features/topology/drag-marks.tsx';
-import { HealthyLinks, Sides } from '../../features/topology/map-lines.tsx';
-import { MapLinks } from '../../features/topology/map-links.tsx';
-import { useMapMenu } from '../../features/topology/map-menu.tsx';
-import { toMap, useBreaking } from '../../features/topology/use-breaking.ts';
-import { mapGroups } from '../../state/layout/split-places.ts';
-import { clusterSides } from '../../state/selectors/sides.ts';
-import { useStable } from '../../ui/use-stable.ts';
-import { deliveryRoutes } from '../../state/layout/delivery-routes.ts';
-import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
-import { midpoint, type Point } from '../../state/layout/map-geometry.ts';
-import { placeStage } from '../../state/layout/map-places.ts';
-import { beliefAcross, ownerLabel } from '../../state/selectors/member-words.ts';
-import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
-import type { Owner } from '../../state/selectors/deliveries.ts';
-import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
-import { PictureDefs } from '../../ui/glyphs.tsx';
-import { useNow } from '../../ui/use-now.ts';
-import { useSize, type Size } from '../../ui/use-size.ts';
+import { useMemo, useRef, useState, type ReactElement, type ReactNode } from 'react';
+import { useMarkedMember } from '../../features/topology/faults/use-marked-member.ts';
+import { DragHint, DragMarks } from '../../features/topology/map/drag-marks.tsx';
+import { HealthyLinks } from '../../features/topology/map/link-summaries.tsx';
+import { MapLinks } from '../../features/topology/map/map-links.tsx';
+import { useMapMenu } from '../../features/topology/map/map-menu.tsx';
+import { Sides } from '../../features/topology/map/partition-sides.tsx';
+import { pageToMap, useFaultDrag } from '../../features/topology/map/use-fault-drag.ts';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
+import { useSession } from '../../shared/app/session.ts';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
 import { MemberRing, type RingHandlers } from '../../shared/map/member-ring.tsx';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
-import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
-import { useSession } from '../../shared/app/session.ts';
+import { deliveryRoutes } from '../../state/layout/delivery-routes.ts';
+import { midpoint, type Point } from '../../state/layout/map-geometry.ts';
+import { placeStage } from '../../state/layout/map-places.ts';
+import { mapGroups } from '../../state/layout/split-places.ts';
+import type { Owner } from '../../state/selectors/deliveries.ts';
+import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
+import { beliefAcross, ownerLabel } from '../../state/selectors/member-words.ts';
+import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
+import { clusterSides } from '../../state/selectors/sides.ts';
+import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
+import { PictureDefs } from '../../ui/glyphs.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { useSize, type Size } from '../../ui/use-size.ts';
+import { useStable } from '../../ui/use-stable.ts';
 import { StageInbox } from './stage-inbox.tsx';
-import { useMarkedMember } from '../../features/topology/faults/use-marked-member.ts';
 
 export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
+
   return (
     <div ref={box} className="relative min-h-0 min-w-0 flex-1">
-      {size !== null && size.width > 200 && <Drawn size={size} isSmall={isSmall} />}
+      {size !== null && size.width > 200 && <SizedMap size={size} isSmall={isSmall} />}
     </div>
   );
 }
 
-function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boolean }): ReactElement | null {
+function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: boolean }): ReactElement | null {
   const layer = useRef<HTMLDivElement>(null);
   const model = useStageModel(size, isSmall);
   const [hovered, setHovered] = useState<string | null>(null);
-  const drag = useBreaking(model, (x, y) => toMap(layer.current, size, x, y));
+  const drag = useFaultDrag(model, (x, y) => pageToMap(layer.current, size, x, y));
   const { menu, openAt } = useMapMenu();
   const marked = useMarkedMember(useSession((state) => state.areFaultsOnStage));
   const { members, links, places, scene } = model;
   const isFew = members.length <= 3;
   const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
+
   return (
-    <div
-      ref={layer}
-      data-stage
-      className="absolute inset-0 touch-none select-none"
-      onPointerDown={(event) => {
-        const isOnThing =
-          event.target instanceof Element && event.target.closest('[data-member], [data-grip], button') !== null;
-        if (event.button === 0 && !isOnThing) drag.beginAcross(event.clientX, event.clientY);
-      }}
-    >
+    <div ref={layer} data-stage className="absolute inset-0 touch-none select-none" onPointerDown={drag.onGroundPress}>
       <svg width={size.width} height={size.height} className="absolute inset-0 overflow-visible font-sans">
         <PictureDefs id="stage" />
         <Sides model={model} isLarge />
@@ -107,27 +101,40 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
       {places.kind !== 'blocks' && (
         <PulseLayer spots={places.spots} radius={places.radius} width={size.width} height={size.height} />
       )}
-      {members.map((member) => {
-        const owner = scene.owners.find((each) => each.name === member.name);
-        return (
-          <MapLabel
-            key={member.name}
-            facts={member}
-            spot={places.spots.get(member.name)}
-            radius={places.radius}
-            look={places.label}
-            owner={owner}
-            hasArc={owner !== undefined && (owner.role === 'waits' || owner.tookOver !== null)}
-            scale={isSmall || !isFew ? 'small-stage' : 'stage'}
-            belief={isFew ? beliefAcross(model.host, member.name) : null}
-          />
-        );
-      })}
+      <StageLabels model={model} isSmall={isSmall} />
       <StageInbox places={places} scene={scene} isSmall={isSmall || !isFew} />
       {drag.drag !== null && <DragHint drag={drag.drag} links={links} />}
       {menu}
     </div>
   );
+}
+
+function StageLabels({
+  model,
+  isSmall,
+}: {
+  readonly model: ReturnType<typeof useStageModel>;
+  readonly isSmall: boolean;
+}): ReactNode {
+  const { host, members, places, scene } = model;
+  const isFew = members.length <= 3;
+
+  return members.map((member) => {
+    const owner = scene.owners.find(({ name }) => name === member.name);
+    return (
+      <MapLabel
+        key={member.name}
+        facts={member}
+        spot={places.spots.get(member.name)}
+        radius={places.radius}
+        look={places.label}
+        owner={owner}
+        hasArc={owner !== undefined && (owner.role === 'waits' || owner.tookOver !== null)}
+        scale={isSmall || !isFew ? 'small-stage' : 'stage'}
+        belief={isFew ? beliefAcross(host, member.name) : null}
+      />
+    );
+  });
 }
 
 /** The data that the map and its drag gestures need. */
@@ -137,12 +144,14 @@ function useStageModel(size: Size, isSmall: boolean) {
   const wanted = useSession((state) => state.topic);
   const scene = useTopicScene();
   const members = useMemo(() => allMembers(host), [host]);
+
   // The labels would be too small to read from a distance.
   const links = useMemo(() => allLinks(host, facts).map((link) => ({ ...link, label: null })), [host, facts]);
   const topic = shownTopic(host, wanted);
   const ranks = ranksOf(host, topic);
   const groups = useStable(mapGroups(members, clusterSides(host).sides, ranks));
   const places = useMemo(() => placeStage(groups, size, isSmall), [groups, size, isSmall]);
+
   return {
     members,
     links,
@@ -167,7 +176,9 @@ interface StageRingProps extends RingHandlers {
 }
 
 function StageRing({ facts, owner, ...ring }: StageRingProps): ReactElement {
-  const now = useNow(facts.deadAt === null && owner?.role !== 'waits' ? 1000 : 100);
+  const hasCountdown = facts.deadAt !== null || owner?.role === 'waits';
+  const now = useNow(hasCountdown ? 100 : 1000);
+
   return (
     <MemberRing
       {...ring}

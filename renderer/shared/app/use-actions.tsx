@@ -37,7 +37,7 @@ import { readAgain } from '../api/read-again.ts';
 import { download } from '../files/download.ts';
 import { goTo, session } from './session.ts';
 import { keyText } from './keys.ts';
-import { changeSentence } from '../../../electron/contract/fault-changes.ts';
+import { changeSentence, type FaultChange } from '../../../electron/contract/fault-changes.ts';
 import { flipOf, type FaultSwitch } from '../../state/selectors/fault-switches.ts';
 
 export const cutFault: LinkSettings = { ...healthyLink, cut: true };
@@ -45,7 +45,20 @@ export const cutFault: LinkSettings = { ...healthyLink, cut: true };
 const processActions = ['crash', 'freeze', 'thaw', 'stop', 'start'] as const;
 type ProcessAction = (typeof processActions)[number];
 
+/** Hears of each call that a fault needs. */
+interface FaultListener {
+  readonly onStart?: (change: FaultChange) => void;
+  readonly onDone?: (change: FaultChange) => void;
+}
+
+interface FaultFailure {
+  readonly change: FaultChange;
+  readonly error: HostError;
+}
+
 export interface Actions {
+  /** Sends a fault's calls in order, and stops at the first that fails. It shows no toast. Every fault goes through here. */
+  readonly sendFault: (changes: readonly FaultChange[], listener?: FaultListener) => Promise<FaultFailure | null>;
   /** Resolves with false if the request failed. */
   readonly startLab: () => Promise<boolean>;
   readonly planLab: () => Promise<void>;
@@ -148,14 +161,18 @@ export function actionsOf(lab: LabHandle): Actions {
 
 function makeActions(lab: LabHandle): Actions {
   const tools = makeTools(lab);
-  const { process } = memberActions(tools);
+  const announce = processAnnouncer(tools);
   return {
     ...labActions(tools),
-    process,
+    sendFault: tools.sendFault,
+    process: async (action, name) => {
+      const isDone = await tools.changeFault({ name: `member.${action}`, input: { name } });
+      if (isDone) announce(action, name);
+    },
     ...linkActions(tools),
     ...scenarioActions(tools),
     ...stirActions(tools),
-    flip: (fault) => flip(tools, process, fault),
+    flip: (fault) => flip(tools, announce, fault),
     healMember: (name) => healMember(tools, name),
     saveProfile: async () => void (await saveProfile(tools, null)),
     saveExercise: (exercise) => saveProfile(tools, exercise),
@@ -175,6 +192,9 @@ interface Tools {
     input: RequestInput<R>,
     failure: string,
   ) => Promise<Answered<R> | null>;
+  readonly sendFault: Actions['sendFault'];
+  /** Sends one call of a fault. Returns false if it failed, which a toast reports, or if it is still running. */
+  readonly changeFault: (change: FaultChange, failure?: string) => Promise<boolean>;
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
   /** Shows a toast that describes the injected fault and offers Undo. */
@@ -190,16 +210,43 @@ function makeTools({ bridge, feed }: LabHandle): Tools {
    * Calls that are still running. A repeated call is ignored, for example after a double click or while a key is held.
    */
   const pending = new Set<string>();
-  const ask: Tools['ask'] = async (name, input, failure) => {
+  const requestOnce = async <R extends RequestName>(name: R, input: RequestInput<R>) => {
     const call = `${name} ${JSON.stringify(input)}`;
     if (pending.has(call)) return null;
+
     pending.add(call);
     const answer = await bridge.request(name, input);
     pending.delete(call);
+    return answer;
+  };
+
+  const ask: Tools['ask'] = async (name, input, failure) => {
+    const answer = await requestOnce(name, input);
+    if (answer === null) return null;
     if (answer.ok) return { value: answer.value };
+
     showNote(errorNote(failure, answer.error));
     return null;
   };
+
+  const sendFault: Tools['sendFault'] = async (changes, { onStart, onDone } = {}) => {
+    for (const change of changes) {
+      onStart?.(change);
+      const answer = await requestOnce(change.name, change.input);
+      if (answer === null) break;
+      if (!answer.ok) return { change, error: answer.error };
+      onDone?.(change);
+    }
+    return null;
+  };
+
+  const changeFault: Tools['changeFault'] = async (change, title) => {
+    let isDone = false;
+    const failure = await sendFault([change], { onDone: () => (isDone = true) });
+    if (failure !== null) showFaultFailure(failure, title);
+    return isDone;
+  };
+
   const undo = async (): Promise<void> => {
     const done = await ask('faults.undo', null, 'Could not undo the last fault.');
     if (done === null) return;
@@ -221,7 +268,7 @@ function makeTools({ bridge, feed }: LabHandle): Tools {
         { label: 'Heal all', look: 'fault', run: () => void healAll() },
       ],
     });
-  return { host: () => presentHost(feed.store.getState()), ask, undo, healAll, faultNote };
+  return { host: () => presentHost(feed.store.getState()), ask, sendFault, changeFault, undo, healAll, faultNote };
 }
 
 type LabActions = Pick<
@@ -346,36 +393,54 @@ async function saveProfile({ host, ask }: Tools, exercise: Exercise | null): Pro
 /** Faults of the same kind within this period share one toast, such as `You crashed 3 members.` */
 const oneNoteMs = 10_000;
 
-function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'> {
+type Announce = (action: ProcessAction, name: string) => void;
+
+/** Returns the function that shows the toast after a member's process has been crashed, frozen, stopped or restored. */
+function processAnnouncer({ faultNote, undo }: Tools): Announce {
   let last: { readonly action: ProcessAction; readonly names: readonly string[]; readonly at: number } | null = null;
-  return {
-    process: async (action, name) => {
-      const done = await ask(`member.${action}`, { name }, `Could not ${action} ${name}.`);
-      if (done === null) return;
-      if (action === 'thaw' || action === 'start') {
-        showNote({ title: `${processDone[action]} ${name}.`, icon: processIcon[action], durationMs: shortNoteMs });
-        return;
-      }
-      const at = wallNow();
-      const before = last?.action === action && at - last.at < oneNoteMs ? last.names : [];
-      const names = [...before.filter((other) => other !== name), name];
-      last = { action, names, at };
-      const who = names.length === 1 ? name : `${names.length} members`;
-      const back = action === 'freeze' ? 'thaws' : 'restarts';
-      const text = `Undo ${back} ${names.length === 1 ? 'it' : 'them'}.`;
-      const undoAll = async (): Promise<void> => {
-        for (const _name of names) await undo();
-      };
-      faultNote(`${processDone[action]} ${who}.`, processIcon[action], text, undoAll);
-    },
+
+  return (action, name) => {
+    if (action === 'thaw' || action === 'start') {
+      showNote({ title: `${processDone[action]} ${name}.`, icon: processIcon[action], durationMs: shortNoteMs });
+      return;
+    }
+
+    const at = wallNow();
+    const before = last?.action === action && at - last.at < oneNoteMs ? last.names : [];
+    const names = [...before.filter((other) => other !== name), name];
+    last = { action, names, at };
+
+    const who = names.length === 1 ? name : `${names.length} members`;
+    const back = action === 'freeze' ? 'thaws' : 'restarts';
+    const text = `Undo ${back} ${names.length === 1 ? 'it' : 'them'}.`;
+    const undoAll = async (): Promise<void> => {
+      for (const _name of names) await undo();
+    };
+    faultNote(`${processDone[action]} ${who}.`, processIcon[action], text, undoAll);
   };
+}
+
+/** What a call does to a member's process. Null for any other fault. */
+function processChange({
+  name,
+  input,
+}: FaultChange): { readonly action: ProcessAction; readonly member: string } | null {
+  const action = processActions.find((candidate) => name === `member.${candidate}`);
+  return action !== undefined && 'name' in input ? { action, member: input.name } : null;
+}
+
+function showFaultFailure({ change, error }: FaultFailure, title?: string): void {
+  const process = processChange(change);
+  const usualTitle =
+    process === null ? 'Could not change the fault.' : `Could not ${process.action} ${process.member}.`;
+  showNote(errorNote(title ?? usualTitle, error));
 }
 
 type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks'>;
 
-function linkActions({ host, ask, faultNote }: Tools): LinkActions {
-  const setLinks = async (links: Directions, fault: LinkSettings, failure: string): Promise<boolean> =>
-    (await ask('link.fault', { links: [...links], fault }, failure)) !== null;
+function linkActions({ host, changeFault, faultNote }: Tools): LinkActions {
+  const setLinks = (links: Directions, fault: LinkSettings, failure: string): Promise<boolean> =>
+    changeFault({ name: 'link.fault', input: { links: [...links], fault } }, failure);
   const unchanged = (a: string, b: string): string =>
     `Could not change the link between ${numberOf(a)} and ${numberOf(b)}.`;
   return {
@@ -411,14 +476,16 @@ function bothWays(a: string, b: string): Directions {
   ];
 }
 
-async function flip({ ask, faultNote }: Tools, process: Actions['process'], fault: FaultSwitch): Promise<void> {
-  for (const change of flipOf(fault)) {
-    const action = processActions.find((name) => change.name === `member.${name}`);
-    if (action !== undefined && 'name' in change.input) await process(action, change.input.name);
-    else if ((await ask(change.name, change.input, 'Could not change the fault.')) === null) return;
+async function flip({ sendFault, faultNote }: Tools, announce: Announce, fault: FaultSwitch): Promise<void> {
+  const onDone = (change: FaultChange): void => {
+    const process = processChange(change);
+    if (process !== null) announce(process.action, process.member);
     else if (fault.isOn) showNote({ title: changeSentence(change), icon: Undo2, durationMs: shortNoteMs });
     else faultNote(changeSentence(change), faultIcons[fault.id]);
-  }
+  };
+
+  const failure = await sendFault(flipOf(fault), { onDone });
+  if (failure !== null) showFaultFailure(failure);
 }
 
 function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
@@ -432,21 +499,21 @@ function stirActions({ ask }: Tools): Pick<Actions, 'stir' | 'stopStir'> {
 }
 
 /** Ends a member's faults, its links' and the inbox's for it, then thaws or starts its process. */
-async function healMember({ host, ask }: Tools, name: string): Promise<void> {
+async function healMember({ host, changeFault }: Tools, name: string): Promise<void> {
   const links = host().links.filter(({ from, to }) => from === name || to === name);
   const failure = `Could not heal ${name}.`;
   if (links.length > 0) {
     const input = { links: links.map(({ from, to }) => ({ from, to })), fault: null };
-    if ((await ask('link.fault', input, failure)) === null) return;
+    if (!(await changeFault({ name: 'link.fault', input }, failure))) return;
   }
   if (host().faults.some(({ kind, members }) => isInboxFault(kind) && members.includes(name)))
-    await ask('faults.inbox', { member: name, fault: null }, failure);
+    await changeFault({ name: 'faults.inbox', input: { member: name, fault: null } }, failure);
   for (const change of healingOf(memberFaultsOf(host().faults, name)))
-    await ask('faults.member', { member: name, change }, failure);
+    await changeFault({ name: 'faults.member', input: { member: name, change } }, failure);
   const process = host().members.find((member) => member.name === name)?.process;
-  if (process === 'frozen') await ask('member.thaw', { name }, `Could not thaw ${name}.`);
+  if (process === 'frozen') await changeFault({ name: 'member.thaw', input: { name } });
   else if (process === 'crashed' || process === 'stopped' || process === 'failed') {
-    await ask('member.start', { name }, `Could not start ${name}.`);
+    await changeFault({ name: 'member.start', input: { name } });
   }
 }
 

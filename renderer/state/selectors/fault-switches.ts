@@ -5,7 +5,12 @@
 import type { FaultChange } from '../../../electron/contract/fault-changes.ts';
 import { inboxFaultOf, isInboxFault, type InboxMode } from '../../../electron/contract/inbox-faults.ts';
 import { linkFaultKind, type Direction, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
-import { clockError, memberFaultsOf, type MemberChange } from '../../../electron/contract/member-faults.ts';
+import {
+  clockError,
+  memberFaultsOf,
+  signedClockError,
+  type MemberChange,
+} from '../../../electron/contract/member-faults.ts';
 import type { ActiveFault, HostState, LinkFaultState, ProcessState } from '../../../electron/contract/state.ts';
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { ownersOf } from '../../../electron/contract/member-names.ts';
@@ -75,6 +80,8 @@ export interface FaultSwitch {
   /** While the switch is on, these hold what is in effect. Otherwise they are the user's choice. */
   readonly values: FaultValues;
   readonly valueText: string | null;
+  /** The value for a narrow row, if it has a shorter form. */
+  readonly shortValueText?: string;
   /** The calls that switch the fault on, or give it other values if it is on. */
   readonly on: (values: FaultValues) => readonly FaultChange[];
   /** The call that heals this fault and no other. */
@@ -135,6 +142,7 @@ export function memberSwitches(state: FaultState, member: string, values: FaultV
       refusal: needsBundled(state),
       values: { ...values, clockAheadMs: shownAheadMs },
       valueText: clockError(shownAheadMs),
+      shortValueText: signedClockError(shownAheadMs),
       on: ({ clockAheadMs }) => [set({ clockAheadMs })],
       off: set({ clockAheadMs: 0 }),
     },
@@ -177,7 +185,8 @@ export function linkSwitches(state: FaultState, pair: Pair, chosen: FaultValues)
   return linkRows.map(({ id, name, pick, text }) => {
     const active = faultsOnLink(state, pair).filter((link) => linkFaultKind(link) === id);
     const [first] = active;
-    const activeWay = active.length > 1 ? 'both' : first?.from === there.from ? 'there' : 'back';
+    const firstWay = first?.from === there.from ? 'there' : 'back';
+    const activeWay = active.length > 1 ? 'both' : firstWay;
     const way = first === undefined ? chosen.ways[id] : activeWay;
     // A command can give each direction its own amount.
     const amount = first === undefined ? text(chosen) : [...new Set(active.map(text))].join(' and ');
@@ -210,6 +219,7 @@ export function splitSwitch(state: FaultState, member: string, chosen: FaultValu
     refusal: needsBundled(state),
     values: { ...chosen, split: shown?.id ?? null },
     valueText: divisionText(shown?.sides ?? sides),
+    shortValueText: divisionText(shown?.sides ?? sides, 'short'),
     on: (values) => {
       const wanted = presetOf(values)?.sides ?? sides;
       const directions = state.members.flatMap((from) => state.members.map((to) => ({ from, to })));

@@ -117,9 +117,13 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
+export function isHealthy({ there, back }: LinkFacts): boolean {
+  return there.state === 'healthy' && back.state === 'healthy';
+}
+
 /** Summarises how many links are in each state. Example: `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 delay 200 ms.` */
 export function linksSummary(links: readonly LinkFacts[]): string {
-  const healthy = links.filter((link) => link.words === 'healthy');
+  const healthy = links.filter(isHealthy);
   const times = healthy.flatMap(({ there, back }) => [there.roundTripMs, back.roundTripMs]).filter((ms) => ms !== null);
   const range = times.length === 0 ? [] : [duration(Math.min(...times)), duration(Math.max(...times))];
   const latency = range.length === 0 ? '' : `, ${[...new Set(range)].join(' to ')}`;

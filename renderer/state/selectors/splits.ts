@@ -49,10 +49,11 @@ export function cutSides(members: readonly string[], links: readonly LinkFaultSt
   return sides;
 }
 
-/** For example, `2 from 1 and 3`. */
-export function divisionText(sides: Division): string {
+/** For example, `2 from 1 and 3`, or `2 | 1, 3` in the short form. */
+export function divisionText(sides: Division, form: 'long' | 'short' = 'long'): string {
   if (sides.length > 2) return `${inWords(sides.length)} sides`;
   const [small = [], large = []] = sides.toSorted((a, b) => a.length - b.length).map((side) => side.map(numberOf));
   if (small.length > 3) return `${small.length} and ${large.length} members`;
+  if (form === 'short') return `${small.join(', ')} | ${large.length > 2 ? 'rest' : large.join(', ')}`;
   return `${small.join(', ')} from ${large.length > 2 ? 'the rest' : listed(large)}`;
 }

@@ -1,3 +1,4 @@
+/** The inspector for *What if it fails?*: what would be lost without one member, and who would take over. */
 import { useState, type ReactElement } from 'react';
 import { outlookText, takeoverTexts, unknowable } from '../../../../electron/contract/verdict/failover-outlook.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
@@ -8,18 +9,22 @@ import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import { clock } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { OwnerTests } from './owner-tests.tsx';
-import { useAsking, useShownOutlook } from './shown-outlook.ts';
+import { useFetchOutlook, useShownOutlook } from './shown-outlook.ts';
 
 const glyphs = { safe: 'alive', unsafe: 'failing', unknown: 'unknown' } as const;
 
 export function OutlookInspector({ name }: { readonly name: string }): ReactElement {
   const [round, setRound] = useState(0);
-  return <Answer key={[round, ...useAnswering()].join()} name={name} onAgain={() => setRound(round + 1)} />;
+  const answering = useAnswering();
+
+  // A new key asks the members again, on request or when one of them has come or gone.
+  return <Answer key={[round, ...answering].join()} name={name} onAgain={() => setRound(round + 1)} />;
 }
 
 function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: () => void }): ReactElement {
-  useAsking(name);
+  useFetchOutlook(name);
   const outlook = useShownOutlook();
+
   return (
     <>
       <InspectorHead title="What if it fails?" />

@@ -7,23 +7,27 @@ import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 
+interface TestResult {
+  readonly text: string;
+  readonly isBad: boolean;
+}
+
 export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }): ReactElement {
-  const [send, canChange] = [useHandlerTest(), useCanChange()];
-  const [results, setResults] = useState<readonly { readonly text: string; readonly isBad: boolean }[]>([]);
-  const run = async (): Promise<void> => {
+  const sendTest = useHandlerTest();
+  const canChange = useCanChange();
+  const [results, setResults] = useState<readonly TestResult[]>([]);
+
+  const runTest = async (test: HandlerTest): Promise<TestResult> => {
+    const { error, ending } = await sendTest(test, { level: 'CRITICAL', isFollowedByOk: true });
+    return describeResult(test, error, ending?.error ?? null);
+  };
+
+  const runAll = async (): Promise<void> => {
     setResults([]);
     // Changes that are asked for together are confirmed together.
-    const ended = tests.map(async (test) => {
-      const { error, ending } = await send(test, { level: 'CRITICAL', isFollowedByOk: true });
-      const ofOk = ending?.error ?? null;
-      const outcome = error ?? (ofOk === null ? 'sent.' : `sent, but its OK was not: ${ofOk}`);
-      return {
-        text: `${test.handler} of ${test.topic}, from ${test.member}: ${outcome}`,
-        isBad: (error ?? ofOk) !== null,
-      };
-    });
-    setResults(await Promise.all(ended));
+    setResults(await Promise.all(tests.map(runTest)));
   };
+
   return (
     <Section title="Test the remaining owners">
       <div className="flex flex-col items-start gap-1.5 text-xs wrap-anywhere text-ink-2">
@@ -35,7 +39,7 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
             ? 'Whoever gets these handlers’ alerts will really be paged.'
             : 'A read-only connection sends no tests.'}
         </p>
-        <Button isOff={!canChange} needs="change" onClick={run}>
+        <Button isOff={!canChange} needs="change" onClick={runAll}>
           Send {counted(tests.length, 'test page')}
         </Button>
         <div role="status">
@@ -48,4 +52,17 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
       </div>
     </Section>
   );
+}
+
+/** A test sends a CRITICAL and then an OK. Either may fail. */
+function describeResult(
+  { handler, topic, member }: HandlerTest,
+  alertError: string | null,
+  okError: string | null,
+): TestResult {
+  const subject = `${handler} of ${topic}, from ${member}`;
+
+  if (alertError !== null) return { text: `${subject}: ${alertError}`, isBad: true };
+  if (okError !== null) return { text: `${subject}: sent, but its OK was not: ${okError}`, isBad: true };
+  return { text: `${subject}: sent.`, isBad: false };
 }

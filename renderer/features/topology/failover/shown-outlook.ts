@@ -9,23 +9,35 @@ import { presentHost, useLab } from '../../../shared/app/lab-context.tsx';
 import type { Owner, TopicScene } from '../../../state/selectors/deliveries.ts';
 import { wallNow } from '../../../ui/clock.ts';
 
-const shown = createStore<(Outlook & { readonly at: number }) | null>(() => null);
+/** The outlook, and when it was asked for. Null while nobody asks, and until the members have answered. */
+const outlookStore = createStore<(Outlook & { readonly at: number }) | null>(() => null);
 
-export const useShownOutlook = () => useStore(shown);
+export const useShownOutlook = () => useStore(outlookStore);
 
-/** Asks the members only once, because their answers can be large. */
-export function useAsking(member: string): void {
+/** Fetches the outlook for the failure of `member`. It asks the members only once, because their answers can be large. */
+export function useFetchOutlook(member: string): void {
   const { bridge, feed } = useLab();
+
   useEffect(() => {
-    let isOver = false;
-    const host = () => presentHost(feed.live.getState());
-    void readDuties(member, host(), async (name) => {
-      const answer = await bridge.request('api.read', { member: name, path: getDuties.path });
-      return answer.ok ? checkedAnswer(answer.value, getDuties) : answer;
-    }).then((duties) => isOver || shown.setState({ ...outlookOf(member, host(), duties), at: wallNow() }, true));
+    let isCancelled = false;
+    const currentHost = () => presentHost(feed.live.getState());
+
+    const fetchOutlook = async (): Promise<void> => {
+      const duties = await readDuties(member, currentHost(), async (name) => {
+        const answer = await bridge.request('api.read', { member: name, path: getDuties.path });
+        return answer.ok ? checkedAnswer(answer.value, getDuties) : answer;
+      });
+      if (isCancelled) return;
+
+      const outlook = outlookOf(member, currentHost(), duties);
+      outlookStore.setState({ ...outlook, at: wallNow() }, true);
+    };
+
+    void fetchOutlook();
+
     return () => {
-      isOver = true;
-      shown.setState(null, true);
+      isCancelled = true;
+      outlookStore.setState(null, true);
     };
   }, [bridge, feed, member]);
 }
@@ -33,8 +45,10 @@ export function useAsking(member: string): void {
 /** The topic's owners as they would act without the member. */
 export function sceneWithout(scene: TopicScene, topic: string | null, { member, takeovers }: Outlook): TopicScene {
   const owners = scene.owners.map((owner): Owner => {
-    const takesOver = takeovers.some((one) => one.topic === topic && one.by === owner.name);
-    return { ...owner, role: owner.name === member ? 'silent' : takesOver ? 'delivers' : owner.role };
+    if (owner.name === member) return { ...owner, role: 'silent' };
+
+    const takesOver = takeovers.some((takeover) => takeover.topic === topic && takeover.by === owner.name);
+    return takesOver ? { ...owner, role: 'delivers' } : owner;
   });
   return { ...scene, owners, arrival: null };
 }

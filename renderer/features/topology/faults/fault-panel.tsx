@@ -1,5 +1,5 @@
 /** The fault switches, beside the map and in a presentation. */
-import { memo, use, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import { memo, use, useEffect, useRef, type ReactElement, type ReactNode, type RefObject } from 'react';
 import { isInboxFault } from '../../../../electron/contract/inbox-faults.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
@@ -11,87 +11,38 @@ import { bypassesInbox, receiversTitle, ShownReceivers } from '../shown-receiver
 import { FaultRow } from './fault-row.tsx';
 import { onPanelKey } from './panel-keys.ts';
 import { LinkChooser, MemberChooser, SenderChooser } from './target-choosers.tsx';
-import { useSwitchboard, type SwitchGroup } from './use-switchboard.ts';
+import { useSwitchboard, type Switchboard, type SwitchGroup } from './use-switchboard.ts';
 
 export function FaultPanel({ hasTwoColumns = false }: { readonly hasTwoColumns?: boolean }): ReactElement {
   const topic = useSession((state) => state.topic);
   const host = useHost((state) => state);
-  const all = use(ShownReceivers);
-  const state = useStable({ ...faultState(host, topic), bypassesInbox: bypassesInbox(all) });
-  return (
-    <Switches
-      state={state}
-      hasTwoColumns={hasTwoColumns}
-      receiver={all === null || all.receivers.length === 0 ? 'Inbox' : receiversTitle(all)}
-    />
-  );
+  const listing = use(ShownReceivers);
+
+  const state = useStable({ ...faultState(host, topic), bypassesInbox: bypassesInbox(listing) });
+  const receiver = listing === null || listing.receivers.length === 0 ? 'Inbox' : receiversTitle(listing);
+  return <Switches state={state} hasTwoColumns={hasTwoColumns} receiver={receiver} />;
 }
 
-const Switches = memo(function Switches({
-  state,
-  receiver,
-  hasTwoColumns,
-}: {
+interface SwitchesProps {
   readonly state: FaultState;
+  /** The name of the receivers on the map, such as `Inbox` or `Slack`. */
   readonly receiver: string;
   readonly hasTwoColumns: boolean;
-}): ReactElement {
+}
+
+/** The host's state changes many times a second, but this is drawn again only when a switch changes. */
+const Switches = memo(function Switches({ state, receiver, hasTwoColumns }: SwitchesProps): ReactElement {
   const board = useSwitchboard(state);
   const actions = useActions();
   const panel = useRef<HTMLDivElement>(null);
-  const wanted = useSession((current) => current.wantedSwitches);
-  useEffect(() => {
-    if (wanted === null) return;
-    const group = panel.current?.querySelector<HTMLElement>(`[data-group="${wanted}"]`);
-    // In a presentation, Space must go on meaning Next until the presenter picks a switch.
-    (session.getState().isPresenting ? group : group?.querySelector<HTMLElement>('[role="switch"]'))?.focus();
-    session.setState({ wantedSwitches: null });
-  }, [wanted]);
+  useRequestedFocus(panel);
 
-  const { member, link, sender } = board.targets;
-  const group = (id: SwitchGroup, label: string, title?: ReactNode, chooser?: ReactNode): ReactElement => (
-    <div
-      role="group"
-      aria-label={label}
-      data-group={id}
-      tabIndex={-1}
-      className="border-b border-line-1 px-2 py-[5px] outline-none last:border-b-0"
-    >
-      {title !== undefined && (
-        <div className="flex h-[33px] items-center gap-2 px-2">
-          <h2 className="mr-auto min-w-0 truncate font-semibold">{title}</h2>
-          {link !== null && chooser}
-        </div>
-      )}
-      {board.rows[id].map((row) => (
-        <FaultRow key={row.id} row={row} board={board} isShort={hasTwoColumns} />
-      ))}
-    </div>
-  );
+  const { member, link } = board.targets;
+  const shared = { board, isShort: hasTwoColumns };
 
-  const memberGroup = group('member', `Faults for ${member}`, 'Member', <MemberChooser board={board} />);
-  const linkGroup =
-    link !== null &&
-    group(
-      'link',
-      `Faults for the link between ${link.join(' and ')}`,
-      'Link',
-      <LinkChooser board={board} link={link} />,
-    );
-  const clusterGroup = link !== null && group('split', 'Faults for the cluster', hasTwoColumns ? 'Cluster' : undefined);
-
-  const isBypassed = state.bypassesInbox === true;
-  const receiverGroup = group(
-    'receiver',
-    sender === null ? 'Faults for the inbox' : `Faults for the inbox, when ${sender} sends`,
-    <>
-      Receiver{' '}
-      <span className={classes('ml-1 text-xs font-normal text-ink-3', hasTwoColumns && !isBypassed && 'sr-only')}>
-        {isBypassed ? bypassText : receiver}
-      </span>
-    </>,
-    // The chooser leads to a fault that is on for one member.
-    (!isBypassed || state.faults.some(({ kind }) => isInboxFault(kind))) && <SenderChooser board={board} />,
+  // A lab with one member has no link, and can't be partitioned.
+  const clusterGroup = link !== null && (
+    <Group {...shared} id="split" label="Faults for the cluster" title={hasTwoColumns ? 'Cluster' : undefined} />
   );
 
   return (
@@ -104,14 +55,115 @@ const Switches = memo(function Switches({
       )}
     >
       <div>
-        {memberGroup}
+        <Group
+          {...shared}
+          id="member"
+          label={`Faults for ${member}`}
+          title="Member"
+          chooser={<MemberChooser board={board} />}
+        />
         {hasTwoColumns && clusterGroup}
       </div>
       <div>
-        {linkGroup}
+        {link !== null && (
+          <Group
+            {...shared}
+            id="link"
+            label={`Faults for the link between ${link.join(' and ')}`}
+            title="Link"
+            chooser={<LinkChooser board={board} link={link} />}
+          />
+        )}
         {!hasTwoColumns && clusterGroup}
-        {receiverGroup}
+        <ReceiverGroup {...shared} receiver={receiver} />
       </div>
     </div>
   );
 });
+
+/** Moves the focus to the group of switches that `openFaults` has asked for. */
+function useRequestedFocus(panel: RefObject<HTMLElement | null>): void {
+  const wanted = useSession((state) => state.wantedSwitches);
+
+  useEffect(() => {
+    if (wanted === null) return;
+
+    const group = panel.current?.querySelector<HTMLElement>(`[data-group="${wanted}"]`);
+    const firstSwitch = group?.querySelector<HTMLElement>('[role="switch"]');
+
+    // In a presentation, Space must go on meaning Next until the presenter picks a switch.
+    const target = session.getState().isPresenting ? group : firstSwitch;
+
+    target?.focus();
+    session.setState({ wantedSwitches: null });
+  }, [panel, wanted]);
+}
+
+interface GroupProps {
+  readonly id: SwitchGroup;
+  readonly board: Switchboard;
+  readonly isShort: boolean;
+  /** The name for screen readers. */
+  readonly label: string;
+  readonly title?: ReactNode;
+  /** The control that chooses what the switches act on. */
+  readonly chooser?: ReactNode;
+}
+
+function Group({ id, board, isShort, label, title, chooser }: GroupProps): ReactElement {
+  const hasChoice = board.state.members.length > 1;
+
+  return (
+    <div
+      role="group"
+      aria-label={label}
+      data-group={id}
+      tabIndex={-1}
+      className="border-b border-line-1 px-2 py-[5px] outline-none last:border-b-0"
+    >
+      {title !== undefined && (
+        <div className="flex h-[33px] items-center gap-2 px-2">
+          <h2 className="mr-auto min-w-0 truncate font-semibold">{title}</h2>
+          {hasChoice && chooser}
+        </div>
+      )}
+      {board.rows[id].map((row) => (
+        <FaultRow key={row.id} row={row} board={board} isShort={isShort} />
+      ))}
+    </div>
+  );
+}
+
+function ReceiverGroup({
+  board,
+  isShort,
+  receiver,
+}: Pick<GroupProps, 'board' | 'isShort'> & Pick<SwitchesProps, 'receiver'>): ReactElement {
+  const { state, targets } = board;
+  const isBypassed = state.bypassesInbox === true;
+
+  // Even if no alert uses the inbox, the chooser must lead to a fault that is on for one member.
+  const hasChooser = !isBypassed || state.faults.some(({ kind }) => isInboxFault(kind));
+
+  const label = targets.sender === null ? 'Faults for the inbox' : `Faults for the inbox, when ${targets.sender} sends`;
+
+  const title = (
+    <>
+      Receiver{' '}
+      <span className={classes('ml-1 text-xs font-normal text-ink-3', isShort && !isBypassed && 'sr-only')}>
+        {isBypassed ? bypassText : receiver}
+      </span>
+    </>
+  );
+
+  return (
+    <Group
+      id="receiver"
+      board={board}
+      isShort={isShort}
+      label={label}
+      title={title}
+      chooser={hasChooser && <SenderChooser board={board} />}
+    />
+  );
+}

@@ -1,10 +1,3 @@
-interface FaultRowProps {
-  readonly row: SwitchRow;
-  readonly board: Switchboard;
-  /** Whether the row is so narrow that it needs shorter words. */
-  readonly isShort: boolean;
-}
-
 /** One fault: its name, its value with the editor for it, and its switch. */
 import { ChevronDown } from 'lucide-react';
 import { Popover } from 'radix-ui';
@@ -24,29 +17,37 @@ import { letterOf } from './panel-keys.ts';
 import type { Switchboard, SwitchRow } from './use-switchboard.ts';
 import { ValueFields } from './value-fields.tsx';
 
+interface FaultRowProps {
+  readonly row: SwitchRow;
+  readonly board: Switchboard;
+  /** Whether the row is so narrow that it needs shorter words. */
+  readonly isShort: boolean;
+}
+
 export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
   const { name, isOn, refusal, pending, error, valueText } = row;
   const id = useId();
   const toggle = useRef<HTMLButtonElement>(null);
   const [isEditing, setEditing] = useState(false);
-  const place = useOverlayPlace();
-  const letter = letterOf(row.id);
+
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && valueText !== null) setEditing(refusal === null);
-    else if (hasMod(event) && event.key === 'c') void copyCommand(row);
-    else return;
-    event.preventDefault();
+    if (event.key === 'Enter' && valueText !== null) {
+      event.preventDefault();
+      setEditing(refusal === null);
+    } else if (hasMod(event) && event.key === 'c') {
+      event.preventDefault();
+      void copyCommand(row);
+    }
   };
+
+  const letter = letterOf(row.id);
+  const keyHint = letter === undefined ? undefined : `Key: ${letter}`;
   const quietInk = isOn ? 'text-fault' : 'text-ink-3';
+  const position = isOn ? 'on' : 'off';
+
   return (
     <>
-      <div
-        title={refusal ?? undefined}
-        className={classes(
-          'flex h-7 items-center rounded-sm',
-          isOn ? 'bg-fault-soft text-fault' : refusal === null ? 'hover:bg-hover' : 'text-ink-3',
-        )}
-      >
+      <div title={refusal ?? undefined} className={classes('flex h-7 items-center rounded-sm', rowLook(row))}>
         <label
           htmlFor={id}
           className={classes('flex h-full flex-1 items-center gap-[9px] pl-2 whitespace-nowrap', isOn && 'font-[550]')}
@@ -57,37 +58,14 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
         {valueText === null ? (
           <span className={classes('px-1.5 text-xs', quietInk)}>{pending}</span>
         ) : (
-          <Popover.Root open={isEditing} onOpenChange={setEditing}>
-            <Popover.Trigger
-              // The name must contain the visible text, so that voice control finds the button.
-              aria-label={`${name}: ${isShort && row.id === 'split' ? shortValue(valueText) : valueText}`}
-              disabled={refusal !== null}
-              className={classes(
-                'flex h-6 min-w-0 items-center gap-1 rounded-sm pr-0.5 pl-1 text-xs',
-                isOn ? 'text-fault' : 'text-ink-2',
-              )}
-            >
-              <span className="num truncate">{isShort ? shortValue(valueText) : valueText}</span>
-              <Icon of={ChevronDown} size={12} />
-            </Popover.Trigger>
-            <Popover.Portal container={place}>
-              <Popover.Content
-                aria-label={name}
-                align="end"
-                sideOffset={4}
-                collisionPadding={8}
-                // A field takes its value when it loses the focus, which it would not notice once it is gone.
-                onPointerDownOutside={() => toggle.current?.focus()}
-                onCloseAutoFocus={(event) => {
-                  event.preventDefault();
-                  if (document.activeElement === document.body) toggle.current?.focus();
-                }}
-                className="rezoomed appear z-50 grid w-[290px] gap-2.5 rounded-md bg-overlay p-3 text-sm shadow-menu outline-none"
-              >
-                <ValueFields row={row} board={board} onDone={() => setEditing(false)} />
-              </Popover.Content>
-            </Popover.Portal>
-          </Popover.Root>
+          <ValueEditor
+            row={row}
+            board={board}
+            isShort={isShort}
+            isOpen={isEditing}
+            onOpenChange={setEditing}
+            focusSwitch={() => toggle.current?.focus()}
+          />
         )}
         <button
           ref={toggle}
@@ -98,12 +76,12 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
           aria-busy={pending !== null || undefined}
           aria-disabled={refusal !== null || pending !== null || undefined}
           aria-keyshortcuts={letter}
-          title={refusal ?? (letter === undefined ? undefined : `Key: ${letter}`)}
+          title={refusal ?? keyHint}
           onClick={row.flip}
           onKeyDown={onKey}
           className={classes('flex h-7 shrink-0 items-center rounded-sm px-2', refusal !== null && 'opacity-35')}
         >
-          <SwitchTrack position={pending !== null ? 'pending' : isOn ? 'on' : 'off'} fill="bg-fault" />
+          <SwitchTrack position={pending === null ? position : 'pending'} fill="bg-fault" />
         </button>
       </div>
       {error !== null && (
@@ -115,12 +93,59 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
   );
 }
 
-/** Shortens `5 min ahead` to `+5 min`, and `3 from 1 and 2` to `3 | 1, 2`. */
-function shortValue(value: string): string {
-  if (value.includes(' from '))
-    return value.replace(' from ', ' | ').replace(' and ', ', ').replace('the rest', 'rest');
+function rowLook({ isOn, refusal }: SwitchRow): string {
+  if (isOn) return 'bg-fault-soft text-fault';
+  return refusal === null ? 'hover:bg-hover' : 'text-ink-3';
+}
 
-  return value.replace(/^(.*) ahead$/, '+$1').replace(/^(.*) behind$/, '−$1');
+interface ValueEditorProps extends FaultRowProps {
+  readonly isOpen: boolean;
+  readonly onOpenChange: (isOpen: boolean) => void;
+  readonly focusSwitch: () => void;
+}
+
+/** The fault's value as a button, which opens the fields that change it. */
+function ValueEditor({ row, board, isShort, isOpen, onOpenChange, focusSwitch }: ValueEditorProps): ReactElement {
+  const place = useOverlayPlace();
+  const { name, isOn, refusal, valueText } = row;
+
+  const shownValue = (isShort ? row.shortValueText : undefined) ?? valueText;
+
+  // A partition's name must contain the visible text, so that voice control finds the button.
+  const spokenValue = row.id === 'split' ? shownValue : valueText;
+
+  return (
+    <Popover.Root open={isOpen} onOpenChange={onOpenChange}>
+      <Popover.Trigger
+        aria-label={`${name}: ${spokenValue}`}
+        disabled={refusal !== null}
+        className={classes(
+          'flex h-6 min-w-0 items-center gap-1 rounded-sm pr-0.5 pl-1 text-xs',
+          isOn ? 'text-fault' : 'text-ink-2',
+        )}
+      >
+        <span className="num truncate">{shownValue}</span>
+        <Icon of={ChevronDown} size={12} />
+      </Popover.Trigger>
+      <Popover.Portal container={place}>
+        <Popover.Content
+          aria-label={name}
+          align="end"
+          sideOffset={4}
+          collisionPadding={8}
+          // A field takes its value when it loses the focus, which it would not notice once it is gone.
+          onPointerDownOutside={focusSwitch}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            if (document.activeElement === document.body) focusSwitch();
+          }}
+          className="rezoomed appear z-50 grid w-[290px] gap-2.5 rounded-md bg-overlay p-3 text-sm shadow-menu outline-none"
+        >
+          <ValueFields row={row} board={board} onDone={() => onOpenChange(false)} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
 }
 
 async function copyCommand(row: SwitchRow): Promise<void> {

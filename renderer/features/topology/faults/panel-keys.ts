@@ -2,12 +2,13 @@
 import type { KeyboardEvent } from 'react';
 import { session } from '../../../shared/app/session.ts';
 import type { Actions } from '../../../shared/app/use-actions.tsx';
-import type { SwitchId } from '../../../state/selectors/fault-switches.ts';
+import type { SwitchId, Way } from '../../../state/selectors/fault-switches.ts';
 import { numberOf } from '../../../state/selectors/words.ts';
-import { choicesOf } from './target-choosers.tsx';
+import { targetChoices } from './target-choices.ts';
 import { switchGroups, type Switchboard, type SwitchGroup, type SwitchRow } from './use-switchboard.ts';
 
-type Run = () => void;
+/** What a key does. The functions below return undefined for a key that is not theirs. */
+type KeyAction = () => void;
 
 const letters: Readonly<Partial<Record<SwitchId, string>>> = {
   crash: 'X',
@@ -27,26 +28,32 @@ export function letterOf(id: SwitchId): string | undefined {
 export function onPanelKey(event: KeyboardEvent<HTMLElement>, board: Switchboard, actions: Actions): void {
   const { target, currentTarget: panel, key } = event;
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
+
   // React also passes on the keys of editors and dropdowns, which lie outside the groups.
   const group = switchGroups.find((id) => target.closest(`[data-group="${id}"]`) !== null);
   if (group === undefined) return;
-  const isOnSwitch = target.matches('[role="switch"]');
-  const run =
-    moveFocus(key, panel, target) ??
-    (isOnSwitch ? moveTarget(key, group, board) : undefined) ??
-    (event.repeat ? undefined : shortcut(key.toUpperCase(), group, board, actions));
-  if (run === undefined) return;
+
+  let action = focusAction(key, panel, target);
+  if (target.matches('[role="switch"]')) action ??= targetAction(key, group, board);
+  if (!event.repeat) action ??= faultAction(key.toUpperCase(), group, board, actions);
+  if (action === undefined) return;
+
   event.preventDefault();
-  run();
+  action();
 }
 
-function moveFocus(key: string, panel: HTMLElement, from: Element): Run | undefined {
+/** Up and Down go round the switches, and Escape returns to the map. */
+function focusAction(key: string, panel: HTMLElement, focused: Element): KeyAction | undefined {
   if (key === 'Escape') return leavePanel;
+
   const switches = [...panel.querySelectorAll<HTMLElement>('[role="switch"]')];
-  const lies = (position: number) => (other: Element) => (from.compareDocumentPosition(other) & position) !== 0;
-  if (key === 'ArrowDown') return () => (switches.find(lies(Node.DOCUMENT_POSITION_FOLLOWING)) ?? switches[0])?.focus();
-  if (key === 'ArrowUp')
-    return () => (switches.findLast(lies(Node.DOCUMENT_POSITION_PRECEDING)) ?? switches.at(-1))?.focus();
+  const switchesAt = (position: number) =>
+    switches.filter((other) => (focused.compareDocumentPosition(other) & position) !== 0);
+  const next = switchesAt(Node.DOCUMENT_POSITION_FOLLOWING)[0] ?? switches[0];
+  const previous = switchesAt(Node.DOCUMENT_POSITION_PRECEDING).at(-1) ?? switches.at(-1);
+
+  if (key === 'ArrowDown') return () => next?.focus();
+  if (key === 'ArrowUp') return () => previous?.focus();
   return undefined;
 }
 
@@ -55,37 +62,65 @@ function leavePanel(): void {
   document.querySelector<SVGElement>('[data-member][tabindex="0"], [data-link][tabindex="0"]')?.focus();
 }
 
-function moveTarget(key: string, group: SwitchGroup, board: Switchboard): Run | undefined {
+/** Left and Right go round the members, links or senders that the group can act on. */
+function targetAction(key: string, group: SwitchGroup, board: Switchboard): KeyAction | undefined {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (step === undefined || board.state.members.length === 1) return undefined;
-  const choices = choicesOf(group, board);
-  return choices.at((choices.findIndex(({ isChosen }) => isChosen) + step) % choices.length)?.choose;
+
+  const choices = targetChoices(group, board);
+  const chosenIndex = choices.findIndex(({ isChosen }) => isChosen);
+  return choices.at((chosenIndex + step) % choices.length)?.choose;
 }
 
-function shortcut(key: string, group: SwitchGroup, { rows, targets }: Switchboard, actions: Actions): Run | undefined {
+/** The keys that cause or heal a fault. `key` is in upper case. */
+function faultAction(
+  key: string,
+  group: SwitchGroup,
+  { rows, targets }: Switchboard,
+  actions: Actions,
+): KeyAction | undefined {
   const allRows = Object.values(rows).flat();
-  const withRow =
-    (id: SwitchId, act: (row: SwitchRow) => void): Run =>
-    () =>
-      allRows.filter((row) => row.id === id).forEach(act);
-  const switchOff =
-    (some: readonly SwitchRow[]): Run =>
-    () =>
-      some.filter(({ isOn }) => isOn).forEach(({ flip }) => flip());
-  const setClock = (sign: number): Run =>
-    withRow('clock', ({ cause, values }) => cause({ clockAheadMs: sign * Math.abs(values.clockAheadMs) }));
-  const end = group === 'link' ? (targets.link?.map(numberOf).indexOf(key) ?? -1) : -1;
-  if (end >= 0)
-    return withRow('cut', ({ cause, values }) =>
-      cause({ ways: { ...values.ways, cut: end === 0 ? 'back' : 'there' } }),
-    );
-  const others: Readonly<Record<string, Run | undefined>> = {
-    A: setClock(1),
-    B: setClock(-1),
-    I: withRow('split', ({ cause }) => cause({ split: 'member' })),
-    R: switchOff(rows.member.filter(({ id }) => id === 'crash' || id === 'freeze' || id === 'stop')),
-    H: group === 'member' ? () => void actions.healMember(targets.member) : switchOff(rows[group]),
-    DELETE: group === 'member' && targets.link !== null ? () => actions.removeMember(targets.member) : undefined,
-  };
-  return allRows.find(({ id }) => letters[id] === key)?.flip ?? others[key];
+  const findRow = (id: SwitchId) => allRows.find((row) => row.id === id);
+
+  // A member's number cuts the link towards that member.
+  const linkEnds = targets.link?.map(numberOf) ?? [];
+  if (group === 'link' && linkEnds.includes(key)) {
+    return () => cutOneWay(findRow('cut'), key === linkEnds[0] ? 'back' : 'there');
+  }
+
+  switch (key) {
+    case 'A':
+      return () => setClock(findRow('clock'), 'ahead');
+    case 'B':
+      return () => setClock(findRow('clock'), 'behind');
+    case 'I':
+      return () => findRow('split')?.switchOn({ split: 'member' });
+    case 'R':
+      return () => switchOff(rows.member.filter(({ id }) => id === 'crash' || id === 'freeze' || id === 'stop'));
+    case 'H':
+      if (group === 'member') return () => void actions.healMember(targets.member);
+      return () => switchOff(rows[group]);
+    case 'DELETE':
+      if (group !== 'member' || targets.link === null) return undefined;
+      return () => actions.removeMember(targets.member);
+    default:
+      return allRows.find(({ id }) => letters[id] === key)?.flip;
+  }
+}
+
+function cutOneWay(row: SwitchRow | undefined, way: Way): void {
+  row?.switchOn({ ways: { ...row.values.ways, cut: way } });
+}
+
+function setClock(row: SwitchRow | undefined, direction: 'ahead' | 'behind'): void {
+  if (row === undefined) return;
+
+  const errorMs = Math.abs(row.values.clockAheadMs);
+  row.switchOn({ clockAheadMs: direction === 'ahead' ? errorMs : -errorMs });
+}
+
+function switchOff(rows: readonly SwitchRow[]): void {
+  for (const row of rows) {
+    if (row.isOn) row.flip();
+  }
 }

@@ -1,8 +1,8 @@
 /** Connects the fault switches to the lab: their targets, their values, and the calls that are under way. */
 import { useState } from 'react';
 import type { FaultChange } from '../../../../electron/contract/fault-changes.ts';
-import { useLab } from '../../../shared/app/lab-context.tsx';
 import { chooseTargets, session, useSession } from '../../../shared/app/session.ts';
+import { useActions, type Actions } from '../../../shared/app/use-actions.tsx';
 import {
   flipOf,
   linkSwitches,
@@ -15,6 +15,7 @@ import {
 } from '../../../state/selectors/fault-switches.ts';
 import { faultTargets, type FaultTargets } from '../../../state/selectors/fault-targets.ts';
 
+/** A switch as the panel shows it, with what the user can do to it. */
 export interface SwitchRow extends FaultSwitch {
   /** What is under way, such as `Starting…`. */
   readonly pending: string | null;
@@ -23,20 +24,26 @@ export interface SwitchRow extends FaultSwitch {
   /** Changes the values, and the fault too if it is on. */
   readonly edit: (part: Partial<FaultValues>) => void;
   /** Changes the values, and switches the fault on. */
-  readonly cause: (part: Partial<FaultValues>) => void;
+  readonly switchOn: (part: Partial<FaultValues>) => void;
 }
 
 export const switchGroups = ['member', 'link', 'split', 'receiver'] as const;
 export type SwitchGroup = (typeof switchGroups)[number];
 
+/** All switches of the panel, and the member, link and sender that they act on. */
 export interface Switchboard {
   readonly state: FaultState;
   readonly targets: FaultTargets;
   readonly rows: Readonly<Record<SwitchGroup, readonly SwitchRow[]>>;
 }
 
-/** `wasOn` lets an error disappear once somebody else has moved the switch. */
-type Attempt = { readonly pending: string } | { readonly error: string; readonly wasOn: boolean };
+/** The last request of one switch, while it is under way or after it has failed. */
+interface Attempt {
+  readonly pending?: string;
+  readonly error?: string;
+  /** The switch's position when it failed. The error disappears once somebody else has moved the switch. */
+  readonly wasOn?: boolean;
+}
 
 const pendingTexts: Readonly<Partial<Record<FaultChange['name'], string>>> = {
   'member.crash': 'Crashing…',
@@ -47,54 +54,74 @@ const pendingTexts: Readonly<Partial<Record<FaultChange['name'], string>>> = {
 };
 
 export function useSwitchboard(state: FaultState): Switchboard {
-  const { bridge } = useLab();
+  const actions = useActions();
   const chosen = useSession((current) => current.faultTargets);
   const values = useSession((current) => current.faultValues);
-  const [attempts, setAttempts] = useState<Readonly<Record<string, Attempt | null>>>({});
-  const targets = faultTargets(state, chosen);
+  const [attempts, setAttempts] = useState<Readonly<Record<string, Attempt>>>({});
 
-  const connect =
-    (target: Partial<FaultTargets>) =>
-    (fault: FaultSwitch): SwitchRow => {
+  const toRows = (target: Partial<FaultTargets>, switches: readonly FaultSwitch[]): readonly SwitchRow[] =>
+    switches.map((fault) => {
       const key = JSON.stringify([fault.id, target]);
-      const attempt = attempts[key] ?? null;
-      const pending = attempt !== null && 'pending' in attempt ? attempt.pending : null;
-      const note = (next: Attempt | null): void => setAttempts((known) => ({ ...known, [key]: next }));
-      const send = async (changes: readonly FaultChange[]): Promise<void> => {
-        if (fault.refusal !== null) return;
-        // A fault can change the default target, which must not move away under the pointer.
-        chooseTargets(target);
-        for (const { name, input } of changes) {
-          note({ pending: pendingTexts[name] ?? 'Switching…' });
-          const answer = await bridge.request(name, input);
-          if (!answer.ok) return note({ error: answer.error.message, wasOn: fault.isOn });
-        }
-        note(null);
-      };
-      const keep = (part: Partial<FaultValues>): FaultValues => {
-        const faultValues = { ...fault.values, ...part };
-        session.setState({ faultValues });
-        return faultValues;
-      };
-      const cause = (part: Partial<FaultValues>): void => void send(fault.on(keep(part)));
-      return {
-        ...fault,
-        pending,
-        error: attempt !== null && 'error' in attempt && attempt.wasOn === fault.isOn ? attempt.error : null,
-        flip: () => {
-          if (pending === null) void send(flipOf(fault));
-        },
-        edit: fault.isOn ? cause : keep,
-        cause,
-      };
-    };
+      const setAttempt = (attempt: Attempt): void => setAttempts((before) => ({ ...before, [key]: attempt }));
+      return switchRow(fault, { target, attempt: attempts[key] ?? {}, setAttempt, actions });
+    });
 
+  const targets = faultTargets(state, chosen);
   const { member, link, sender } = targets;
+
   const rows = {
-    member: memberSwitches(state, member, values).map(connect({ member })),
-    link: link === null ? [] : linkSwitches(state, link, values).map(connect({ link })),
-    split: link === null ? [] : [splitSwitch(state, member, values)].map(connect({ member })),
-    receiver: receiverSwitches(state, sender, values).map(connect({ sender })),
+    member: toRows({ member }, memberSwitches(state, member, values)),
+    link: link === null ? [] : toRows({ link }, linkSwitches(state, link, values)),
+    split: link === null ? [] : toRows({ member }, [splitSwitch(state, member, values)]),
+    receiver: toRows({ sender }, receiverSwitches(state, sender, values)),
   };
+
   return { state, targets, rows };
+}
+
+interface RowContext {
+  readonly target: Partial<FaultTargets>;
+  readonly attempt: Attempt;
+  readonly setAttempt: (attempt: Attempt) => void;
+  readonly actions: Actions;
+}
+
+function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }: RowContext): SwitchRow {
+  const { pending = null, error = null, wasOn } = attempt;
+
+  const send = async (changes: readonly FaultChange[]): Promise<void> => {
+    if (fault.refusal !== null) return;
+
+    // A fault can change the default target, which must not move away under the pointer.
+    chooseTargets(target);
+
+    const failure = await actions.sendFault(changes, {
+      onStart: ({ name }) => setAttempt({ pending: pendingTexts[name] ?? 'Switching…' }),
+    });
+    setAttempt(failure === null ? {} : { error: failure.error.message, wasOn: fault.isOn });
+  };
+
+  const saveValues = (part: Partial<FaultValues>): FaultValues => {
+    const faultValues = { ...fault.values, ...part };
+    session.setState({ faultValues });
+    return faultValues;
+  };
+
+  const switchOn = (part: Partial<FaultValues>): void => {
+    const newValues = saveValues(part);
+    void send(fault.on(newValues));
+  };
+
+  const flip = (): void => {
+    if (pending === null) void send(flipOf(fault));
+  };
+
+  return {
+    ...fault,
+    pending,
+    error: wasOn === fault.isOn ? error : null,
+    flip,
+    switchOn,
+    edit: fault.isOn ? switchOn : saveValues,
+  };
 }

@@ -10,38 +10,40 @@ import { partedText } from '../../../state/selectors/sides.ts';
 import { pointRateText } from '../../../state/selectors/words.ts';
 import { PictureDefs } from '../../../ui/glyphs.tsx';
 import type { Size } from '../../../ui/use-size.ts';
-import { Pulses, useShownLinks } from '../cluster-map.tsx';
-import { HealthyLinks } from '../map-lines.tsx';
-import { MapLinks } from '../map-links.tsx';
-import { MapMembers } from '../map-members.tsx';
-import type { MapMenu } from '../map-menu.tsx';
-import { toMap, useBreaking } from '../use-breaking.ts';
-import { useMapFocus } from '../use-map-focus.ts';
-import { useMemberCardModel } from '../use-map-model.ts';
+import { Pulses } from '../map/gossip-pulses.tsx';
+import { HealthyLinks } from '../map/link-summaries.tsx';
+import { MapLinks } from '../map/map-links.tsx';
+import { MapMembers } from '../map/map-members.tsx';
+import type { MapMenu } from '../map/map-menu.tsx';
+import { pageToMap, useFaultDrag } from '../map/use-fault-drag.ts';
+import { useMapFocus } from '../map/use-map-focus.ts';
+import { useMemberCardModel } from '../map/use-map-model.ts';
+import { useShownLinks } from '../map/use-shown-links.ts';
 
 const headPx = 40;
 
 export function MemberCard({ size, menu }: { readonly size: Size; readonly menu: MapMenu }): ReactElement {
   const stage = useRef<HTMLDivElement>(null);
-  const room = { width: size.width, height: size.height - headPx };
-  const model = useMemberCardModel(room);
-  const { members, places, spots, isPast } = model;
+  const mapSize = { width: size.width, height: size.height - headPx };
+  const model = useMemberCardModel(mapSize);
+  const { members, places, spots, isLost } = model;
 
   const [hovered, setHovered] = useState<string | null>(null);
-  const { links, lit, isSelected } = useShownLinks(model, hovered);
+  const { links, highlighted, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: menu.openMenu });
-  const drag = useBreaking(model, (x, y) => toMap(stage.current, room, x, y));
+  const drag = useFaultDrag(model, (x, y) => pageToMap(stage.current, mapSize, x, y));
   const isGossipShown = useSession((state) => state.isGossipShown);
 
   const upCount = members.filter((member) => shownStatus(member) === 'alive').length;
   const upWord = useAreOriginals() || members.some(isOutOfReach) ? 'responding' : 'alive';
-  const parted = useHost(partedText);
+  const partitionText = useHost(partedText);
+  const title = partitionText ?? `${upCount} of ${members.length} ${upWord}`;
   const names = useMemberNames();
 
   return (
     <div style={size} className="rounded-lg bg-canvas shadow-line">
       <p style={{ height: headPx }} className="num flex items-center justify-between gap-2 px-3.5 text-xs">
-        <b className="font-semibold">{isPast ? 'Unknown' : (parted ?? `${upCount} of ${members.length} ${upWord}`)}</b>
+        <b className="font-semibold">{isLost ? 'Unknown' : title}</b>
         <Intake />
       </p>
       <div
@@ -51,7 +53,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
         onKeyDown={focus.onKey}
         className="relative select-none"
       >
-        <svg {...room} className="overflow-visible">
+        <svg {...mapSize} className="overflow-visible">
           <PictureDefs id="map" />
           {model.links.length > 0 && <HealthyLinks model={model} />}
           <MapLinks
@@ -68,7 +70,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
           />
           <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={menu.openAt} />
         </svg>
-        {isGossipShown && model.links.length > 0 && <Pulses model={model} links={links} size={room} />}
+        {isGossipShown && model.links.length > 0 && <Pulses model={model} links={links} size={mapSize} />}
         {members.map((member) => (
           <MapLabel
             key={member.name}
@@ -77,8 +79,8 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
             spot={spots.get(member.name)}
             radius={places.radius}
             look={places.label}
-            isLit={member.name === lit}
-            isPast={isPast}
+            isLit={member.name === highlighted}
+            isPast={isLost}
           />
         ))}
       </div>
@@ -86,7 +88,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
   );
 }
 
-/** An original's survey has a rate. Our members report only whether data arrives, and a rate would cost requests. */
+/** Says how much data arrives. An original’s survey has a rate. Our members report only whether data arrives. */
 function Intake(): ReactElement | null {
   const running = useHost((host) => host.members).filter(({ process }) => process === 'running');
 

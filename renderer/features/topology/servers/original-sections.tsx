@@ -10,8 +10,8 @@ import { memberOf } from '../../../state/selectors/names.ts';
 import { age, counted, pointRateText } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { OutlookButton } from '../failover/outlook-menu.tsx';
-import { ReachSection } from '../reach-section.tsx';
-import { MemberProblems } from '../status-sections.tsx';
+import { MemberProblems } from '../inspector/problem-sections.tsx';
+import { ReachSection } from '../inspector/reach-section.tsx';
 
 export function OriginalSections(): ReactElement {
   const members = useHost((host) => host.members);
@@ -25,7 +25,7 @@ export function OriginalSections(): ReactElement {
           ))}
         </ul>
       </Section>
-      <Unseen />
+      <UnseenSection />
     </>
   );
 }
@@ -41,7 +41,7 @@ export function OriginalInspector({ name }: { readonly name: string }): ReactEle
       </Section>
       <ReachSection name={name} />
       <MemberProblems name={name} />
-      <Unseen />
+      <UnseenSection />
     </>
   );
 }
@@ -51,6 +51,7 @@ function Server({ member }: { readonly member: LabMember }): ReactElement {
   const isDown = process === 'unreachable';
   const startedAt = survey?.server?.startedAt ?? null;
   const rate = pointsPerSecond(survey);
+
   const figures = [
     survey?.server?.version,
     startedAt !== null && `up about ${age((seenAt ?? startedAt) - startedAt)}`,
@@ -71,7 +72,7 @@ function Server({ member }: { readonly member: LabMember }): ReactElement {
   );
 }
 
-function Unseen(): ReactElement {
+function UnseenSection(): ReactElement {
   const surveys = useHost((host) => host.members).flatMap(({ survey }) => survey ?? []);
   return (
     <Section title="What can’t be seen from here">

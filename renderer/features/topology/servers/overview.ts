@@ -23,6 +23,7 @@ export interface OverviewEntry {
   readonly detail: string;
 }
 
+/** Finds the databases that a task reads, and the kinds of handler that its alerts reach. */
 export function overviewTask(task: ListedTask, wiring: Wiring): OverviewTask {
   const { outline } = factsOf(task);
   const routes = routesOf(outline, wiring).filter(({ levels }) => levels.length > 0);
@@ -35,43 +36,52 @@ export function overviewTask(task: ListedTask, wiring: Wiring): OverviewTask {
   };
 }
 
+/** One entry for each database that a task reads, with the troubled ones first. */
 export function databaseEntries(
   tasks: readonly OverviewTask[],
   { roots, problems }: Pick<Verdict, 'roots' | 'problems'>,
 ): readonly OverviewEntry[] {
   const troubles = problems.filter(isTrouble);
+
   const starved = affectedTasks([
     ...troubles.filter(({ code }) => stoppedDataCodes.has(code)),
     ...roots.flatMap(starvedBy),
   ]);
+
   const subscriptions = troubles
     .filter(({ code }) => code.startsWith('subscription-'))
     .flatMap(({ subjects }) => subjects);
 
-  const entries = tasksBy(tasks, 'databases').map(([name, users]) => {
-    const ids = starved.ids.filter((id) => users.has(id));
-    const isPartial = starved.isPartial && ids.length < users.size;
+  const entries = tasksBy(tasks, 'databases').map(([name, taskIds]) => {
+    const ids = starved.ids.filter((id) => taskIds.has(id));
+    const isPartial = starved.isPartial && ids.length < taskIds.size;
     if (ids.length > 0) return { name, trouble: 'No data', detail: `for ${taskCountText({ ids, isPartial })}` };
 
     if (subscriptions.includes(name)) return { name, trouble: 'Subscription problem', detail: '' };
-    return { name, trouble: '', detail: counted(users.size, 'task') };
+    return { name, trouble: '', detail: counted(taskIds.size, 'task') };
   });
+
   return entries.sort(troubledFirst);
 }
 
-/** `troubles` has every kind that is known to be in use, with an empty text if it works. No script names a global handler. */
+/**
+ * One entry for each kind of receiver, with the troubled ones first. `troubles` has every kind that is known to be in
+ * use, with an empty text if it works. That adds the global handlers, which no script names.
+ */
 export function receiverEntries(
   tasks: readonly OverviewTask[],
   troubles: ReadonlyMap<string, string>,
 ): readonly OverviewEntry[] {
-  const users = new Map(tasksBy(tasks, 'services'));
+  const taskIds = new Map(tasksBy(tasks, 'services'));
   const isPartial = tasks.some(({ isUnread }) => isUnread);
 
-  const entries = Array.from(new Set([...users.keys(), ...troubles.keys()]), (name) => {
-    const ids = [...(users.get(name) ?? [])];
+  const entries = Array.from(new Set([...taskIds.keys(), ...troubles.keys()]), (name) => {
+    const ids = [...(taskIds.get(name) ?? [])];
     const trouble = troubles.get(name) ?? '';
-    return { name, trouble, detail: ids.length === 0 || trouble !== '' ? '' : taskCountText({ ids, isPartial }) };
+    const showsCount = ids.length > 0 && trouble === '';
+    return { name, trouble, detail: showsCount ? taskCountText({ ids, isPartial }) : '' };
   });
+
   return entries.sort(troubledFirst);
 }
 

@@ -1,7 +1,8 @@
-/** Reads what the map of all topics counts. */
+/** Reads the tasks, handlers and problems that a connection’s map of all topics shows. */
 import { use, useMemo } from 'react';
 import { isEnabled } from '../../../../electron/contract/survey.ts';
 import type { Problem } from '../../../../electron/contract/verdict/problem.ts';
+import type { ListedReceiver } from '../../../../member/api/receivers.ts';
 import { passesOn, type Wiring } from '../../../../member/handlers/routes/routes.ts';
 import { useAllHandlers, useLastAnswering, useSlowCatalog } from '../../../shared/api/slow-readings.ts';
 import { useAreOriginals, useWorldParts } from '../../../shared/app/lab-context.tsx';
@@ -22,40 +23,65 @@ export interface Overview {
 export function useOverview(): Overview {
   const surveys = useWorldParts(({ host }) => host?.members.flatMap(({ survey }) => survey ?? []) ?? []);
   const areOriginals = useAreOriginals();
+  const verdict = useVerdict((shown) => shown);
+  const receivers = use(ShownReceivers)?.receivers ?? [];
+
+  // A survey has the tasks already. Without one, they are read from one member.
   const member = useLastAnswering();
   const source = areOriginals || surveys.length > 0 ? null : member;
-
   const { value: catalog, error } = useSlowCatalog(source);
   const handlers = useAllHandlers(source);
+
   const tasks = useMemo((): readonly OverviewTask[] => {
     if (catalog === null) return surveys.flatMap((survey) => survey.tasks).filter(isEnabled);
 
-    const byTopic = new Map(handlers);
-    const wiring: Wiring = {
-      handlersOf: (topic) => (byTopic.has(topic) ? (byTopic.get(topic) ?? null) : []),
-      services: null,
-    };
-    return catalog.tasks.filter(({ status }) => status === 'enabled').map((task) => overviewTask(task, wiring));
+    const wiring = wiringFrom(handlers);
+    const enabled = catalog.tasks.filter(({ status }) => status === 'enabled');
+    return enabled.map((task) => overviewTask(task, wiring));
   }, [catalog, surveys, handlers]);
-
-  const verdict = useVerdict((shown) => shown);
-  const listed = use(ShownReceivers)?.receivers ?? [];
-  const troubles = new Map(listed.map(({ kind }) => [kind, '']));
-  for (const { kind, usable } of listed) {
-    if (!usable) troubles.set(kind, 'Can’t send');
-  }
-  for (const { topic, handler, label } of handlerProblems(verdict.problems).toReversed()) {
-    const defined = handlers.find(([name]) => name === topic)?.[1]?.find(({ id }) => id === handler);
-    const receiver = defined ?? listed.find((other) => other.topic === topic && other.handler === handler);
-    if (receiver !== undefined && !passesOn(receiver)) troubles.set(receiver.kind, label);
-  }
 
   const isRead = catalog !== null || surveys.length > 0;
   const unreadText = error === null ? 'Not read yet' : 'The tasks can’t be read.';
+
   return {
     databases: databaseEntries(tasks, verdict),
-    receivers: receiverEntries(tasks, troubles),
+    receivers: receiverEntries(tasks, troublesByKind(receivers, handlers, verdict.problems)),
     outages: verdict.problems.filter(({ code }) => code === 'influxdb-unreachable'),
     emptyText: isRead ? 'None is known.' : unreadText,
   };
+}
+
+/** Each topic with its handlers, which are null until they have been read. */
+type TopicHandlers = ReturnType<typeof useAllHandlers>;
+
+function wiringFrom(handlers: TopicHandlers): Wiring {
+  const byTopic = new Map(handlers);
+  return {
+    handlersOf: (topic) => (byTopic.has(topic) ? (byTopic.get(topic) ?? null) : []),
+    services: null,
+  };
+}
+
+/** What is wrong with each kind of receiver that is in use. The text is empty for a kind that works. */
+function troublesByKind(
+  receivers: readonly ListedReceiver[],
+  handlers: TopicHandlers,
+  problems: readonly Problem[],
+): ReadonlyMap<string, string> {
+  const troubles = new Map(receivers.map(({ kind }) => [kind, '']));
+
+  for (const { kind, usable } of receivers) {
+    if (!usable) troubles.set(kind, 'Can’t send');
+  }
+
+  // The worst problem comes last, so that its label stays.
+  const byTopic = new Map(handlers);
+
+  for (const { topic, handler, label } of handlerProblems(problems).toReversed()) {
+    const defined = byTopic.get(topic)?.find(({ id }) => id === handler);
+    const receiver = defined ?? receivers.find((other) => other.topic === topic && other.handler === handler);
+    if (receiver !== undefined && !passesOn(receiver)) troubles.set(receiver.kind, label);
+  }
+
+  return troubles;
 }

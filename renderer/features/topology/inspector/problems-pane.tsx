@@ -1,0 +1,45 @@
+/** The *Problems* tab of a connection: what is broken, and what is firing. */
+import type { ReactElement } from 'react';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useAreOriginals, useHost } from '../../../shared/app/lab-context.tsx';
+import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
+import { FiringSummary } from './firing-summary.tsx';
+import { LossesSection } from './losses-section.tsx';
+import { ProblemList } from './problem-list.tsx';
+import { ProblemNotes, UnlistedWarnings } from './problem-sections.tsx';
+import { UnreachableSections } from './unreachable-sections.tsx';
+
+export function ProblemsPane(): ReactElement {
+  const roots = useVerdict((verdict) => verdict.roots);
+  const areOriginals = useAreOriginals();
+  const isReached = useAnswering().length > 0;
+  const isSurveyed = useHost(({ members }) =>
+    members.every(({ process, survey }) => process !== 'running' || survey?.error === null),
+  );
+
+  // The headline and Details already say that an original doesn't report deliveries.
+  const isSaidElsewhere = (code: string): boolean => code === 'no-report' && areOriginals && isSurveyed;
+  const problems = roots.filter(({ code, weight }) => weight !== 'note' && !isSaidElsewhere(code));
+  const notes = roots.filter(({ weight }) => weight === 'note');
+  const noProblem = areOriginals ? 'None was found.' : 'None. Data arrives, tasks run, and no handler is behind.';
+
+  return (
+    <>
+      <div className="border-b border-line-1">
+        {problems.length === 0 ? (
+          <p className="px-4 py-3 text-ink-2">{noProblem}</p>
+        ) : (
+          <ProblemList problems={problems} mostShown={10} fillsPane />
+        )}
+      </div>
+      {isReached ? <FiringSummary /> : <UnreachableSections />}
+      <Section className="empty:hidden">
+        {/* The app has not watched an original for long, so missing data is only a note, and must not be overlooked. */}
+        <ProblemNotes notes={notes} isOpen={areOriginals} />
+        <UnlistedWarnings />
+      </Section>
+      <LossesSection />
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+/** The labels and cards that lie on top of the map’s drawing. */
+import { Clock } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useWorld } from '../../../shared/app/lab-context.tsx';
+import { MapLabel } from '../../../shared/map/map-labels.tsx';
+import { staleness } from '../../../state/selectors/member-words.ts';
+import { memberOf } from '../../../state/selectors/names.ts';
+import { clock } from '../../../state/selectors/words.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { useNow } from '../../../ui/use-now.ts';
+import { TopicHub } from '../topic-choice.tsx';
+import { DataCard, InboxCard, LonelyNote } from './map-cards.tsx';
+import type { MapModel } from './use-map-model.ts';
+
+interface MapOverlayProps {
+  readonly model: MapModel;
+  /** The highlighted member. Its name is shown even if the map is too crowded to show the others' names. */
+  readonly highlighted: string | null;
+  readonly height: number;
+}
+
+/** The height of `LonelyNote`. The note is hidden if the map is too short to fit it. */
+const noteHeight = 52;
+
+export function MapOverlay({ model, highlighted, height }: MapOverlayProps): ReactElement {
+  const { members, places, spots, topic } = model;
+  const staleMsOf = useStaleness();
+
+  const isAlone = members.length === 1 && members[0]?.process !== 'unreachable';
+  const noteOffset = places.label.isLow ? places.radius + 44 : 130;
+  const noteAt = { x: places.center.x, y: places.center.y + noteOffset };
+
+  return (
+    <>
+      {members.map((member) => (
+        <MapLabel
+          key={member.name}
+          facts={member}
+          spot={spots.get(member.name)}
+          radius={places.radius}
+          look={places.label}
+          owner={model.ownerOf(member.name)}
+          isLit={member.name === highlighted}
+          hasArc={model.isSender(member.name) || model.ownerOf(member.name)?.role === 'waits'}
+          staleMs={staleMsOf(member.name)}
+          isPast={model.isLost}
+        />
+      ))}
+      {places.kind === 'circle' && topic !== null && <TopicHub at={places.center} sender={deliveringOwner(model)} />}
+      {places.data !== null && <DataCard at={places.data} model={model} />}
+      <InboxCard at={places.inbox} model={model} />
+      {isAlone && noteAt.y + noteHeight <= height && <LonelyNote at={noteAt} />}
+      <LastUpdated />
+    </>
+  );
+}
+
+function deliveringOwner({ scene }: MapModel): string | null {
+  return scene.owners.find((owner) => owner.role === 'delivers')?.name ?? null;
+}
+
+/** Shows how stale the map is when the host is not responding. */
+function LastUpdated(): ReactElement | null {
+  const since = useWorld((world) => (world.connection === 'lost' ? world.connectionSince : null));
+  if (since === null) return null;
+
+  return (
+    <div className="num absolute top-4 left-5 flex h-6 items-center gap-1.5 rounded-sm bg-suspect-soft pr-2.5 pl-2 text-xs text-suspect">
+      <Icon of={Clock} size={12} />
+      Last updated at {clock(since)}
+    </div>
+  );
+}
+
+/**
+ * Returns a function that gives the age of a member's view of the cluster. That function returns null unless the member
+ * is unreachable or has not reported for a long time.
+ */
+function useStaleness(): (name: string) => number | null {
+  const host = useWorld((world) => world.host);
+  const lanes = useWorld((world) => world.facts.lanes);
+  const isConnected = useWorld((world) => world.connection === 'live');
+  const now = useNow(1000);
+
+  return (name) => {
+    const member = host === null ? undefined : memberOf(host.members, name);
+    if (member === undefined || host === null || host.members.length < 2) return null;
+
+    const outgoing = Object.entries(lanes).filter(([key]) => key.startsWith(`${name}>`));
+    const probeTimes = outgoing.flatMap(([, lane]) => [lane.answeredAt, lane.failedAt ?? 0]);
+    const lastProbeAt = Math.max(0, ...probeTimes);
+    return staleness(member.seenAt, member.process, isConnected, lastProbeAt, now);
+  };
+}

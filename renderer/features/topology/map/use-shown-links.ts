@@ -1,0 +1,47 @@
+/** Chooses the links that the map draws. */
+import { useCallback } from 'react';
+import { useSession } from '../../../shared/app/session.ts';
+import type { LinkFacts } from '../../../state/selectors/links.ts';
+import type { MapModel } from './use-map-model.ts';
+
+interface ShownLinks {
+  readonly links: readonly LinkFacts[];
+  /** The member that is hovered or selected. */
+  readonly highlighted: string | null;
+  readonly isSelected: (link: LinkFacts) => boolean;
+}
+
+/**
+ * With up to three members, all links are shown. Larger clusters show only links with something to report, plus the
+ * hovered member's links.
+ */
+export function useShownLinks({ members, links, places }: MapModel, hovered: string | null): ShownLinks {
+  const selection = useSession((state) => state.selection);
+  const selectedMember = selection.kind === 'member' ? selection.name : null;
+  const highlighted = hovered ?? selectedMember;
+
+  const isSelected = useCallback(
+    (link: LinkFacts): boolean => selection.kind === 'link' && selection.a === link.a && selection.b === link.b,
+    [selection],
+  );
+
+  // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas drawn around the
+  // groups of members. In the row layout, a link would pass behind the members between its two ends.
+  const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
+  if (!hasRoom) return { links: links.filter(isSelected), highlighted, isSelected };
+  if (members.length <= 3) return { links, highlighted, isSelected };
+
+  const shownLinks = links.filter(
+    (link) => hasTrouble(link) || isSelected(link) || `link:${link.key}` === hovered || isLiveLinkOf(highlighted, link),
+  );
+  return { links: shownLinks, highlighted, isSelected };
+}
+
+function hasTrouble({ hasFault, there, back }: LinkFacts): boolean {
+  return hasFault || there.isUnanswered || back.isUnanswered;
+}
+
+/** Whether the link ends at this member, and is probed in at least one direction. */
+function isLiveLinkOf(member: string | null, { a, b, there, back }: LinkFacts): boolean {
+  return (a === member || b === member) && (there.state !== 'down' || back.state !== 'down');
+}

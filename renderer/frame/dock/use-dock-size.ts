@@ -1,0 +1,76 @@
+/** Shares the window’s height between the dock and the screen above it. */
+import { useEffect, type CSSProperties, type RefObject } from 'react';
+import { useFrame } from '../../shared/app/frame-context.tsx';
+import { useHost, useIsPast } from '../../shared/app/lab-context.tsx';
+import { dockLimits, session, setPane, useSession } from '../../shared/app/session.ts';
+
+/**
+ * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
+ * the timeline.
+ */
+const pastPx = 300;
+
+/** The height reserved above the dock: enough for the header and a few rows. */
+const screenPx = 244;
+
+/** The header, the headline, and 296 px for the map. */
+const mapPx = 392;
+
+/** An editor keeps 15 lines below the header and its own bar, and a rule's view its headline and its chart. */
+const editorPx = 448;
+
+/** A lesson's card needs more room than the map beside it. In a slim window, it lies below the map. */
+const lessonPx = { beside: 440, below: 560 };
+
+/** A student works in the terminals, so they get twelve lines before the map gets its room. */
+const exerciseTerminals = 'min(310px, 100% - 48px)';
+
+/** The dock's height, as a CSS style. */
+export function useDockSize(
+  dock: RefObject<HTMLElement | null>,
+  { isOpen, isMaximised }: { readonly isOpen: boolean; readonly isMaximised: boolean },
+): CSSProperties {
+  const tab = useSession((state) => state.dockTab);
+  const chosenPx = useSession((state) => state.dockHeights[state.dockTab]);
+  const hasEditor = useSession(({ screen }) => screen === 'tasks' || screen === 'configuration');
+  const isExercise = useHost((host) => host.exercise !== undefined);
+  const isPast = useIsPast();
+
+  const reservedPx = useReservedPx(hasEditor);
+  useRoomForLesson(dock, reservedPx);
+
+  if (!isOpen) return { height: dockLimits.closed };
+  if (isMaximised) return { flex: '1 1 0' };
+
+  return {
+    height: isPast && tab === 'timeline' ? Math.max(chosenPx, pastPx) : chosenPx,
+    maxHeight: `calc(100% - ${reservedPx}px)`,
+    minHeight: isExercise && tab === 'terminals' && !hasEditor ? exerciseTerminals : dockLimits.smallest,
+  };
+}
+
+/** The height that the dock leaves to the screen above it. */
+function useReservedPx(hasEditor: boolean): number {
+  const { isSlim } = useFrame();
+  const isOnMap = useSession(({ screen }) => screen === 'topology');
+  const hasLesson = useHost((host) => host.scenario !== null);
+
+  if (!isOnMap) return hasEditor ? editorPx : screenPx;
+  if (hasLesson) return isSlim ? lessonPx.below : lessonPx.beside;
+  return mapPx;
+}
+
+/** Closes the dock if a lesson doesn't fit above it. The user may open it again. */
+function useRoomForLesson(dock: RefObject<HTMLElement | null>, reservedPx: number): void {
+  const isOnMap = useSession(({ screen }) => screen === 'topology');
+  const isLessonShown = useHost((host) => host.scenario !== null) && isOnMap;
+  const { isLow } = useFrame();
+
+  useEffect(() => {
+    if (!isLessonShown) return;
+
+    session.setState({ isDockMaximised: false });
+    const roomPx = dock.current?.parentElement?.clientHeight ?? Infinity;
+    if (isLow && roomPx < reservedPx + dockLimits.smallest) setPane({ isDockOpen: false });
+  }, [dock, isLessonShown, isLow, reservedPx]);
+}

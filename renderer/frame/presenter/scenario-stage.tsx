@@ -1,0 +1,141 @@
+/** The presentation of a running scenario: the step’s text beside the map, and the player’s buttons below. */
+import { Pause, Play, RotateCcw, StepBack, X } from 'lucide-react';
+import type { ReactElement, ReactNode } from 'react';
+import type { ScenarioRun } from '../../../electron/contract/state.ts';
+import { RaiseButton } from '../../features/topology/raise-button.tsx';
+import { useSession } from '../../shared/app/session.ts';
+import { LastPage, Racks } from '../../shared/player/host-scene.tsx';
+import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
+import { NotesButton } from '../../shared/player/notes-button.tsx';
+import { captionOf, Explanation, usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Kbd } from '../../ui/chip.tsx';
+import { Mark } from '../../ui/glyphs.tsx';
+import { LiveRemedy, LiveSentence } from './live-parts.tsx';
+import { OwnerSettings, OwnerSettingsNote } from './owner-settings.tsx';
+import { StepBars, StepRow } from './scenario-steps.tsx';
+import { FaultsButton, StageFaults } from './stage-faults.tsx';
+import { useSpaceForNext } from './stage-keys.ts';
+import { stageLook, type StageProps } from './stage-look.ts';
+import { StageMap } from './stage-map.tsx';
+
+interface ScenarioStageProps extends StageProps {
+  readonly run: ScenarioRun;
+  readonly isLow: boolean;
+}
+
+export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): ReactElement {
+  const look = stageLook({ isSmall, isTall });
+  const hasSwitches = useSession((state) => state.areFaultsOnStage);
+  const player = usePlayer(run);
+  const { title, text } = captionOf(run);
+  const { isAboutHosts = false } = run;
+  useSpaceForNext(player.canGoOn ? player.next : null);
+
+  return (
+    <div role="application" aria-label="Scenario player" className={`flex min-h-0 flex-1 flex-col ${look.page}`}>
+      <div className="flex items-center gap-4 text-lg">
+        <span className="text-ink-2">
+          <Mark size={22} />
+        </span>
+        <span className="truncate font-semibold">{run.title}</span>
+        <span className="num shrink-0 text-ink-3">
+          step {run.current + 1} of {run.steps.length}
+        </span>
+        <OwnerSettings isOff={!player.canGoOn} />
+        <StepBars run={run} />
+      </div>
+      <OwnerSettingsNote />
+      <div className="flex min-h-0 flex-1">
+        {hasSwitches && <StageFaults className={look.text} />}
+        <div hidden={hasSwitches} className={`shrink-0 overflow-y-auto ${look.text}`}>
+          <h1 className={`text-balance ${look.title}`}>
+            <Unbroken text={title} />
+          </h1>
+          <p className={`text-balance text-ink-2 ${look.body}`}>
+            {text === null ? <LiveSentence /> : <Unbroken text={text} />}
+          </p>
+          <Explanation run={run} className="text-[18px] leading-[26px] font-[550]" />
+          {isAboutHosts && <LastPage size={isSmall ? 18 : 22} className="mt-5" />}
+          {!isLow && !isAboutHosts && (
+            <ol aria-label="Steps" className={isSmall ? 'mt-[18px]' : 'mt-[30px]'}>
+              {run.steps.map((step, index) => (
+                <StepRow key={step.title} step={step} isCurrent={index === run.current} isSmall={isSmall || !isTall} />
+              ))}
+            </ol>
+          )}
+        </div>
+        <div className="flex min-w-0 flex-1 flex-col">
+          {isAboutHosts && <Racks size={isSmall || !isTall ? 17 : 20} className="mt-3 mb-1" />}
+          <StageMap isSmall={isSmall} />
+        </div>
+      </div>
+      <PlayerBar run={run} player={player} hasSwitches={hasSwitches} />
+      <LeaveDialog isOpen={player.isLeaving} onClose={player.stay} />
+    </div>
+  );
+}
+
+/** Matches a name such as kapacitor-1, or a time such as 2 s. */
+const nameOrTime = /((?<!\S)\S[^\s-]*-\S+|(?<![\d.])[\d.]+ (?:ms|s|min)\b)/;
+
+/** Keeps each name and each time on one line. */
+function Unbroken({ text }: { readonly text: string }): ReactNode {
+  return text.split(nameOrTime).map((part, index) => {
+    const isMatch = index % 2 === 1;
+    if (!isMatch) return part;
+
+    return (
+      <span key={index} className="whitespace-nowrap">
+        {part}
+      </span>
+    );
+  });
+}
+
+interface PlayerBarProps {
+  readonly run: ScenarioRun;
+  readonly player: ReturnType<typeof usePlayer>;
+  /** Whether the fault switches have taken the place of the step's text. */
+  readonly hasSwitches: boolean;
+}
+
+function PlayerBar({ run, player, hasSwitches }: PlayerBarProps): ReactElement {
+  return (
+    <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
+      <FaultsButton key={run.current} />
+      {hasSwitches ? <RaiseButton isLarge /> : <WaitLine run={run} isLarge />}
+      <LiveRemedy />
+      <span className="ml-auto" />
+      <Button
+        large
+        bare
+        icon={StepBack}
+        aria-label="Previous step"
+        title="Left"
+        isOff={run.current === 0}
+        onClick={player.back}
+      />
+      <Button large icon={RotateCcw} spokenName="Repeat step" onClick={player.repeat}>
+        Repeat
+      </Button>
+      <Button
+        large
+        icon={run.paused ? Play : Pause}
+        spokenName={run.paused ? 'Resume scenario' : 'Pause scenario'}
+        onClick={player.pause}
+      >
+        {run.paused ? 'Resume' : 'Pause'}
+        <Kbd isHint>P</Kbd>
+      </Button>
+      <Button large look="primary" spokenName="Next step" isOff={!player.canGoOn} onClick={player.next}>
+        {run.finished ? 'Finish' : 'Next'}
+        <kbd aria-hidden="true" className="rounded-xs bg-hover px-[5px] font-sans text-2xs font-medium">
+          Space
+        </kbd>
+      </Button>
+      <NotesButton isLarge />
+      <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave scenario" onClick={player.leave} />
+    </div>
+  );
+}
